@@ -62,6 +62,7 @@ export class Speech {
   /** Server's time, or the moment that is read. */
   readonly now: number;
   private readonly locale: string;
+  private thisYear: string | undefined;
 
   constructor(language: NoticeLanguage, timeZone: string, now: number) {
     this.language = language;
@@ -124,7 +125,7 @@ export class Speech {
     return this.language === 'en' ? text.replace(/Sept\b/, 'Sep').replace(/^(\p{L}+), /u, '$1 ') : text;
   }
 
-  private isThisYear = (at: Instant | number): boolean => this.year(at) === this.year(this.now);
+  private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
   private yearOf = (at: Instant | number): string => (this.isThisYear(at) ? '' : ` ${this.year(at)}`);
 }
 

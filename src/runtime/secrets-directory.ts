@@ -1,5 +1,5 @@
 // Secrets in a local directory, which several replicas may share: `service/<purpose>.key` and `person/<xx>/<person>.key`.
-import { createCipheriv, createDecipheriv, createHmac, hash, hkdfSync, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHmac, createSecretKey, hash, hkdfSync, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemClock, type Clock } from '../kernel/index.ts';
@@ -109,7 +109,8 @@ class SecretsDirectory implements Secrets {
     const key = place === undefined ? this.keyOf(person) : this.packedKeyOf(person, place);
     if (key === 'destroyed') return undefined;
     if (key === undefined) throw new KeyMissing(place === undefined ? this.fileOf(person) : join(this.packs, place));
-    const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, NONCE_BYTES)).setAAD(Buffer.from(header));
+    // Node takes several times as long with a key that is bare bytes, and a list opens a name for each row.
+    const decipher = createDecipheriv('aes-256-gcm', createSecretKey(key), bytes.subarray(0, NONCE_BYTES)).setAAD(Buffer.from(header));
     decipher.setAuthTag(bytes.subarray(-TAG_BYTES));
     try {
       return decipher.update(bytes.subarray(NONCE_BYTES, -TAG_BYTES), undefined, 'utf8') + decipher.final('utf8');

@@ -1,8 +1,10 @@
 // What pages cost the service beside the JSON reads that tell the same, and with a million events behind them against a thousand. CPU of the service's
 // process for each showing, compression of the page included, as browsers ask for it.
-import { compared, interleaved, type Bench } from './harness.ts';
+import { findChromium, startChromium } from '../support/chromium.ts';
+import { compared, interleaved, median, stated, type Bench, type Emit } from './harness.ts';
 import { lotOf, memberOf, openProposal } from './history.ts';
 import { cpuSecondsOf, filledStore, load, startProduct, Voters, type Running } from './product.ts';
+import { readableAfter } from './slow-phone.ts';
 
 const SIZE = { members: 100, open: 10 };
 /** So many members vote on each open proposal; the reader is none of them. */
@@ -21,9 +23,11 @@ interface Shown {
 const PROPOSAL = openProposal(0);
 const PROPOSAL_PAGE: Asked = [`/proposals/${PROPOSAL}`, `/proposals/${PROPOSAL}/ballot`];
 const PROPOSAL_READ: Asked = [`/proposals/${PROPOSAL}`, `"yes":${(VOTING * 2) / 3}`];
+const LOTS_PAGE: Asked = ['/lots', '<th scope="row"><a href="/lots/'];
+const LOTS_READS: readonly Asked[] = [['/lots?limit=25', lotOf(0)], ['/balances', 'material-0']];
 const EMPTY = '"rows":[]';
 
-const PAGES: Readonly<Record<'today' | 'proposal' | 'proposal-whole' | 'proposals' | 'lots', Shown>> = {
+const PAGES: Readonly<Record<'today' | 'proposal' | 'proposal-whole' | 'proposals' | 'lots' | 'lots-whole', Shown>> = {
   today: {
     // Only who is signed in is greeted.
     page: ['/', 'class="greets"'],
@@ -43,13 +47,15 @@ const PAGES: Readonly<Record<'today' | 'proposal' | 'proposal-whole' | 'proposal
   proposal: { page: PROPOSAL_PAGE, reads: [PROPOSAL_READ] },
   'proposal-whole': { page: PROPOSAL_PAGE, reads: [PROPOSAL_READ, [`/proposals/${PROPOSAL}/comments`, EMPTY], [`/members/${memberOf(1)}`, 'Somebody']] },
   proposals: { page: ['/proposals', `/proposals/${PROPOSAL}`], reads: [['/proposals?state=voting&limit=20', PROPOSAL], ['/proposals?state=failed&limit=8', 'NotApproved']] },
-  lots: { page: ['/lots', '<th scope="row"><a href="/lots/'], reads: [['/lots?limit=25', lotOf(0)], ['/balances', 'material-0']] },
+  // Beside lots and sums with bare ids, and with the names of materials, holders and parties, which the page tells too.
+  lots: { page: LOTS_PAGE, reads: LOTS_READS },
+  'lots-whole': { page: LOTS_PAGE, reads: [...LOTS_READS, ['/materials', 'material-0'], ['/members?limit=25', 'Somebody'], ['/parties', '"rows"']] },
 };
 
 /** A browser or a program that is signed in as the reader. */
 class Reader {
   private readonly service: Running;
-  private readonly cookie: string;
+  readonly cookie: string;
 
   private constructor(service: Running, cookie: string) {
     this.service = service;
@@ -89,6 +95,18 @@ async function started(events: number): Promise<{ readonly service: Running; rea
   return { service, reader: await Reader.of(service, (await Voters.of(data, READER + 1)).token(READER)) };
 }
 
+async function onSlowPhone(service: Running, { cookie }: Reader, rounds: number, emit: Emit): Promise<void> {
+  const chromium = findChromium();
+  if (chromium === undefined) return console.error('Install Chromium to measure pages on a slow phone.');
+  const browser = await startChromium(chromium);
+  for (const name of ['today', 'proposal', 'lots'] as const) {
+    const url = `http://127.0.0.1:${service.port}${PAGES[name].page[0]}`;
+    const { waits } = await interleaved(rounds, { waits: () => readableAfter(browser, url, cookie) });
+    emit(stated(`pages/${name}-readable-on-slow-phone`, 'ms', median(waits), rounds, ['at most', 1_500]));
+  }
+  await browser.close();
+}
+
 export const bench: Bench = {
   name: 'pages',
   async run({ quick }, emit) {
@@ -108,6 +126,7 @@ export const bench: Bench = {
       emit(compared({ name: `pages/${name}-${size}`, unit, ours: cost.many, theirs: cost.manyRead, against, bound: ['at most', 2] }));
       emit(compared({ name: `pages/${name}-growth`, unit, ours: cost.many, theirs: cost.few, against: `the same with 1k events behind it; here ${size}`, bound: ['at most', 1.2] }));
     }
+    await onSlowPhone(many.service, many.reader, rounds, emit);
     for (const { service } of [few, many]) await service.stop();
   },
 };

@@ -17,11 +17,10 @@
 // - `barriers` asks axe what keeps people with disabilities from using the page as it is now (WCAG 2.2 AA). Ask again for each state of the page.
 // - The browser is Chromium: the one that BIOLITHIC_CHROMIUM names, or else the first on PATH. Without one, these tests are counted as skipped.
 //   No other test may be skipped: never start a service outside `inBrowser`, and never write `test.skip`.
-import { accessSync, constants } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect } from '@jest/globals';
 import axe from 'axe-core';
-import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
+import type { Browser, BrowserContext, Page } from 'playwright-core';
+import { findChromium, startChromium } from './chromium.ts';
 
 export interface Viewport {
   readonly width: number;
@@ -43,31 +42,6 @@ export interface Pages {
   page(viewport: Viewport, options?: PageOptions): Promise<Page>;
 }
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
-
-function isProgram(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** @throws Error when BIOLITHIC_CHROMIUM names no program: who sets it wants these tests to run. */
-function findChromium(): string | undefined {
-  const named = process.env['BIOLITHIC_CHROMIUM'];
-  if (named) {
-    if (!isProgram(named)) throw new Error(`BIOLITHIC_CHROMIUM is ${named}, which is no program`);
-    return named;
-  }
-  const directories = (process.env['PATH'] ?? '').split(delimiter).filter((directory) => directory !== '');
-  return NAMES.flatMap((name) => directories.map((directory) => join(directory, name))).find(isProgram);
-}
-
-/** Chromium calls nobody but the pages under test. */
-const SILENT = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run', '--disable-quic'];
-
 /** How long a page may take to show what is waited for, ms: machines that run this may be busy with other things. */
 const PATIENCE = 120_000;
 
@@ -82,8 +56,7 @@ export function inBrowser(title: string, tests: (browser: Pages) => void): void 
     let browser: Browser;
     let open: { readonly context: BrowserContext; readonly complaints: () => readonly string[] }[] = [];
     beforeAll(async () => {
-      // Chromium refuses to sandbox what root starts.
-      browser = await chromium.launch({ executablePath, args: SILENT, chromiumSandbox: process.getuid?.() !== 0 });
+      browser = await startChromium(executablePath);
     });
     afterAll(() => browser.close());
     afterEach(async () => {

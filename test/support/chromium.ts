@@ -1,0 +1,33 @@
+// Finds and starts the machine's Chromium, for tests and benchmarks.
+import { accessSync, constants } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { chromium, type Browser } from 'playwright-core';
+
+const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+
+function isProgram(file: string): boolean {
+  try {
+    accessSync(file, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** @throws Error when BIOLITHIC_CHROMIUM names no program: who sets it wants these tests to run. */
+export function findChromium(): string | undefined {
+  const named = process.env['BIOLITHIC_CHROMIUM'];
+  if (named) {
+    if (!isProgram(named)) throw new Error(`BIOLITHIC_CHROMIUM is ${named}, which is no program`);
+    return named;
+  }
+  const directories = (process.env['PATH'] ?? '').split(delimiter).filter((directory) => directory !== '');
+  return NAMES.flatMap((name) => directories.map((directory) => join(directory, name))).find(isProgram);
+}
+
+/** Chromium calls nobody but the pages under test. */
+const SILENT = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run', '--disable-quic'];
+
+/** Chromium refuses to sandbox what root starts. */
+export const startChromium = (executablePath: string): Promise<Browser> =>
+  chromium.launch({ executablePath, args: SILENT, chromiumSandbox: process.getuid?.() !== 0 });
