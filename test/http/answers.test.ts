@@ -192,7 +192,7 @@ describe('a community in force', () => {
     const closed = await does(zara, 'POST', `${session}/close`);
     await pass(60);
     await town.until(`/proposals/${rally}`, undefined, ({ state }) => state === 'enacted');
-    await seesAll(iva, [session, `${session}/agenda`, `${session}/minutes`], closed);
+    await seesAll(iva, [session, `${session}/agenda`, `${session}/minutes`, `${session}/calendar`], closed);
     await everybodySees('/sessions', '/sessions?state=closed&kind=emergency&limit=1', `${session}/minutes`, '/rallies', '/calendar', '/emergency-decisions?ratified=false');
     await refused('NotFound', tries(iva, 'GET', `${off}/minutes`));
     expect(told()).toEqual([]);
@@ -772,8 +772,8 @@ test('a town that brings its register, and votes on paper as well', async () => 
   };
   expect(await brings('/register/imports', 'text/csv', 'number\n7')).toMatchObject({ name: 'InvalidRegister' });
   for (const how of ['rejection', 'confirmation']) {
-    const { import: brought } = await brings('/register/imports', 'text/csv', 'number,name\n7,Pia');
-    await there(oren, 'GET', `/register/imports/${brought}`);
+    const { import: brought, position } = await brings('/register/imports', 'text/csv', 'number,name\n7,Pia');
+    await there(oren, 'GET', `/register/imports/${brought}?waitFor=${position}`);
     await there(oren, 'GET', `/register/imports/${brought}/persons`);
     if (how === 'rejection') await there(oren, 'POST', `/register/imports/${brought}/rejection`, { reason: 'Last year’s.' });
     else for (const one of [oren, iva]) await there(one, 'POST', `/register/imports/${brought}/confirmation`);
