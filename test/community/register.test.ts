@@ -207,6 +207,9 @@ describe('the file', () => {
     ['the same with a street', 'number,name,street\n4711,Pia Lind,Quay 1,\n4712,Nils Berg,Quay 2,\n'],
     ['a title above', 'Register of Ebbing; as of 1 March\n\nNr.;Name\n4711;Pia Lind\n4712;Nils Berg\n'],
     ['a sum below', 'Ausweisnummer;Nachname;Vorname\n4711;Lind;Pia\n4712;Berg;Nils\nSumme;;2\n'],
+    ['a sum in words', 'Nr.;Name\n4711;Pia Lind\n4712;Nils Berg\nGesamtzahl:;2 Personen\n'],
+    ['a sum that looks like a number', 'Name;Number\nPia Lind;4711\nNils Berg;4712\nTotal;2\n'],
+    ['names beside surnames', 'Number;Name;Surname\n4711;Pia;Lind\n4712;Nils Berg;Berg\n'],
     ['first names apart', 'Number;Name;First name\n4711;Lind;Pia\n4712;Berg;Nils\n'],
     ['first names apart, and in the name, too', 'Number;Name;First name\n4711;Pia Lind;Pia\n4712;Nils Berg;Nils\n'],
     ['spaces from a web page', 'number;name\n4711;Pia\u00A0Lind\n4712;"Nils\nBerg"\n'],
@@ -236,6 +239,16 @@ describe('the file', () => {
       expect(await faults(`number;name\n1;Pia\n${text};Nils\n`)).toEqual([{ line: 3, fault: 'spoiled-number', text }]);
     }
     expect(await names('number;name\n1E10;Pia\n#12;Nils\nMAR-12-A;Kim')).toHaveLength(3);
+  });
+
+  test('may have numbers with letters that name no month', async () => {
+    expect(await names('number;name\nRIV-01;Pia\n12-ABC-3;Nils\n7 WEST;Kim')).toEqual(['Pia', 'Nils', 'Kim']);
+  });
+
+  test('loses nobody whose name begins like a sum', async () => {
+    expect(await faults('name;number\nPia Lind;1\nSumner, Ann;\nSummer Lee;\nCount Basie;\n')).toEqual(
+      [3, 4, 5].map((line) => ({ line, fault: 'no-number' })),
+    );
   });
 
   test('says which column is meant where several could be', async () => {

@@ -1,7 +1,14 @@
 // Numbers of a register as people and spreadsheets write them: `12345678-z` is 12345678Z, and 4711 is what a spreadsheet leaves of 04711.
 
-/** What a spreadsheet leaves of a number that it has taken for something to reckon with: rounded (1.2E+11), an error (#N/A, ###), or a date (12. Mrz). */
-const SPOILED = /^(?:[-+]?\d+(?:[.,]\d+)?E\+\d+|#(?:#+|N\/A|NV|DIV\/0!|[\p{L}]+[!?])|\d{1,2}[. -]+\p{L}{3,4}\.?(?:[ -]\d+)?|\p{L}{3}[- ]\d{2})$/iu;
+const MONTH = '(?:jan|jän|feb|mar|märz?|mrz|apr|ma[iy]|jun[ei]?|jul[iy]?|aug|sept?|o[ck]t|nov|de[cz])';
+
+/** What a spreadsheet makes of a number that it misreads: a rounded one (1.2E+11), an error (#N/A, ###), or a date (12. Mrz, Mar-12). */
+const SPOILED = [
+  /^[-+]?\d+(?:[.,]\d+)?E\+\d+$/i,
+  /^#(?:#+|N\/A|NV|DIV\/0!|\p{L}+[!?])$/iu,
+  new RegExp(String.raw`^\d{1,2}[. -]+${MONTH}\.?(?:[ -]\d+)?$`, 'i'),
+  new RegExp(String.raw`^${MONTH}[- ]\d{2}$`, 'i'),
+];
 
 /** A number that was meant to stay as it is: `="0471"`, `'0471`. */
 const KEPT_AS_TEXT = /^(?:="(.*)"|'(.*))$/;
@@ -12,7 +19,7 @@ export function cellText(cell: string): string {
   return (formula ?? quoted ?? cell).replace(/\s+/g, ' ').trim();
 }
 
-export const isSpoiled = (number: string): boolean => SPOILED.test(number);
+export const isSpoiled = (number: string): boolean => SPOILED.some((form) => form.test(number));
 
 /** The same for all ways in which people write one number: letter case, spaces and hyphens say nothing, nor do zeros at the beginning of mere digits. */
 export function plainNumber(number: string): string {

@@ -45,10 +45,16 @@ export function columnsIn(heads: readonly string[]): Columns {
   return { at, width: heads.length, unclear, missing };
 }
 
+function contains(name: string, part: string): boolean {
+  const words = new Set(wordsOf(name));
+  return wordsOf(part).every((word) => words.has(word));
+}
+
 /** First and last name together, also where one column has both already. */
 export function nameIn(cell: (column: Column) => string): string {
-  const [first, last] = [cell('firstName'), cell('lastName') || cell('name')];
-  const words = new Set(wordsOf(last));
-  const isThere = wordsOf(first).every((word) => words.has(word));
-  return last === '' || isThere ? last : `${first} ${last}`;
+  const last = cell('lastName') || cell('name');
+  // Beside a column of surnames, `Name` holds the first name or the whole name.
+  const first = cell('firstName') || cell('name');
+  if (last === '' || contains(last, first)) return last;
+  return contains(first, last) ? first : `${first} ${last}`;
 }

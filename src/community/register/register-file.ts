@@ -64,7 +64,7 @@ export const FAULTS_TOLD = 1_000;
 /** Letters that were saved in one encoding and read in another: `MÃ¼ller`, `M\uFFFDller`, `K”nig`. */
 const GARBLED = /[\uFFFD\u0080-\u009F]|[ÃÂ][\u00A0-\u00BF\u0152\u0153\u0160\u0161\u0178\u017D\u017E\u0192\u02C6\u02DC\u2013-\u2122]|\p{L}[„”]\p{L}/u;
 /** What programs write below the last person. */
-const TOTAL = /^(?:summe|gesamt|insgesamt|zusammen|anzahl|total|sum|count|grand total)/i;
+const TOTAL = /^(?:summe|gesamt\p{L}*|insgesamt|zusammen|anzahl|totals?|sum|count|grand total)\b:?/iu;
 
 const NAMES = ['name', 'lastName', 'firstName'] as const;
 
@@ -152,8 +152,9 @@ class Reading {
 
 /** A line that counts the others is nobody's. */
 function isTotal(record: readonly string[], number: string, name: string): boolean {
-  const isNobody = number === '' || name === '' || /^\d+$/.test(name);
-  return isNobody && TOTAL.test(record.find((cell) => cell !== '') ?? '');
+  const [label] = TOTAL.exec(record.find((cell) => cell !== '') ?? '') ?? [];
+  // Count Basie is a person, even where his number is missing.
+  return label !== undefined && (name === '' || name === label || /\d/.test(name) || number === label);
 }
 
 /**
