@@ -47,7 +47,7 @@ export class Errands {
     const sealed = cookieIn(request, this.name);
     if (sealed === undefined) return undefined;
     try {
-      return (await jwtDecrypt<Errand>(sealed, this.key)).payload;
+      return (await jwtDecrypt<Errand>(sealed, this.key, { keyManagementAlgorithms: ['dir'] })).payload;
     } catch (error) {
       if (error instanceof errors.JOSEError) return undefined;
       throw error;

@@ -134,6 +134,7 @@ function refuse(error: unknown): never {
 }
 
 function isOutOfReach(error: unknown): boolean {
+  if (error instanceof openid.AuthorizationResponseError) return ['temporarily_unavailable', 'server_error'].includes(error.error);
   const { message, code, cause } = error as { readonly message?: string; readonly code?: string; readonly cause?: unknown };
   return message === 'fetch failed' || code === 'OAUTH_TIMEOUT' || (cause instanceof Response && cause.status >= 500);
 }

@@ -2,11 +2,14 @@
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { OpenIdIssuer } from '../../src/http/index.ts';
-import { ownPage } from '../../src/pages/people/account.ts';
+import { after } from '../../src/kernel/index.ts';
+import { isExpectedAt, ownPage } from '../../src/pages/people/account.ts';
+import { NOON } from '../support/given.ts';
 import { CLIENT, SECRET, testIssuer, type TestIssuer } from '../support/openid-issuer.ts';
 import { Browser, fieldsOfLink, type PageSeen } from '../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/town.ts';
+import { reader } from './reader.ts';
 
 let issuer: TestIssuer;
 let here: ServiceHere;
@@ -82,6 +85,13 @@ describe('signing in', () => {
     expect((await browser.open('/my-page')).text).toContain('Firefox · Android');
   });
 
+  test('shows no error to somebody who presses Back afterwards', async () => {
+    const browser = new Browser(here.url);
+    const answer = await comesBack(browser, 'zara');
+    await browser.open(answer);
+    expect(await browser.open(answer)).toMatchObject({ status: 303, location: '/' });
+  });
+
   test('makes one the person that a token of the same account names', async () => {
     const browser = new Browser(here.url);
     await signsIn(browser, 'oren');
@@ -122,6 +132,8 @@ test('a member who has lost their account says by a steward’s link that anothe
   expect(await signsIn(fresh, 'iva-again', { to: path })).toMatchObject({ location: path });
   expect(await fresh.send(path, { code: link?.hash.slice(1) ?? '' })).toMatchObject({ status: 303, location: path });
   expect((await fresh.open(path)).text).toContain('Now another steward has to recognise you.');
+  // While she waits, signing in on any device shows her what she is waiting for.
+  expect(await signsIn(new Browser(here.url), 'iva-again')).toMatchObject({ location: path });
   await zara.send(`/persons/${person}/relinking/end`);
 });
 
@@ -171,6 +183,19 @@ describe('nobody is signed in', () => {
     expect(await told(victim, answer)).toEqual([400, expect.stringContaining('in another browser')]);
   });
 
+  test('when the issuer answers that it is busy', async () => {
+    const browser = new Browser(here.url);
+    const answer = (await comesBack(browser, 'zara', { says: 'no' })).replace('access_denied', 'temporarily_unavailable');
+    expect(await told(browser, answer)).toEqual([503, expect.stringContaining('does not answer right now')]);
+  });
+
+  test('by a cookie that the service has not made', async () => {
+    const browser = new Browser(here.url);
+    const answer = await comesBack(browser, 'zara');
+    browser.cookie = browser.cookie.replace(/=[^.]+/, `=${Buffer.from('{"alg":"RSA-OAEP","enc":"A256GCM"}').toString('base64url')}`);
+    expect(await told(browser, answer)).toEqual([400, expect.stringContaining('in another browser')]);
+  });
+
   test('by a code that has expired, or was used before', async () => {
     const browser = new Browser(here.url);
     const answer = await comesBack(browser, 'zara');
@@ -218,6 +243,13 @@ test('who is on the town’s register answers the letter with the account that t
   expect((await oren.send(action, { identity })).status).toBe(303);
   expect((await pia.open('/letter')).text).toContain('You are signed in here as Pia Lind.');
   expect(await signsIn(new Browser(here.url), 'pia', { to: '/members' })).toMatchObject({ status: 303, location: '/members' });
+});
+
+test('people with letters can sign in after a newer link for a lost device has expired', () => {
+  const moved = (person: string, days: number, letter: object = {}) =>
+    ({ type: 'RelinkingMoved', data: { person, relinking: person, by: 'zara', codeHash: 'c', expiresAt: after(NOON, { days }), ...letter } });
+  const { people } = reader({ events: [moved('pia', 42, { letterHash: 'l' }), moved('mara', 7)] });
+  expect([8, 42].map((days) => isExpectedAt('/letter', people, after(NOON, { days })))).toEqual([true, false]);
 });
 
 test('while the issuer is down a service starts all the same', async () => {

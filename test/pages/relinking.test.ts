@@ -1,5 +1,7 @@
 // Mara has lost every device. One steward gives her a link, another recognises her, and a week later the new one is hers: by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { disclosureStream } from '../../src/community/index.ts';
+import { instantOf } from '../../src/kernel/index.ts';
 import { Browser, browserOf } from '../support/plain-browser.ts';
 import { Commons, type Person } from '../journeys/people.ts';
 
@@ -56,4 +58,19 @@ test('a week later her new device is signed in as her, and the lost one is nobod
   expect((await fresh.open('/my-page')).text).toContain('Mara, you are a member.');
   expect((await lost.open('/my-page')).location).toMatch(/^\/sign-in/);
   expect((await new Browser(commons.place.service.url).send(back, { code })).status).toBe(403);
+});
+
+test('a device that nobody has recognised in time is no longer told to wait', async () => {
+  const { id } = await commons.member('Nils');
+  const { html } = await zara.open((await zara.send(`/persons/${id}/relinking`)).location ?? '');
+  const phone = new Browser(commons.place.service.url);
+  await phone.send(`/return/${id}`, { code: /\/return\/[^#]+#([\w-]{43})/.exec(html)?.[1] ?? '' });
+  const toLost = 'href="/relinkings"';
+  expect((await oren.open(`/members/${id}`)).html).toContain(toLost);
+  const { log, clock } = commons.place.service.service.stores;
+  const readByOren = log.readStream(disclosureStream(commons.oren.id, instantOf(clock.now())));
+  expect(JSON.stringify(readByOren)).toContain(id);
+  await commons.place.passes({ days: 7 });
+  expect((await phone.open(`/return/${id}`)).text).toContain('Come back to');
+  expect((await oren.open(`/members/${id}`)).html).not.toContain(toLost);
 });

@@ -2,26 +2,19 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
-import { communityShown, communityView, invitationShown, relinkingOf, type CommunityTables, type SignInEvent } from '../../community/index.ts';
+import { communityShown, communityView, type SignInEvent } from '../../community/index.ts';
 import { SignIn } from '../../community/commands/index.ts';
 import { BrowserSessions, Commands, Errands, issuerRejections, OpenIdIssuer, rejectionOf, SeeOther, ServiceClock, Standing, Views, type Errand, type Html } from '../../http/index.ts';
 import { commandIdOfRequest, instantOf } from '../../kernel/index.ts';
 import { Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { Visits } from '../visits.ts';
-import { ownPage } from './account.ts';
+import { isExpectedAt, ownPage } from './account.ts';
 import { deviceOf } from './device.ts';
+import { pendingClaimOf } from './pending-claim.ts';
 import { SignInPages } from './sign-in.controller.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
-
-/** Until when somebody new is awaited at a page: by an invitation, or by the link of a member who has lost every device. */
-function expectedUntil(tables: CommunityTables, to: string): string {
-  // Who has a letter is a member already, and proves it there.
-  if (to === '/letter') return tables.relinking.list({ order: 'newest', limit: 1 }).rows[0]?.expiresAt ?? '';
-  const [, page, id = ''] = /^\/(join|return)\/([^/?]+)/.exec(to) ?? [];
-  return (page === 'return' ? relinkingOf(tables, id) : invitationShown(tables, id))?.expiresAt ?? '';
-}
 
 @Controller('sign-in')
 export class AccountPages {
@@ -59,7 +52,9 @@ export class AccountPages {
       const identity = await this.issuer.identify(request.url.split('?')[1] ?? '', errand.challenge);
       return await this.admit(request, identity, errand, errand.challenge.state);
     } catch (error) {
-      return this.refused(request, error, errand?.to);
+      // The Back button sends the issuer's answer a second time.
+      const isRepeated = rejectionOf(error)?.name === 'SignInLapsed' && (await this.browsers.identify(request)) !== undefined;
+      return isRepeated ? new SeeOther(errand?.to ?? '/') : this.refused(request, error, errand?.to);
     }
   }
 
@@ -71,14 +66,16 @@ export class AccountPages {
     if (person === undefined) throw issuerRejections.AccountNotTaken();
     const { tables } = await this.views.read(communityView);
     const community = communityShown(tables);
-    if (!this.standing.isLinked(person)) {
-      const isExpected = expectedUntil(tables, errand.to) > instantOf(this.clock.now());
-      if (!(community ? isExpected : errand.founds)) return new SeeOther(community ? '/sign-in?unknown' : '/founding');
-    }
+    const now = instantOf(this.clock.now());
+    const isKnown = this.standing.isLinked(person);
+    const claimed = isKnown ? undefined : pendingClaimOf(tables, person, now);
+    const isWelcome = isKnown || claimed !== undefined || (community ? isExpectedAt(errand.to, tables, now) : errand.founds);
+    if (!isWelcome) return new SeeOther(community ? '/sign-in?unknown' : '/founding');
     const device = deviceOf(request.headers['user-agent']);
     const command = Object.assign(new SignIn(), { person, ...(device === undefined ? {} : { device }) });
     const ack = await this.commands.run(command, { actor: person, commandId: commandIdOfRequest(person, key) });
-    const to = errand.to === '/' && community?.status !== 'in-force' ? '/founding' : errand.to;
+    const wanted = errand.to === '/' && community?.status !== 'in-force' ? '/founding' : errand.to;
+    const to = claimed ? `/return/${claimed.person}` : wanted;
     return new SeeOther(to, this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
   }
 

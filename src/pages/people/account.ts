@@ -1,4 +1,6 @@
 // The way to the issuer of somebody's account, and back.
+import { invitationShown, relinkingOf, type CommunityTables } from '../../community/index.ts';
+import type { Instant } from '../../kernel/index.ts';
 
 /** Where somebody leaves for the issuer, and comes back to go on with a page. */
 export const leavingPath = (to: string): string => `/sign-in/issuer?to=${encodeURIComponent(to)}`;
@@ -9,4 +11,15 @@ export function ownPage(to: string | undefined = '/'): string {
   const url = URL.canParse(to, here) ? new URL(to, here) : undefined;
   // Two slashes begin the address of another site.
   return url?.origin === here && !url.pathname.startsWith('//') ? url.pathname + url.search : '/';
+}
+
+/** Whether a page expects somebody with an unknown account: an invitation, a letter or a steward's link is still valid there. */
+export function isExpectedAt(to: string, tables: CommunityTables, now: Instant): boolean {
+  if (to === '/letter') {
+    for (const { letter, expiresAt } of tables.relinking.scan()) if (letter !== null && expiresAt > now) return true;
+    return false;
+  }
+  const [, page, id = ''] = /^\/(join|return)\/([^/?]+)/.exec(to) ?? [];
+  const link = page === 'return' ? relinkingOf(tables, id) : invitationShown(tables, id);
+  return link ? link.expiresAt > now : false;
 }

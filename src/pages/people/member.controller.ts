@@ -1,15 +1,16 @@
 // One member: who that is, and what others can do about their roles and their membership.
 import { Controller } from '@nestjs/common';
-import { appointmentsShown, memberShown, possibleWithMember, relinkingsShown, rolesShown, strikingShown, suspensionShown } from '../../community/index.ts';
+import { appointmentsShown, devicesLost, memberShown, possibleWithMember, rolesShown, strikingShown, suspensionShown } from '../../community/index.ts';
 import { ConfirmStriking, LayDownRole, MoveStriking, StopStriking } from '../../community/commands/index.ts';
 import { membersOnly } from '../../governance/index.ts';
-import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '../../http/index.ts';
+import { Acting, Command, Disclosures, ForLinkedPersons, notFound, SeeOther, type Html } from '../../http/index.ts';
 import { Forms } from '../forms.ts';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { changeTitle, MemberPage } from './member.page.tsx';
 import { draftOfChange, ProposeChange } from './member.form.ts';
+import { isPending } from './pending-claim.ts';
 
 const pageOf = ({ person }: { readonly person: string }): string => `/members/${person}`;
 
@@ -18,6 +19,7 @@ export class MemberStandingPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
+    private readonly disclosures: Disclosures,
   ) {}
 
   @Page('members/:person')
@@ -28,12 +30,15 @@ export class MemberStandingPages {
     if (viewer.person !== id) membersOnly(viewer);
     const member = memberShown(people, viewer, open, id) ?? notFound('member', id);
     const striking = strikingShown(people, viewer, id);
+    const suspension = suspensionShown(people, viewer, () => undefined, id);
+    const isLost = devicesLost(people, viewer, 200).some((lost) => lost.person === id && isPending(lost, now));
+    // Both are confidential, so the reader goes on record as in the API.
+    if (suspension?.state === 'moved') await this.disclosures.record(viewer, 'suspension', [id]);
+    if (isLost) await this.disclosures.record(viewer, 'relinking', [id]);
     const main = MemberPage({
-      visit, member, striking,
+      visit, member, striking, suspension, isLost,
       roles: rolesShown(people, viewer, open, { person: id }).rows,
       parties: appointmentsShown(people, viewer, id, now),
-      suspension: suspensionShown(people, viewer, () => undefined, id),
-      isLost: relinkingsShown(people, viewer, { limit: 200 }).rows.some(({ person }) => person === id),
       possible: possibleWithMember(people, viewer, id, striking),
     });
     return this.pages.show(visit, { title: visit.name(id), section: 'people', main });

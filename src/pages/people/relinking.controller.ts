@@ -1,7 +1,7 @@
 // Back in after all devices were lost: one steward gives a link, another recognises the person, and a week later the new device is theirs.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { devicesLost, INVITATION_KEY, relinkingClaimedBy, returnPath, type SignInEvent } from '../../community/index.ts';
+import { devicesLost, INVITATION_KEY, returnPath, type SignInEvent } from '../../community/index.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, SignIn, StopRelinking } from '../../community/commands/index.ts';
 import { membersOnly } from '../../governance/index.ts';
 import {
@@ -16,6 +16,7 @@ import { Visits } from '../visits.ts';
 import { recognisingIn } from '../register/recognising.ts';
 import { RecognisingPage } from '../register/recognising.page.tsx';
 import { deviceOf } from './device.ts';
+import { pendingClaimOf } from './pending-claim.ts';
 import { reachedAt } from './reach.ts';
 import { ComeBack } from './relinking.form.ts';
 import { LinkBack, Relinkings, Return } from './relinking.page.tsx';
@@ -94,7 +95,7 @@ export class RelinkingPages {
     const { viewer, people, params, words } = visit;
     // Recognised, and signed in with the account that is theirs now.
     if (viewer.person !== undefined && viewer.person === params['person']) return new SeeOther('/');
-    const claimed = viewer.person === undefined ? undefined : relinkingClaimedBy(people, viewer.person);
+    const claimed = viewer.person === undefined ? undefined : pendingClaimOf(people, viewer.person, visit.now);
     // Who has answered a letter has lost nothing, and waits no week.
     if (claimed && typeof people.relinking.get(claimed.person)?.letter === 'string') return new SeeOther('/letter');
     const main = Return({ visit, person: params['person'] ?? '', claimed, account: viewer.person === undefined ? this.account?.name : undefined });
