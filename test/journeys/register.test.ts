@@ -247,7 +247,9 @@ describe('the register of the year after', () => {
     expect((await town.oren.reads(`/register/imports/${body.import}`, body.position)).body).toMatchObject({ by: [town.zara.id], persons: 1, renamed: 1, missing: 1, entersAt: null, quorum: { afterwards: 2 } });
     const person = expect.any(String) as unknown;
     expect((await town.oren.reads(`/register/imports/${body.import}/persons`)).body.rows).toEqual([
-      { person, name: 'Pia Berg', change: 'renamed', before: 'Pia Lind' }, { person, name: 'Mara Ito', change: 'new', before: null }, { person, name: 'Kim Ode', change: 'missing', before: null },
+      { person, name: 'Kim Ode', change: 'missing', before: null },
+      { person, name: 'Pia Berg', change: 'renamed', before: 'Pia Lind' },
+      { person, name: 'Mara Ito', change: 'new', before: null },
     ]);
     await confirms(body.import);
     const entered = await town.place.passes({ minutes: 1 });

@@ -53,6 +53,8 @@ export class Namesakes {
   private position = 0;
   /** Of the import that is not entered yet. */
   private coming: { readonly import: string; readonly named: Names } | undefined;
+  /** Whether an import may rename people whose names have been read. */
+  private expectsRenaming = false;
   private reading: Promise<void> = Promise.resolve();
 
   /** `key`: the service's, for registers. `staged`: who is on an import, part by part. */
@@ -66,6 +68,8 @@ export class Namesakes {
   async registered(applicant: string, { position, tables }: Now): Promise<readonly string[]> {
     const [onItsWay] = tables.import.list({ limit: 1 }).rows;
     await this.afterOthers(async () => {
+      if (this.expectsRenaming && !onItsWay?.renamed) this.forget();
+      this.expectsRenaming = Boolean(onItsWay?.renamed);
       await inTurns(this.readOn(position, tables));
       if (onItsWay?.key !== this.coming?.import) this.coming = onItsWay && { import: onItsWay.key, named: await this.readImport(onItsWay.key, position) };
     });
@@ -80,8 +84,8 @@ export class Namesakes {
   async unclearIn(rows: readonly RegisterRow[], { position, tables }: Now): Promise<readonly RowFault[]> {
     await this.afterOthers(() => {
       // Whoever was known by another name, as a representative, say, is known by the present one here: a register comes once in a while.
-      this.named.clear();
-      [this.last, this.position] = [undefined, 0];
+      this.forget();
+      this.expectsRenaming = true;
       return inTurns(this.readOn(position, tables));
     });
     return inTurns(this.faultsIn(rows, tables));
@@ -127,6 +131,11 @@ export class Namesakes {
     const reading = this.reading.then(read);
     this.reading = reading.catch(() => undefined);
     return reading;
+  }
+
+  private forget(): void {
+    this.named.clear();
+    [this.last, this.position] = [undefined, 0];
   }
 
   private *readOn(position: number, { person }: CommunityTables): Generator<undefined, void> {

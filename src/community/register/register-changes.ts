@@ -21,6 +21,9 @@ export interface Change {
   readonly before?: string;
 }
 
+/** Stewards read an import a thousand people at a time, so the gravest changes come first. */
+const RANK: Readonly<Record<ChangeKind, number>> = { missing: 0, renamed: 1, new: 2, number: 2, plain: 3 };
+
 /** Rows looked at between two steps. */
 const STEP = 200;
 
@@ -51,7 +54,7 @@ export function* changesIn(rows: readonly RegisterRow[], tables: CommunityTables
     here.add(saidOn(row) ?? memberOnLine(tables, row) ?? row.person);
   }
   if (isWhole) yield* missingIn(here, tables, open, changes);
-  return changes;
+  return changes.toSorted((a, b) => RANK[a.kind] - RANK[b.kind]);
 }
 
 /** Members who came by a register or were found on one, and are not on this one. Whom two stewards have struck off already is left to that. */

@@ -2,15 +2,21 @@
 import { handles, type Handling, type Load } from '../../runtime/index.ts';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { communityView } from '../community.view.ts';
-import { holdsRole, membership, memberStream } from '../membership/membership.ts';
+import { holdsRole, membership, memberStream, type Membership } from '../membership/membership.ts';
 import { office, officeStream } from '../membership/office.ts';
 import { BeginImport, ConfirmImport, EnterMembers, ProposeImport, RejectImport, StageRows } from './register.commands.ts';
 import { importStream, partStream, register, registering, REGISTER_STREAM, staging, stagingImport, type Register, type Registered } from './register.ts';
 
+/** `none`: a member by a register alone. */
+const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended'];
+
 /** Of the part that comes next, what still was to be done when the import was confirmed: who was new, and who was there to be renamed or struck off. */
 async function nextRows({ last }: Register, load: Load): Promise<readonly Registered[]> {
   if (last?.confirmedAt === undefined) return [];
-  const { rows } = load(staging, partStream(last.import, last.entered));
+  const staged = load(staging, partStream(last.import, last.entered));
+  // A missing member may have left while the import waited for objections.
+  const hasGone = (person: string): boolean => !STRIKABLE.includes(load(membership, memberStream(person)).status);
+  const rows = staged.rows.filter(({ person, change }) => change !== 'missing' || !hasGone(person));
   return load.closedSet(communityView, last.confirmedAt, ({ member }) => rows.filter(({ person, change }) => isDue(change, member.get(person))));
 }
 

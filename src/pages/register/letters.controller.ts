@@ -11,7 +11,7 @@ import { reachedAt } from '../people/reach.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { Visits } from '../visits.ts';
-import { lettersIn, type Letters } from './letters.ts';
+import { lettersIn, MOST_LETTERS, type Letters } from './letters.ts';
 import { LettersPage, PrintedLetters } from './letters.page.tsx';
 
 class MakeLetters {
@@ -49,11 +49,20 @@ export class LetterPages {
   @Form('', 'letters')
   @ForLinkedPersons()
   async make(@Command(MakeLetters) { contact }: MakeLetters, @Acting() acting: Acting, @Visiting() visit: Visit): Promise<SeeOther> {
-    const since = instantOf(this.clock.now());
-    const { without } = await this.lettersOf(visit);
-    const move = (person: string) => this.commands.run(Object.assign(new MoveRelinking(), { person, byLetter: true }), { ...acting, commandId: derivedId(acting.commandId, person) });
-    await Promise.all(without.map(move));
+    const { without, own } = await this.lettersOf(visit);
+    const commandIdFor = (person: string): string => derivedId(acting.commandId, person);
+    const timesOf = (people: readonly string[]): number[] =>
+      people.flatMap((person) => this.log.findCommand(commandIdFor(person))?.events.map(({ time }) => time) ?? []);
+    // A form that is sent twice shows the same letters again, and not the next hundred.
+    const before = timesOf(own.map(({ person }) => person));
+    const next = without.slice(0, Math.max(0, MOST_LETTERS - before.length));
+    await Promise.all(next.map((person) => {
+      const command = Object.assign(new MoveRelinking(), { person, byLetter: true });
+      return this.commands.run(command, { ...acting, commandId: commandIdFor(person) });
+    }));
     await this.visits.shown(this.log.head());
+    // By the log's clock, which can be behind this machine's.
+    const since = instantOf(Math.min(this.clock.now(), ...before, ...timesOf(next)));
     return new SeeOther(`/register/letters?${new URLSearchParams({ since, contact })}`);
   }
 

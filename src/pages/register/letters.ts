@@ -32,7 +32,9 @@ const STEP = 500;
 export function* lettersIn({ member, relinking }: CommunityTables, by: string, now: Instant, key: Uint8Array): Generator<undefined, Letters> {
   const [without, own]: [string[], LetterMade[]] = [[], []];
   let [waiting, needed, others, claimed] = [0, 0, 0, 0];
-  for (const { key: person } of member.scan({ status: 'member', onPaper: true })) {
+  for (const { key: person, endsAt } of member.scan({ status: 'member', onPaper: true })) {
+    // They have died or moved away, and are being struck off.
+    if (endsAt !== null) continue;
     if (++waiting % STEP === 0) yield;
     const row = relinking.get(person);
     if (!row || row.expiresAt <= now) {
