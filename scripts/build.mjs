@@ -1,36 +1,77 @@
 // Builds the service into dist, and what its pages load into dist/pages/assets.
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+// A running service loads files from dist whenever it starts a thread, so the build is made beside dist and then swapped in.
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync } from 'node:zlib';
+import { transformFile } from '@swc/core';
+import { build } from 'esbuild';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
+const src = join(root, 'src');
+const dist = join(root, 'dist');
 const require = createRequire(import.meta.url);
 
-execFileSync(process.execPath, [join(root, 'node_modules/@nestjs/cli/bin/nest.js'), 'build'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
+const filesIn = (directory) => readdirSync(directory, { recursive: true }).filter((file) => statSync(join(directory, file)).isFile());
 
-const { build } = await import('esbuild');
-const out = join(root, 'dist/pages/assets');
-const browser = join(root, 'src/pages/browser');
-await build({
-  entryPoints: [join(root, 'src/pages/assets/style.css'), ...readdirSync(browser).filter((name) => /^[a-z-]+\.(island|worker)\.tsx?$/.test(name)).map((name) => join(browser, name))],
-  entryNames: '[name]',
-  outdir: out,
-  bundle: true,
-  minify: true,
-  format: 'esm',
-  target: ['es2022', 'safari16'],
-  external: ['*.woff2'],
-  jsx: 'automatic',
-  jsxImportSource: 'preact',
-  logLevel: 'warning',
-});
+async function compileService(out) {
+  const sources = filesIn(src).filter((file) => /(?<!\.d)\.tsx?$/.test(file));
+  const compiled = await Promise.all(sources.map(async (file) => {
+    const options = { configFile: join(root, '.swcrc'), sourceFileName: relative(dirname(join(dist, file)), join(src, file)) };
+    return { target: join(out, file.replace(/\.tsx?$/, '.js')), ...(await transformFile(join(src, file), options)) };
+  }));
+  for (const { target, code, map } of compiled) {
+    mkdirSync(dirname(target), { recursive: true });
+    writeFileSync(target, `${code}\n//# sourceMappingURL=${basename(target)}.map`);
+    writeFileSync(`${target}.map`, map);
+  }
+}
 
-const fonts = join(dirname(require.resolve('@fontsource-variable/atkinson-hyperlegible-next/package.json')), 'files');
-for (const script of ['latin', 'latin-ext']) copyFileSync(join(fonts, `atkinson-hyperlegible-next-${script}-wght-normal.woff2`), join(out, `${script}.woff2`));
+async function bundleAssets(out) {
+  const scripts = readdirSync(join(src, 'pages/browser')).filter((name) => /^[a-z-]+\.(island|worker)\.tsx?$/.test(name));
+  const entries = ['pages/assets/style.css', 'http/api-reference.css', ...scripts.map((name) => `pages/browser/${name}`)];
+  await build({
+    entryPoints: entries.map((file) => join(src, file)),
+    entryNames: '[name]',
+    outdir: out,
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    target: ['es2022', 'safari16'],
+    external: ['*.woff2'],
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    logLevel: 'warning',
+  });
 
-copyFileSync(join(root, 'src/pages/assets/icon.svg'), join(out, 'icon.svg'));
+  const font = dirname(require.resolve('@fontsource-variable/atkinson-hyperlegible-next/package.json'));
+  for (const script of ['latin', 'latin-ext']) {
+    copyFileSync(join(font, `files/atkinson-hyperlegible-next-${script}-wght-normal.woff2`), join(out, `${script}.woff2`));
+  }
+  copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
+  copyFileSync(join(src, 'pages/assets/icon.svg'), join(out, 'icon.svg'));
 
-for (const name of readdirSync(out)) if (/\.(css|js|svg)$/.test(name)) writeFileSync(join(out, `${name}.br`), brotliCompressSync(readFileSync(join(out, name))));
+  for (const name of readdirSync(out)) {
+    if (/\.(css|js|svg)$/.test(name)) writeFileSync(join(out, `${name}.br`), brotliCompressSync(readFileSync(join(out, name))));
+  }
+}
+
+/** File by file: renaming over a file is atomic, whereas swapping two directories leaves a moment without dist. */
+function swapIn(staging) {
+  // cli.js goes last, because bin/biolithic takes it as the sign of a complete build.
+  const built = new Set([...filesIn(staging).filter((file) => file !== 'cli.js'), 'cli.js']);
+  for (const file of built) {
+    mkdirSync(dirname(join(dist, file)), { recursive: true });
+    renameSync(join(staging, file), join(dist, file));
+  }
+  for (const file of filesIn(dist)) if (!built.has(file)) rmSync(join(dist, file), { force: true });
+}
+
+console.error('Building …');
+const staging = mkdtempSync(join(root, '.staging-'));
+process.once('exit', () => rmSync(staging, { recursive: true, force: true }));
+process.once('SIGINT', () => process.exit(130));
+await compileService(staging);
+await bundleAssets(join(staging, 'pages/assets'));
+swapIn(staging);

@@ -1,15 +1,74 @@
-// Installs the locked dependencies if node_modules is missing or not what package-lock.json says. Runs on any Node ≥ 18.
-import { execSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+// Installs the locked dependencies, unless they are there already. Runs on Node 18.17 and later.
+// With `--lean`, only what building and running need: no test tools, linter or type checker.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
-const root = new URL('../', import.meta.url);
-const stamp = new URL('node_modules/.installed-lock', root);
-const locked = createHash('sha256').update(readFileSync(new URL('package-lock.json', root))).digest('hex');
+/** The devDependencies that build.mjs uses. */
+const BUILD_TOOLS = ['@swc/core', 'esbuild', '@fontsource-variable/atkinson-hyperlegible-next'];
+const RUNTIME = 'node_modules/node/bin/node';
 
-if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== locked) {
-  console.error('Installing dependencies …');
-  // Not `npm ci`: it refuses a lock whose optional packages for other platforms the registry in use does not have.
-  execSync('npm install --no-save --no-audit --no-fund --loglevel=error', { cwd: root, stdio: ['ignore', 'inherit', 'inherit'] });
-  writeFileSync(stamp, locked);
+const root = fileURLToPath(new URL('../', import.meta.url));
+const has = (path) => existsSync(join(root, path));
+const read = (path) => JSON.parse(readFileSync(join(root, path), 'utf8'));
+
+function isInstalled(lean) {
+  return has(RUNTIME) && Object.entries(read('package-lock.json').packages).every(([path, { version, dev, optional, devOptional }]) => {
+    const isBuildTool = BUILD_TOOLS.some((name) => path === `node_modules/${name}`);
+    if (path === '' || (lean && (dev || devOptional) && !isBuildTool)) return true;
+    return has(`${path}/package.json`) ? read(`${path}/package.json`).version === version : optional;
+  });
 }
+
+/** npm installs all devDependencies or none, so it gets a manifest that lists only the wanted ones. */
+function manifest(lean) {
+  const own = read('package.json');
+  const tools = Object.entries(own.devDependencies).filter(([name]) => !lean || BUILD_TOOLS.includes(name));
+  return { ...own, scripts: {}, devDependencies: Object.fromEntries(tools) };
+}
+
+/** Node comes with 67 MB of C headers for compiling native add-ons, and no dependency compiles any. */
+function removeHeaders(directory) {
+  const runtimes = join(directory, 'node_modules/node/node_modules');
+  for (const name of readdirSync(runtimes)) {
+    if (name.startsWith('node-')) rmSync(join(runtimes, name, 'include'), { recursive: true, force: true });
+  }
+}
+
+async function installIn(directory, lean) {
+  writeFileSync(join(directory, 'package.json'), JSON.stringify(manifest(lean)));
+  for (const file of ['package-lock.json', '.npmrc'].filter(has)) copyFileSync(join(root, file), join(directory, file));
+  // Not `npm ci`: it refuses a lock whose optional packages for other platforms the registry in use does not have.
+  const flags = ['--include=dev', '--no-progress', '--no-save', '--no-audit', '--no-fund', '--loglevel=error'];
+  const npm = spawn('npm', ['install', ...flags], { cwd: directory, stdio: ['ignore', process.stderr, process.stderr] });
+  const [status] = await once(npm, 'close');
+  if (status !== 0) throw new Error('npm did not finish. Fix what it reports above, then try again.');
+  if (!existsSync(join(directory, RUNTIME))) throw new Error('npm did not fetch Node. Turn off its ignore-scripts setting, then try again.');
+  removeHeaders(directory);
+}
+
+/** Installs beside node_modules and then swaps, so that a failed or interrupted install changes nothing. */
+async function install(lean) {
+  console.error(`Installing Node and the packages needed to ${lean ? 'build and run' : 'build, run and test'} Biolithic …`);
+  const staging = mkdtempSync(join(root, '.staging-'));
+  const progress = setInterval(() => console.error(`  still installing (${Math.round(process.uptime())} s)`), 5_000);
+  // Ctrl-C ends npm; this process stays to clean up.
+  process.once('SIGINT', () => {});
+  try {
+    await installIn(staging, lean);
+    if (has('node_modules')) renameSync(join(root, 'node_modules'), join(staging, 'previous'));
+    renameSync(join(staging, 'node_modules'), join(root, 'node_modules'));
+  } catch (error) {
+    console.error(`The installation failed: ${error.message}`);
+    process.exitCode = 1;
+  } finally {
+    clearInterval(progress);
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+const lean = process.argv.includes('--lean');
+// A checkout that has the test tools keeps them.
+if (!isInstalled(lean)) await install(lean && !has('node_modules/jest'));

@@ -4,6 +4,7 @@ import type { INestApplication } from '@nestjs/common';
 export class ApiDocument {
   private readonly app: () => INestApplication;
   private made: Promise<string> | undefined;
+  private rendered: Promise<string> | undefined;
 
   constructor(app: () => INestApplication) {
     this.app = app;
@@ -13,5 +14,11 @@ export class ApiDocument {
   text(): Promise<string> {
     this.made ??= import('./openapi.ts').then(({ describeApi }) => JSON.stringify(describeApi(this.app())));
     return this.made;
+  }
+
+  /** HTML. */
+  page(): Promise<string> {
+    this.rendered ??= import('./api-reference.tsx').then(async ({ renderReference }) => renderReference(JSON.parse(await this.text())));
+    return this.rendered;
   }
 }

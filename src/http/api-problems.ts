@@ -2,6 +2,7 @@
 import { declaredRejections } from '../kernel/index.ts';
 import type { Access } from './access.ts';
 import type { ApiSchemas, Schema } from './api-schemas.ts';
+import type { ApiAnswer, Content } from './openapi.ts';
 
 export interface ProblemSources {
   readonly access: Access | undefined;
@@ -43,7 +44,10 @@ const BY_ACCESS: Record<Access['to'], readonly string[]> = {
 };
 
 /** What no rule refuses: the service's own fault. */
-const FAULT = { status: 500, name: 'InternalError', description: '`InternalError`: the service failed.' };
+export const FAULT = { status: 500, name: 'InternalError', description: '`InternalError`: the service failed.' };
+
+/** Refusals that say nothing about a particular route. */
+export const COMMON_REFUSALS: ReadonlySet<string> = new Set([...ALWAYS, ...COMMAND, ...BODY, ...READING, FAULT.name]);
 
 const PROBLEM: Schema = {
   type: 'object',
@@ -62,14 +66,8 @@ const PROBLEM: Schema = {
   required: ['type', 'title', 'status', 'detail', 'instance', 'name', 'rule', 'details'],
 };
 
-export interface ProblemResponse {
-  readonly description: string;
-  readonly headers?: object;
-  readonly content: object;
-}
-
 /** Responses by status. @throws Error for a name that no room declares: a bug */
-export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ProblemResponse> {
+export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ApiAnswer> {
   const names = new Set([
     ...ALWAYS,
     ...(sources.access ? BY_ACCESS[sources.access.to] : ['RefusedToAll']),
@@ -89,10 +87,10 @@ export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): 
     byStatus.set(status, [...(byStatus.get(status) ?? []), name]);
   }
   const problem = schemas.put('Problem', PROBLEM);
-  const contentOf = (ofStatus: readonly string[]): object => ({
+  const contentOf = (ofStatus: readonly string[]): Content => ({
     'application/problem+json': { schema: { allOf: [problem, { properties: { name: { enum: ofStatus } } }] } },
   });
-  const responses: Record<string, ProblemResponse> = { [FAULT.status]: { description: FAULT.description, content: contentOf([FAULT.name]) } };
+  const responses: Record<string, ApiAnswer> = { [FAULT.status]: { description: FAULT.description, content: contentOf([FAULT.name]) } };
   for (const [status, ofStatus] of byStatus) {
     responses[status] = {
       description: ofStatus.map((name) => `\`${name}\`: ${(declared.get(name) as readonly [number, string, string])[1]}.`).join(' '),

@@ -11,7 +11,6 @@ export const Describes =
 
 /**
  * Shape of the 2xx answer. 'page' = `{ rows, next? }`, 'list' = an array. Commands need none where they answer a plain Acknowledgement.
- * What a route answers besides, other than problems, Nest's own `@ApiResponse` says.
  */
 export const Answers =
   (
@@ -21,6 +20,12 @@ export const Answers =
   ): MethodDecorator =>
   (target, name) =>
     describeRoute(target, name, { answers: { of: of as ResponseShape['of'], as, ...rest } });
+
+/** Another status that comes with the body that `Answers` describes. */
+export const AlsoAnswers =
+  (status: number, description: string): MethodDecorator =>
+  (target, name) =>
+    describeRoute(target, name, { alsoAnswers: { status, description } });
 
 /** Names of rejections that the route may answer with, beyond the edge's own. */
 export const Rejects =

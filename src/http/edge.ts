@@ -7,6 +7,7 @@ import type { DynamicModule, INestApplication, Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { LogController, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import { ApiDocument } from './api-document.ts';
 import { serveAssets } from './assets.ts';
 import { parseBodies } from './body.ts';
 import { CALLER } from './caller.ts';
@@ -78,7 +79,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   describeAnswers(server, () => pages);
   journalRequests(server, journal);
   setTimeline(server, timeline);
-  serveDocsPage(server);
+  serveDocsPage(server, () => app.get(ApiDocument));
   serveAssets(server);
   compressPages(server);
   const routes = rememberRoutes(server);

@@ -10,6 +10,10 @@ export interface RouteMetadata {
   summary?: string;
   description?: string;
   answers?: ResponseShape;
+  /** Another status that comes with the same body as a success. */
+  alsoAnswers?: { readonly status: number; readonly description: string };
+  /** A page or its form, which the OpenAPI document leaves out. */
+  forBrowsers?: boolean;
   rejects?: readonly string[];
   takesFile?: boolean;
   /** Commands that bring a file are done or not done, but for those that say so. */

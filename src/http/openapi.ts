@@ -1,44 +1,42 @@
 // The OpenAPI document: routes from Nest, bodies from class-validator, rows from the views, problems from the rejections.
 // No property is written twice.
 import type { INestApplication } from '@nestjs/common';
-import { ModulesContainer } from '@nestjs/core';
-import { DocumentBuilder, SwaggerModule } from '@nestjs/swagger';
-import { ACCESS, type Access } from './access.ts';
+import type { Access } from './access.ts';
+import { apiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { Acknowledgement } from './answer.ts';
 import { DRY_RUN_TYPE, DryRun } from './dry-run.ts';
-import { routeMetadata, type ResponseShape, type RouteMetadata } from './metadata.ts';
+import type { ResponseShape, RouteMetadata } from './metadata.ts';
 import { Paging } from './reading.ts';
 import { problemResponses, type ProblemSources } from './api-problems.ts';
 
-interface ApiAnswer {
+/** Bodies by media type. */
+export type Content = Readonly<Record<string, { readonly schema: Schema }>>;
+
+export interface ApiAnswer {
   readonly description: string;
-  readonly headers?: object;
-  readonly content?: object;
+  readonly headers?: Readonly<Record<string, { readonly schema: Schema; readonly description: string }>>;
+  readonly content?: Content;
 }
 
 type Answers = Readonly<Record<string, ApiAnswer>>;
+type Parameter = ReturnType<typeof parameter>;
 
-interface Operation {
-  operationId: string;
-  tags?: string[];
-  summary?: string;
-  description?: string;
-  security?: object[];
-  parameters?: object[];
-  requestBody?: object;
-  responses: Answers;
+export interface Operation {
+  readonly operationId: string;
+  readonly tags: readonly [string];
+  readonly summary: string | undefined;
+  readonly description: string;
+  readonly security: readonly object[];
+  readonly parameters: readonly Parameter[];
+  readonly requestBody: { readonly required: boolean; readonly content: Content } | undefined;
+  readonly responses: Answers;
 }
 
-interface Route {
-  readonly metadata: RouteMetadata;
-  readonly access: Access | undefined;
-}
-
-const METHODS = ['get', 'put', 'post', 'delete', 'patch'] as const;
+export type OpenApi = ReturnType<typeof describeApi>;
 
 const POSITION = { type: 'integer', minimum: 0 };
-const parameter = (name: string, place: 'query' | 'header' | 'path', schema: object, description: string, required = false) => ({
+const parameter = (name: string, place: 'query' | 'header' | 'path', schema: Schema, description: string, required = false) => ({
   name,
   in: place,
   required: required || place === 'path',
@@ -65,71 +63,46 @@ const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
   roles: (access) => `For roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
 };
 
-export function describeApi(app: INestApplication): object {
-  const config = new DocumentBuilder()
-    .setOpenAPIVersion('3.1.0')
-    .setTitle('Biolithic')
-    .setDescription('Governance and custody for communities that reclaim waste and mean to keep it. Refusals are problem details (RFC 9457) with a name and the rule they rest on.')
-    .setVersion('1')
-    .addBearerAuth({ type: 'http', scheme: 'bearer', bearerFormat: 'JWT' }, 'bearer')
-    .build();
-  const operationIdFactory = (controller: string, method: string): string => `${controller}.${method}`;
-  const document = SwaggerModule.createDocument(app, config, { operationIdFactory, autoTagControllers: false });
-  const routes = routesOf(app);
+const DESCRIPTION = 'Governance and custody for communities that reclaim waste and mean to keep it. '
+  + 'Refusals are problem details (RFC 9457) with a name and the rule they rest on.';
+
+export function describeApi(app: INestApplication) {
   const schemas = new ApiSchemas();
-  for (const [path, item] of Object.entries(document.paths)) {
-    for (const method of METHODS) {
-      const operation = item[method] as unknown as Operation | undefined;
-      if (!operation) continue;
-      const route = routes.get(operation.operationId);
-      if (!route) throw new Error(`${method} ${path} has no controller`);
-      describe(operation, method, path, route, schemas);
-    }
-  }
-  return { ...document, components: { ...document.components, schemas: schemas.used() } };
+  const paths: Record<string, Record<string, Operation>> = {};
+  for (const route of apiRoutes(app)) (paths[route.path] ??= {})[route.method] = operationOf(route, schemas);
+  return {
+    openapi: '3.1.0',
+    info: { title: 'Biolithic', description: DESCRIPTION, version: '1', contact: {} },
+    tags: [],
+    servers: [],
+    paths,
+    components: { securitySchemes: { bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' } }, schemas: schemas.used() },
+  };
 }
 
-/** Routes by `Controller.method`. */
-function routesOf(app: INestApplication): Map<string, Route> {
-  const routes = new Map<string, Route>();
-  for (const { controllers } of app.get(ModulesContainer).values()) {
-    for (const { metatype } of controllers.values()) {
-      if (typeof metatype !== 'function') continue;
-      const prototype = metatype.prototype as Record<string, unknown>;
-      for (const name of Object.getOwnPropertyNames(prototype)) {
-        const handler = Object.getOwnPropertyDescriptor(prototype, name)?.value as unknown;
-        if (typeof handler !== 'function' || name === 'constructor') continue;
-        const access = (Reflect.getMetadata(ACCESS, handler) ?? Reflect.getMetadata(ACCESS, metatype)) as Access | undefined;
-        routes.set(`${metatype.name}.${name}`, { metadata: routeMetadata(handler as never), access });
-      }
-    }
-  }
-  return routes;
-}
-
-function describe(operation: Operation, method: string, path: string, { metadata, access }: Route, schemas: ApiSchemas): void {
+function operationOf(route: ApiRoute, schemas: ApiSchemas): Operation {
+  const { method, path, metadata, access } = route;
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
-  operation.tags = [path.split('/')[1] || 'service'];
-  if (metadata.summary !== undefined) operation.summary = metadata.summary;
   const words = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
-  operation.description = metadata.description === undefined ? words : `${metadata.description} ${words}`;
-  if (access && access.to !== 'public') operation.security = [{ bearer: [] }];
-  else operation.security = [{}, { bearer: [] }];
-
   const command = metadata.command && schemas.ofClass(metadata.command);
-  operation.parameters = parametersOf(pathNames, metadata, command, schemas);
-  const body = bodyOf(pathNames, metadata, command, schemas);
-  if (body) operation.requestBody = body;
-  else delete operation.requestBody;
-  operation.responses = together(
-    answersOf(operation, method, metadata, schemas),
-    besides(operation),
-    problemResponses(problemSources(method, pathNames, metadata, access), schemas),
-  );
+  return {
+    operationId: route.id,
+    tags: [path.split('/')[1] || 'service'],
+    summary: metadata.summary,
+    description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
+    security: access && access.to !== 'public' ? [{ bearer: [] }] : [{}, { bearer: [] }],
+    parameters: parametersOf(pathNames, metadata, command, schemas),
+    requestBody: bodyOf(pathNames, metadata, command, schemas),
+    responses: together(
+      answersOf(route, schemas),
+      otherAnswers(metadata, schemas),
+      problemResponses(problemSources(method, pathNames, metadata, access), schemas),
+    ),
+  };
 }
 
-function parametersOf(pathNames: readonly string[], metadata: RouteMetadata, command: Schema | undefined, schemas: ApiSchemas): object[] {
-  const found: object[] = pathNames.map((name) => {
+function parametersOf(pathNames: readonly string[], metadata: RouteMetadata, command: Schema | undefined, schemas: ApiSchemas): Parameter[] {
+  const found = pathNames.map((name) => {
     const { description, ...schema } = command?.properties?.[name] ?? { type: 'string', pattern: '^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$' };
     return parameter(name, 'path', schema, description ?? `Id: ${name}.`);
   });
@@ -147,7 +120,7 @@ function parametersOf(pathNames: readonly string[], metadata: RouteMetadata, com
   return found;
 }
 
-function bodyOf(pathNames: readonly string[], metadata: RouteMetadata, command: Schema | undefined, schemas: ApiSchemas): object | undefined {
+function bodyOf(pathNames: readonly string[], metadata: RouteMetadata, command: Schema | undefined, schemas: ApiSchemas): Operation['requestBody'] {
   if (metadata.takesFile) {
     return { required: true, content: { '*/*': { schema: { type: 'string', format: 'binary' } } } };
   }
@@ -161,9 +134,11 @@ function bodyOf(pathNames: readonly string[], metadata: RouteMetadata, command: 
   };
 }
 
-/** What a route says itself, by Nest's decorators, of answers that are no successes. */
-const besides = ({ responses }: Operation): Answers =>
-  Object.fromEntries(Object.entries(responses).filter(([status]) => !status.startsWith('2')));
+function otherAnswers({ answers, alsoAnswers }: RouteMetadata, schemas: ApiSchemas): Answers {
+  if (!answers || !alsoAnswers) return {};
+  const { status, description } = alsoAnswers;
+  return { [status]: { description, content: { 'application/json': { schema: shapeOf(answers, schemas) } } } };
+}
 
 /** One set of answers; those of the same status may come in either form. */
 function together(...parts: readonly Answers[]): Answers {
@@ -181,8 +156,7 @@ function together(...parts: readonly Answers[]): Answers {
   return all;
 }
 
-function answersOf(operation: Operation, method: string, metadata: RouteMetadata, schemas: ApiSchemas): Answers {
-  const succeeded = Object.keys(operation.responses).find((status) => status.startsWith('2')) ?? (method === 'post' ? '201' : '200');
+function answersOf({ status: succeeded, metadata }: ApiRoute, schemas: ApiSchemas): Answers {
   const { status = succeeded, mediaType = 'application/json' } = metadata.answers ?? {};
   const schema = metadata.answers ? shapeOf(metadata.answers, schemas) : metadata.acting ? schemas.ref(Acknowledgement) : {};
   const headers = isConditional(metadata) ? READ_HEADERS : metadata.reading || metadata.acting ? POSITION_HEADERS : undefined;

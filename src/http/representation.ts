@@ -1,9 +1,9 @@
 // One address, two answers: browsers get a page, programs the data. The router picks the handler, so that guard and rate limit hold for both.
 import { applyDecorators, Get, Post } from '@nestjs/common';
 import { RouteConfig, RouteConstraints } from '@nestjs/platform-fastify';
-import { ApiExcludeEndpoint } from '@nestjs/swagger';
 import type { FastifyRequest } from 'fastify';
 import { FORM, type FormKind } from './form-body.ts';
+import { describeRoute } from './metadata.ts';
 
 /** Browsers name `text/html`; curl, scripts and feeds do not. */
 export const wantsPage = (accept: string | undefined): boolean => accept !== undefined && accept.includes('text/html');
@@ -24,10 +24,12 @@ export const representation = {
   deriveConstraint: ({ headers }: { readonly headers: { readonly accept?: string } }): string | undefined => (wantsPage(headers.accept) ? 'page' : undefined),
 };
 
+const ForBrowsers: MethodDecorator = (target, name) => describeRoute(target, name, { forBrowsers: true });
+
 /** The route answers browsers, beside the one that answers programs. */
-export const PageRoute = (path: string): MethodDecorator => applyDecorators(Get(path), RouteConstraints(PAGE), ApiExcludeEndpoint()) as MethodDecorator;
+export const PageRoute = (path: string): MethodDecorator => applyDecorators(Get(path), RouteConstraints(PAGE), ForBrowsers) as MethodDecorator;
 
 /** The route takes a page's form; `file`: one that may bring a file. */
 export const FormRoute = (path: string, kind: FormKind = 'fields'): MethodDecorator =>
-  applyDecorators(Post(path), RouteConstraints(PAGE), RouteConfig({ [FORM]: kind }), ApiExcludeEndpoint()) as MethodDecorator;
+  applyDecorators(Post(path), RouteConstraints(PAGE), RouteConfig({ [FORM]: kind }), ForBrowsers) as MethodDecorator;
 

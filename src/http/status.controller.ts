@@ -1,9 +1,8 @@
 // Health for whoever runs the service, metrics for Prometheus, and the document that describes it all.
 import { Controller, Get, Header, HttpCode, Res } from '@nestjs/common';
-import { ApiServiceUnavailableResponse } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { Public } from './access.ts';
-import { Answers, Describes } from './describe.ts';
+import { AlsoAnswers, Answers, Describes } from './describe.ts';
 import { Metrics } from './metrics.ts';
 import { ApiDocument } from './api-document.ts';
 import { Readiness, type ReadinessReport } from './readiness.ts';
@@ -49,7 +48,7 @@ export class StatusController {
   @Get('health/ready')
   @Describes('Whether the service may be asked', 'Answers 503 with the same report when it may not.')
   @Answers(REPORT)
-  @ApiServiceUnavailableResponse({ description: 'It may not: the report says why.', schema: REPORT as object })
+  @AlsoAnswers(503, 'It may not: the report says why.')
   ready(@Res({ passthrough: true }) reply: FastifyReply): ReadinessReport {
     const report = this.readiness.report();
     void reply.header('cache-control', 'no-store').code(report.ready ? 200 : 503);

@@ -1,6 +1,6 @@
 // Routes of the founding: the community, its charter, its founders' invitations.
 import { Controller, Get, Post } from '@nestjs/common';
-import { PickType } from '@nestjs/swagger';
+import { PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
 import { IsArray, ValidateNested } from 'class-validator';
 import {

@@ -1,6 +1,6 @@
 // Routes of lots: taking in, offering and answering, and what there is of each material.
 import { Controller, Get, Post } from '@nestjs/common';
-import { OmitType } from '@nestjs/swagger';
+import { OmitType } from '@nestjs/mapped-types';
 import { IsUUID, Matches } from 'class-validator';
 import type { Viewer } from '../../community/index.ts';
 import {

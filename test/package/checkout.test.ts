@@ -1,0 +1,83 @@
+// Setting up and building, tried on a miniature checkout.
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+
+let checkout: string;
+beforeEach(() => {
+  checkout = mkdtempSync(join(tmpdir(), 'checkout-'));
+  for (const path of ['scripts', '.swcrc', 'package.json']) cpSync(join(root, path), join(checkout, path), { recursive: true });
+});
+afterEach(() => rmSync(checkout, { recursive: true }));
+
+function write(path: string, text = ''): void {
+  mkdirSync(dirname(join(checkout, path)), { recursive: true });
+  writeFileSync(join(checkout, path), text, { mode: 0o755 });
+}
+const read = (path: string): string => readFileSync(join(checkout, path), 'utf8');
+const leftovers = (): string[] => readdirSync(checkout).filter((name) => name.startsWith('.staging'));
+const run = (script: string, ...args: string[]) => spawnSync(process.execPath, [`scripts/${script}.mjs`, ...args], {
+  cwd: checkout, encoding: 'utf8', env: { ...process.env, PATH: `${checkout}/tools:${process.env['PATH']}` },
+});
+
+describe('setup', () => {
+  beforeEach(() => {
+    const version = '1.0.0';
+    const packages = { 'node_modules/node': { version }, 'node_modules/jest': { version, dev: true }, 'node_modules/mac': { version, optional: true } };
+    write('package-lock.json', JSON.stringify({ packages }));
+    write('node_modules/node/bin/node');
+    write('node_modules/node/package.json', JSON.stringify({ version }));
+    // This npm prints what it was asked to install, and fails.
+    write('tools/npm', '#!/bin/sh\ncat package.json; exit 1');
+  });
+
+  test('does nothing when all that is needed is there, whatever else is', () => {
+    write('node_modules/extra/package.json', '{}');
+    expect(run('setup', '--lean')).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  test('installs the test tools when they are needed', () => {
+    expect(run('setup').stderr).toContain('"jest"');
+  });
+
+  test('installs again when a version differs, without the test tools', () => {
+    write('node_modules/node/package.json', '{"version":"0.9.0"}');
+    const { stderr } = run('setup', '--lean');
+    expect(stderr).toContain('"fastify"');
+    expect(stderr).not.toContain('"jest"');
+  });
+
+  test('changes nothing when npm fails', () => {
+    expect(run('setup')).toMatchObject({ status: 1, stderr: expect.stringContaining('The installation failed') });
+    expect(read('node_modules/node/package.json')).toContain('1.0.0');
+    expect(leftovers()).toEqual([]);
+  });
+});
+
+describe('a build', () => {
+  beforeEach(() => {
+    symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'));
+    for (const file of ['pages/assets/style.css', 'pages/assets/icon.svg', 'pages/browser/a.island.ts', 'http/api-reference.css']) write(`src/${file}`);
+    write('dist/cli.js', 'before');
+  });
+
+  test('replaces the previous one, and drops files whose source is gone', () => {
+    write('dist/gone.js');
+    write('src/cli.ts', 'export const after: number = 1;');
+    expect(run('build').status).toBe(0);
+    expect(read('dist/cli.js')).toContain('after = 1');
+    expect(existsSync(join(checkout, 'dist/gone.js'))).toBe(false);
+  });
+
+  test('that fails leaves the previous one in place', () => {
+    write('src/cli.ts', 'export const = ;');
+    expect(run('build')).toMatchObject({ status: 1, stderr: expect.stringContaining('cli.ts') });
+    expect(read('dist/cli.js')).toBe('before');
+    expect(leftovers()).toEqual([]);
+  });
+});
