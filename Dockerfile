@@ -2,11 +2,12 @@
 FROM node:24-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json ./
-RUN npm install --no-save --no-audit --no-fund
-COPY tsconfig.json nest-cli.json .swcrc ./
+COPY scripts/setup.mjs ./scripts/
+RUN node scripts/setup.mjs --lean
+COPY tsconfig.json .swcrc ./
 COPY scripts ./scripts
 COPY src ./src
-RUN node scripts/build.mjs && npm prune --omit=dev
+RUN node scripts/build.mjs && npm prune --omit=dev --ignore-scripts --no-audit
 
 FROM node:24-bookworm-slim
 WORKDIR /app
@@ -15,12 +16,14 @@ COPY --from=build /app/package.json ./
 COPY --from=build /app/node_modules ./node_modules
 COPY --from=build /app/dist ./dist
 COPY bin ./bin
+COPY scripts/health-check.mjs ./scripts/
 COPY story ./story
 RUN mkdir -p /data /shared && chown node:node /data /shared
 USER node
 VOLUME /data
 EXPOSE 2147
+# Process 1 is the service: its flags and the environment say where it listens.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=30s \
-  CMD ["/app/node_modules/.bin/node", "-e", "fetch('http://127.0.0.1:2147/health/ready').then((r) => process.exit(r.ok ? 0 : 1), () => process.exit(1))"]
+  CMD xargs -0 /app/node_modules/.bin/node /app/scripts/health-check.mjs < /proc/1/cmdline || exit 1
 ENTRYPOINT ["/app/bin/biolithic"]
 CMD ["start"]
