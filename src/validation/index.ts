@@ -16,6 +16,10 @@ export const Optional = (): PropertyDecorator => ValidateIf((_, value) => value 
 export const IsText = (most: number): PropertyDecorator =>
   all(IsString(), Length(1, most), Matches(/\S/, { message: '$property must not be blank' }));
 
+/** A code as it is pasted or printed: spaces, line ends and invisible characters are no part of it. */
+export const WithoutSpaces = (): PropertyDecorator =>
+  Transform(({ value }: { readonly value: unknown }) => (typeof value === 'string' ? value.replaceAll(/[\s\p{Cf}]/gu, '') : value));
+
 /** Instants are compared as texts, which sort by time from the year 0 to the year 9999 in UTC. */
 const inOrder = (text: unknown): boolean => typeof text === 'string' && INSTANT.test(text) && /^\d{4}-/.test(instantOf(msOf(text)));
 

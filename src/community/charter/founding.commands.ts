@@ -10,6 +10,7 @@ export class FoundCommunity {
 
   /** IANA time zone in which deadlines are shown. */
   @IsTimeZone()
+  @Matches(/^[A-Za-z]/, { message: 'timeZone must be a name such as Europe/Berlin: an offset does not follow summer time' })
   readonly timeZone!: string;
 
   /** Language of the charter, such as `de` or `pt-BR`. */

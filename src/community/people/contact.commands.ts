@@ -1,7 +1,7 @@
 // Commands on the own contact.
 import { ArrayUnique, IsArray, IsEmail, IsIn, Matches, MaxLength } from 'class-validator';
 import { Personal } from '../../runtime/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Optional, WithoutSpaces } from '../../validation/index.ts';
 import { NOTICE_LANGUAGES, OPTIONAL_NOTICES, type NoticeLanguage, type OptionalNotice } from './contact.ts';
 
 export class EnterContact {
@@ -14,7 +14,8 @@ export class EnterContact {
 
 export class ConfirmContact {
   /** As it was sent to the address. */
-  @Matches(/^[0-9a-fA-F]{12}$/)
+  @Matches(/^[0-9a-fA-F]{12}$/, { message: 'code must be the twelve letters and digits that were sent to the address' })
+  @WithoutSpaces()
   readonly code!: string;
 }
 

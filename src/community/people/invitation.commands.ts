@@ -3,7 +3,7 @@ import { ArrayNotEmpty, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'cl
 import { derivedId } from '../../kernel/index.ts';
 import { Personal } from '../../runtime/index.ts';
 import { SCOPES, type Scope } from '../parties/party.ts';
-import { IsInstant, IsText, Optional } from '../../validation/index.ts';
+import { IsInstant, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
 
 export class InviteMember {
   /** For a poster: its code lets anybody apply, for a year, until it is revoked. */
@@ -41,6 +41,7 @@ export class ReadInvitation {
 
   /** What came with the invitation. */
   @IsText(100)
+  @WithoutSpaces()
   readonly code!: string;
 }
 
@@ -50,6 +51,7 @@ export class AcceptInvitation {
 
   /** What came with the invitation. */
   @IsText(100)
+  @WithoutSpaces()
   readonly code!: string;
 
   /** Name of who accepts. */

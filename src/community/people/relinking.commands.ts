@@ -1,6 +1,6 @@
 // Commands by which a person who has lost the own identity is known by another one.
 import { IsBoolean, IsString, IsUUID, Length } from 'class-validator';
-import { Optional } from '../../validation/index.ts';
+import { Optional, WithoutSpaces } from '../../validation/index.ts';
 
 class OnPerson {
   @IsUUID()
@@ -19,6 +19,7 @@ export class ClaimPerson extends OnPerson {
   /** As it was told by the steward, or stands in the letter. */
   @IsString()
   @Length(16, 43)
+  @WithoutSpaces()
   readonly code!: string;
 }
 

@@ -1,6 +1,6 @@
 // Commands on the browsers that somebody is signed in with.
 import { IsISO8601, IsUUID, Matches } from 'class-validator';
-import { IsText, Optional } from '../../validation/index.ts';
+import { IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
 
 export class SignIn {
   @IsUUID()
@@ -21,7 +21,8 @@ export class SignInByLink extends SignIn {
   readonly until!: string;
 
   /** Proves the link. */
-  @Matches(/^[A-Za-z0-9_-]{43}$/)
+  @Matches(/^[A-Za-z0-9_-]{43}$/, { message: 'code must be the 43 characters at the end of the link' })
+  @WithoutSpaces()
   readonly code!: string;
 }
 

@@ -1,9 +1,24 @@
 // Commands of the catalogue of materials.
-import { Matches } from 'class-validator';
-import { IsText, Optional } from '../../validation/index.ts';
+import { Matches, ValidateBy } from 'class-validator';
+import { IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
 
 /** Lower-case letters, digits and hyphens: two spellings can never be two materials. */
 export const MATERIAL_CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
+
+const WASTE_CODE = /^(0[1-9]|1[0-9]|20) ?[0-9]{2} ?[0-9]{2} ?\*?$/;
+
+const hazardIsMarked = {
+  validate: (code: string) => !HAZARDOUS_WASTE.has(code),
+  defaultMessage: () => 'the list of waste marks $value as hazardous: write $value*, or choose the code for the non-hazardous kind',
+};
+
+/** Taken as the list prints it, `17 05 03*`, and kept without spaces. */
+export const IsWasteCode = (): PropertyDecorator => (target, property) => {
+  WithoutSpaces()(target, property);
+  Matches(WASTE_CODE, { message: '$property must be six digits of the list of waste, with * where hazardous' })(target, property);
+  ValidateBy({ name: 'hazardIsMarked', validator: hazardIsMarked })(target, property);
+};
 
 export class RegisterMaterial {
   /** The catalogue's code: `pet-flakes`. */
@@ -13,9 +28,9 @@ export class RegisterMaterial {
   @IsText(200)
   readonly name!: string;
 
-  /** Code of the European list of waste: chapter 01 to 20, six digits without spaces, `*` where it is hazardous. */
+  /** Code of the European list of waste: chapter 01 to 20, six digits with or without spaces, `*` where it is hazardous. */
   @Optional()
-  @Matches(/^(0[1-9]|1[0-9]|20)[0-9]{4}\*?$/, { message: 'wasteCode must be six digits of the list of waste, with * where hazardous' })
+  @IsWasteCode()
   readonly wasteCode?: string;
 
   /** For what is no waste any more, or never was. */

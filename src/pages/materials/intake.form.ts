@@ -1,7 +1,7 @@
 // What comes in, as its page sends it.
 import { hash } from 'node:crypto';
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { RegisterLot, RegisterMaterial } from '../../custody/commands/index.ts';
+import { IsWasteCode, RegisterLot, RegisterMaterial } from '../../custody/commands/index.ts';
 import { IsText, Optional } from '../../validation/index.ts';
 import { codeOf } from '../kit/code.ts';
 
@@ -42,11 +42,11 @@ export class FilledMaterial {
   readonly name!: string;
 
   @Optional()
-  @Matches(/^ *(0[1-9]|1\d|20) ?\d{2} ?\d{2} ?\*? *$/)
+  @IsWasteCode()
   readonly wasteCode?: string;
 }
 
 export function materialOf({ name, wasteCode }: FilledMaterial): RegisterMaterial {
-  const is = wasteCode === undefined ? { productClass: 'product' } : { wasteCode: wasteCode.replaceAll(' ', '') };
+  const is = wasteCode === undefined ? { productClass: 'product' } : { wasteCode };
   return Object.assign(new RegisterMaterial(), { material: codeOf(name) || `material-${hash('sha256', name).slice(0, 8)}`, name, ...is });
 }

@@ -51,7 +51,7 @@ export function NewMaterialPage({ visit }: { readonly visit: Visit }) {
       <Mend visit={visit} labels={{ name: words.name, wasteCode: words.wasteCode }} />
       <PostForm action="/materials" class="proposing">
         <Field visit={visit} name="name" label={words.name} required maxLength={200} autocomplete="off" />
-        <Field visit={visit} name="wasteCode" label={words.wasteCode} hint={words.wasteCodeHint} inputMode="numeric" autocomplete="off" />
+        <Field visit={visit} name="wasteCode" label={words.wasteCode} hint={words.wasteCodeHint} autocomplete="off" />
         <div class="acts"><button class="btn">{words.enter}</button></div>
       </PostForm>
     </>

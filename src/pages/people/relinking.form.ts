@@ -1,6 +1,6 @@
 // What the device of somebody brings who has lost all others: the code of the link, or nothing once they were recognised there.
 import { IsString, IsUUID, Length } from 'class-validator';
-import { Optional } from '../../validation/index.ts';
+import { Optional, WithoutSpaces } from '../../validation/index.ts';
 
 export class ComeBack {
   @IsUUID()
@@ -9,5 +9,6 @@ export class ComeBack {
   @Optional()
   @IsString()
   @Length(43, 43)
+  @WithoutSpaces()
   readonly code?: string;
 }

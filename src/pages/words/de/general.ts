@@ -70,6 +70,7 @@ export const refused: Words['refused'] = {
 export const faults: Words['faults'] = {
   missing: 'Füllen Sie das aus.',
   isLength: 'Das ist zu kurz oder zu lang.',
+  hazardIsMarked: 'Dieser Schlüssel steht für gefährlichen Abfall. Ergänzen Sie das *, oder wählen Sie den Schlüssel der ungefährlichen Art.',
   maxLength: 'Das ist zu lang.',
   matches: 'Das ist nicht so geschrieben, wie es sein muss.',
   isIn: 'Wählen Sie eines davon.',

@@ -77,6 +77,7 @@ export const refused = {
 export const faults: Readonly<Record<string, string>> = {
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',
+  hazardIsMarked: 'This code stands for hazardous waste. Add the * after it, or choose the code for the non-hazardous kind.',
   maxLength: 'This is too long.',
   matches: 'This is not written as it should be.',
   isIn: 'Choose one of these.',
