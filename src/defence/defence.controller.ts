@@ -32,6 +32,7 @@ import type { DecidingBarrier, DecidingClause } from './attempt.ts';
 import { CALLED, deniedOffers, evidenceOnFile, refusedRequest, refusedRequests, sabotageReport, sabotageReports } from './defence-log.queries.ts';
 import { defenceLog } from './defence-log.view.ts';
 import { FileEvidence } from './evidence.commands.ts';
+import { downloadOf } from './evidence-types.ts';
 import { receiveEvidence } from './evidence-upload.ts';
 import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
 import { CorroborateSabotage, ReportSabotage } from './sabotage.commands.ts';
@@ -157,8 +158,7 @@ export class EvidenceController {
     const stored = await this.blobs.get(hash);
     if (!stored) throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 60 });
     void reply.header('biolithic-position', String(position));
-    // As a download: what somebody filed is never shown as a page of this service.
-    return new StreamableFile(stored.content, { type: mediaType, length: stored.size, disposition: `attachment; filename="${hash}"` });
+    return new StreamableFile(stored.content, { ...downloadOf(hash, mediaType), length: stored.size });
   }
 
   /** Read from the log, so that it is there even while views lag. */

@@ -1,7 +1,8 @@
 // Evidence on its way in: streamed to the blobs, bounded, and named by what it is.
 import { PassThrough, type Readable } from 'node:stream';
 import type { Blobs, StoredBlob } from '../runtime/index.ts';
-import { evidenceRejections, isEvidenceType } from './evidence.ts';
+import { isEvidenceType } from './evidence-types.ts';
+import { evidenceRejections } from './evidence.ts';
 
 /** What a disk that is full, gone or not writable says. */
 const STORE_FAILED = new Set(['ENOSPC', 'EDQUOT', 'EFBIG', 'EROFS', 'EACCES', 'EPERM', 'ENOENT', 'EIO', 'EMFILE', 'ENFILE']);

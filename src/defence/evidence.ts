@@ -11,6 +11,7 @@ import {
   type Event,
   type Recorded,
 } from '../kernel/index.ts';
+import { isEvidenceType } from './evidence-types.ts';
 import type { FileEvidence } from './evidence.commands.ts';
 
 /** SHA-256 of the file's bytes, 64 hexadecimal digits. */
@@ -39,27 +40,12 @@ export type Evidence = { readonly status: 'absent' } | { readonly status: 'filed
 export const evidenceRejections = defineRejections({
   MayNotFileEvidence: [403, 'the caller is no member', 'Evidence is filed by members in good standing.'],
   EvidenceAlreadyFiled: [409, 'the file is on record already', 'A file is filed once, under the hash of its content, whoever brings it again.'],
-  MediaTypeNotTaken: [415, 'evidence of this media type is not taken', 'Evidence is pictures, sound, film, documents and plain text: what can be kept and shown as it is.'],
+  MediaTypeNotTaken: [415, 'the Content-Type is not that of a file', 'Send the file with its own media type, such as image/jpeg, or as application/octet-stream.'],
   EvidenceNotFiled: [422, 'evidence that is named is not on record', 'Evidence is filed first, and named by the hash of its content.'],
   EvidenceEmpty: [422, 'the file is empty', 'Evidence shows something.'],
   EvidenceIncomplete: [400, 'the file ended before it was whole', 'A file is filed whole or not at all.'],
   EvidenceStoreUnavailable: [503, 'evidence cannot be stored or read now', 'Nothing is on record as filed that is not kept.'],
 });
-
-/** What can be kept and shown as it is; nothing that a browser would run. */
-export const EVIDENCE_TYPES = [
-  'image/jpeg',
-  'image/png',
-  'image/webp',
-  'audio/mpeg',
-  'audio/ogg',
-  'video/mp4',
-  'video/webm',
-  'application/pdf',
-  'text/plain',
-] as const;
-
-export const isEvidenceType = (mediaType: string): boolean => (EVIDENCE_TYPES as readonly string[]).includes(mediaType);
 
 interface FilingContext extends Act {
   readonly membership: Membership;

@@ -3,5 +3,6 @@ export * from './attempt.ts';
 export * from './attempts-counted.ts';
 export * from './defence-log.queries.ts';
 export * from './defence-log.view.ts';
+export * from './evidence-types.ts';
 export * from './evidence.ts';
 export * from './sabotage.ts';

@@ -216,8 +216,8 @@ inBrowser('the example', (browser) => {
       await page.getByRole('link', { name: 'Report sabotage' }).click();
       await page.getByLabel('Where?').selectOption('Bioreactor Three');
       await page.getByLabel('What happened?').fill('The valve was cut, and the floor is wet.');
-      await page.getByLabel('A photo, if you have one').setInputFiles(PHOTO);
-      await page.getByText('The photo is added.').waitFor();
+      await page.getByLabel('A photo, film, recording or document, if you have one').setInputFiles(PHOTO);
+      await page.getByText('The file is added.').waitFor();
       expect(await barriers(page)).toEqual([]);
       await page.getByRole('button', { name: 'Report it' }).click();
       await page.getByText('You reported this.').waitFor();

@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { evidence, EVIDENCE_TYPES, isEvidenceType } from '../../src/defence/index.ts';
+import { evidence, isPictureType } from '../../src/defence/index.ts';
 import { membership } from '../../src/community/index.ts';
 import { folded, given } from '../support/given.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
@@ -25,15 +25,12 @@ describe('a filing', () => {
     const applicant = { membership: folded(membership, { type: 'MembershipApplied', data: { person: 'apollo', invitation: 'i' } }) };
     given(evidence, applicant).when('FileEvidence', file).thenRefused('MayNotFileEvidence');
     given(evidence, member).when('FileEvidence', { ...file, size: 0 }).thenRefused('EvidenceEmpty');
-    given(evidence, member).when('FileEvidence', { ...file, mediaType: 'text/html' }).thenRefused('MediaTypeNotTaken', { mediaType: 'text/html' });
+    given(evidence, member).when('FileEvidence', { ...file, mediaType: 'photo' }).thenRefused('MediaTypeNotTaken', { mediaType: 'photo' });
     given(evidence, member, filed).when('FileEvidence', file, { actor: 'another' }).thenRefused('EvidenceAlreadyFiled', { hash: file.hash });
   });
 
-  test('is of nothing that a browser would run', () => {
-    for (const active of ['text/html', 'image/svg+xml', 'application/xhtml+xml', 'text/xml', 'application/javascript', 'text/javascript', 'application/json']) {
-      expect(isEvidenceType(active)).toBe(false);
-    }
-    for (const kept of EVIDENCE_TYPES) expect(isEvidenceType(kept)).toBe(true);
+  test('is shown as a picture only where every browser can show it, and runs nothing', () => {
+    expect(['image/jpeg', 'image/heic', 'image/tiff', 'image/svg+xml', 'video/mp4'].filter(isPictureType)).toEqual(['image/jpeg']);
   });
 });
 
@@ -87,7 +84,7 @@ describe('over HTTP', () => {
     const found = await read(body.hash, town.oren.token, `?waitFor=${body.position}`);
     expect(Buffer.from(await found.arrayBuffer())).toEqual(bytes);
     expect(Object.fromEntries(found.headers)).toMatchObject({
-      'content-type': 'image/jpeg', 'content-length': '50000', 'content-disposition': `attachment; filename="${body.hash}"`,
+      'content-type': 'image/jpeg', 'content-length': '50000', 'content-disposition': `attachment; filename="${body.hash}.jpg"`,
       'x-content-type-options': 'nosniff',
     });
   });
@@ -121,12 +118,33 @@ describe('over HTTP', () => {
     const before = kept();
     expect(await file(content(LIMIT + 1))).toMatchObject({ status: 413, body: { name: 'TooLarge', details: { limit: LIMIT } } });
     expect(await file(content(LIMIT * 8))).toMatchObject({ status: 413 });
-    expect(await file(content(), { type: 'text/html' })).toMatchObject({ status: 415, body: { name: 'MediaTypeNotTaken' } });
+    expect(await file(content(), { type: 'application/x-www-form-urlencoded' })).toMatchObject({ status: 415, body: { name: 'MediaTypeNotTaken' } });
     expect(kept()).toEqual(before);
   });
 
-  test('types that are not taken are refused, and a file without one', async () => {
-    for (const type of ['text/html', 'image/svg+xml', 'application/octet-stream', 'application/zip', 'image/png, text/html', '']) {
+  const BYTES = 'application/octet-stream';
+  test.each<{ type: string; ending: string; servedAs?: string }>([
+    { type: 'image/heic', ending: 'heic' },
+    { type: 'video/quicktime', ending: 'mov' },
+    { type: 'audio/x-m4a', ending: 'm4a' },
+    { type: 'text/csv', ending: 'csv' },
+    { type: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet', ending: 'xlsx' },
+    { type: 'application/vnd.oasis.opendocument.spreadsheet', ending: 'ods' },
+    { type: 'text/html', ending: 'html', servedAs: BYTES },
+    { type: 'image/svg+xml', ending: 'svg', servedAs: BYTES },
+    { type: 'text/javascript', ending: 'bin', servedAs: BYTES },
+    { type: '', ending: 'bin', servedAs: BYTES },
+  ])('a file of type "$type" is kept as it is, and its download ends in $ending', async ({ type, ending, servedAs = type }) => {
+    const bytes = content();
+    const { body } = await file(bytes, { type });
+    const found = await read(body.hash, mira.token, `?waitFor=${body.position}`);
+    expect(Buffer.from(await found.arrayBuffer())).toEqual(bytes);
+    expect(found.headers.get('content-type')).toBe(servedAs);
+    expect(found.headers.get('content-disposition')).toBe(`attachment; filename="${body.hash}.${ending}"`);
+  });
+
+  test('a form, a JSON body and a malformed type are refused', async () => {
+    for (const type of ['multipart/form-data; boundary=x', 'image/png, text/html', `image/${'x'.repeat(100)}`]) {
       expect(await file(content(), { type })).toMatchObject({ status: 415 });
     }
     expect(await file(Buffer.from('{"a":1}'), { type: 'application/json' })).toMatchObject({ status: 415 });

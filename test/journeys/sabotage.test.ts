@@ -27,10 +27,10 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given something that was seen', () => {
-  test('when the file is empty, too large, or something that would run, then it is not taken', async () => {
+  test('when the file is empty, too large, or sent as a form, then it is not taken', async () => {
     expect(told(await mara.brings('', 'text/plain'))).toBe('422 EvidenceEmpty');
     expect(told(await mara.brings('x'.repeat(1025), 'text/plain'))).toBe('413 TooLarge');
-    expect(told(await mara.brings('<script>alert(1)</script>', 'text/html'))).toBe('415 MediaTypeNotTaken');
+    expect(told(await mara.brings('seen=true', 'application/x-www-form-urlencoded'))).toBe('415 MediaTypeNotTaken');
     expect(told(await mara.brings('{"seen":true}', 'application/json'))).toBe('415 UnsupportedMediaType');
     expect(told(await warden.brings(NOTE, 'text/plain'))).toBe('403 MayNotFileEvidence');
   });
@@ -44,7 +44,7 @@ describe('given something that was seen', () => {
   test('then members can fetch it, as a download, and others cannot', async () => {
     const head = await commons.place.head();
     const fetched = await nils.reads(`/evidence/${hashOf(NOTE)}`, head);
-    expect([fetched.text, fetched.headers['content-disposition']]).toEqual([NOTE, `attachment; filename="${hashOf(NOTE)}"`]);
+    expect([fetched.text, fetched.headers['content-disposition']]).toEqual([NOTE, `attachment; filename="${hashOf(NOTE)}.txt"`]);
     expect(told(await warden.reads(`/evidence/${hashOf(NOTE)}`, head))).toBe('404 NotFound');
   });
 });

@@ -1,8 +1,8 @@
-import type { EvidenceRow, SabotageReport } from '../../defence/index.ts';
+import { isPictureType, type EvidenceRow, type SabotageReport } from '../../defence/index.ts';
 import { Field, Mend, PostForm } from '../kit/form.tsx';
 import { Phrase } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
-import { isPicture, type NoWitness } from './report.ts';
+import { type NoWitness } from './report.ts';
 
 export interface ReportSeen {
   readonly report: SabotageReport;
@@ -20,7 +20,7 @@ function Evidence({ visit, evidence }: { readonly visit: Visit; readonly evidenc
       <ul class="evidence">
         {evidence.map((file, i) => (
           <li>
-            {isPicture(file) && <a href={`/evidence/${file.key}`}><img src={`/evidence/${file.key}`} alt={defence.picture(i + 1)} loading="lazy" /></a>}
+            {isPictureType(file.mediaType) && <a href={`/evidence/${file.key}`}><img src={`/evidence/${file.key}`} alt={defence.picture(i + 1)} loading="lazy" /></a>}
             <a href={`/evidence/${file.key}`}>{defence.file(file.mediaType, say.number(Math.max(1, Math.round(file.size / 1000))))}</a>
             <span class="soft">{defence.filedBy(visit.name(file.by), say.dayAndTime(file.filedAt))}</span>
           </li>

@@ -16,5 +16,3 @@ export function witnessOf({ viewer, isPast }: Pick<Visit, 'viewer' | 'isPast'>, 
 /** Files as they are on record, in the report's order. */
 export const evidenceOf = ({ evidence }: Pick<DefenceTables, 'evidence'>, { evidence: hashes }: SabotageReport): readonly EvidenceRow[] =>
   (hashes as readonly string[]).flatMap((hash) => evidence.get(hash) ?? []);
-
-export const isPicture = ({ mediaType }: Pick<EvidenceRow, 'mediaType'>): boolean => mediaType.startsWith('image/');

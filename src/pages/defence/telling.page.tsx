@@ -1,3 +1,4 @@
+import { EVIDENCE_TYPE_BY_ENDING } from '../../defence/index.ts';
 import { Field, Mend, PostForm, Select } from '../kit/form.tsx';
 import type { Named } from '../kit/members.ts';
 import type { Visit } from '../visit.ts';
@@ -17,7 +18,7 @@ export function TellingPage({ visit, facilities }: { readonly visit: Visit; read
             <Field visit={visit} name="statement" label={words.what} hint={words.whatHint} rows={4} required maxLength={10_000} />
             <div class="field" data-photo data-sending={words.sending} data-added={words.added} data-failed={words.failed} hidden>
               <label for="photo">{words.photo}</label>
-              <input class="f" id="photo" type="file" accept="image/jpeg,image/png" aria-describedby="photo-state" />
+              <input class="f" id="photo" type="file" data-types={JSON.stringify(EVIDENCE_TYPE_BY_ENDING)} aria-describedby="photo-state" />
               <p id="photo-state" role="status" />
             </div>
             <div class="acts"><button class="btn">{words.act}</button></div>
