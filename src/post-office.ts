@@ -5,7 +5,7 @@ import type { Journal } from './http/opening/index.ts';
 import type { Instant } from './kernel/index.ts';
 import { Postman, telling } from './notices/index.ts';
 import { catalogue } from './registry.ts';
-import { ObligationsRunner, openMail, type ClockWatch, type CommandExecutor, type Process } from './runtime/index.ts';
+import { ObligationsRunner, openMail, unknownMailOptions, type ClockWatch, type CommandExecutor, type Process } from './runtime/index.ts';
 import type { Stores } from './stores.ts';
 
 /** What is due on a clock that moves only when told. */
@@ -34,6 +34,9 @@ interface Parts extends Pick<Stores, 'log' | 'views' | 'secrets' | 'clock'> {
 
 export function openPostOffice({ config, log, views, secrets, clock, clockWatch, executor, journal, site, written, run }: Parts): PostOffice {
   const mail = openMail(config.mail);
+  for (const option of unknownMailOptions(config.mail)) {
+    journal.warn({ option }, 'an option of the mail URL is ignored: it takes from=ADDRESS and certificate=self-signed');
+  }
   const postman = new Postman({
     executor, views, log, secrets, mail, clock, site, written,
     // A local log has one process that writes.

@@ -21,6 +21,12 @@ export const TakesFile = (): MethodDecorator =>
     describeRoute(target, name, { takesFile: true });
   }) as MethodDecorator);
 
+/** Key in Fastify's route config that lets a multipart form through as well. */
+export const ANY_FORM = 'anyForm';
+
+/** The route does not read its body, so a form in either encoding will do. */
+export const IgnoresBody = (): MethodDecorator => applyDecorators(TakesFile(), RouteConfig({ [FILE]: true, [ANY_FORM]: true }));
+
 /** The file can be sent as a dry run: the route itself sees to it that nothing is done. */
 export const TriesFile = (): MethodDecorator => (target, name) => describeRoute(target, name, { triesFile: true });
 

@@ -2,6 +2,7 @@
 import { Readable } from 'node:stream';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isForbiddenName, takesFile } from './body.ts';
+import { ANY_FORM } from './file-content.ts';
 import { edgeRejections } from './rejections.ts';
 
 /** Key in Fastify's route config that lets a form through. */
@@ -90,7 +91,7 @@ export function parseForms(server: FastifyInstance): void {
   });
   // It is read by `form-file.ts`, behind the guard: nobody else has the service take in files.
   server.addContentTypeParser('multipart/form-data', (request, payload, done) => {
-    if (formOf(request) === 'file') done(null, payload);
+    if (formOf(request) === 'file' || ANY_FORM in request.routeOptions.config) done(null, payload);
     else done(edgeRejections.UnsupportedMediaType());
   });
 }

@@ -74,7 +74,7 @@ export { Disclosures } from './disclosures.ts';
 export { domainRoom, Room, roomsOf } from './domain-room.ts';
 export { Errands, type Errand } from './errands.ts';
 export { ReadsForm, SentFile } from './form-file.ts';
-export { FileContent, TakesFile, TriesFile } from './file-content.ts';
+export { FileContent, IgnoresBody, TakesFile, TriesFile } from './file-content.ts';
 export { hourly, HourlyLimits } from './hourly-limits.ts';
 export { LocalIssuer, type MintedToken } from './local-issuer.ts';
 export { issuerRejections, OpenIdIssuer } from './openid-issuer.ts';

@@ -26,6 +26,8 @@ export class RecordReturn {
   readonly person!: string;
   readonly contact!: string;
   readonly cause!: string;
+  /** Whether the cause proves that there is no such mailbox. */
+  readonly isGone!: boolean;
 }
 
 export class ReturnLetter {

@@ -108,12 +108,12 @@ export const returning = decider<NoticeEvent, boolean>()({
   initial: false,
   decide: {
     /** `contact`: of whom the letter was for. */
-    RecordReturn({ notice, kind, subject, person, contact: to, cause }: RecordReturn, isKnown, { contact }: { readonly contact: Contact } & Act): Decision<NoticeEvent> {
+    RecordReturn({ notice, kind, subject, person, contact: to, cause, isGone }: RecordReturn, isKnown, { contact }: { readonly contact: Contact } & Act): Decision<NoticeEvent> {
       if (isKnown || contact.inUse !== to) return refuse(returnRejections.ReturnedBefore());
-      return accept({ type: 'NoticeFailed', data: { notice, kind, subject, person, cause, contact: to } });
+      return accept({ type: 'NoticeFailed', data: { notice, kind, subject, person, cause, ...(isGone ? { contact: to } : {}) } });
     },
   },
-  evolve: () => true,
+  evolve: (isKnown, { type, data }) => isKnown || (type === 'NoticeFailed' && data.contact !== undefined),
 });
 
 /** Of several replicas one sends at a time. */

@@ -6,6 +6,7 @@ import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '..
 import {
   Acting, Answers, Command, Commands, Describes, Disclosures, ForOperator, ForLinkedPersons, ForRoles, Listing, LogReader, Paging, Reading, Rejects, Secrets, Viewing, Views, answer, notFound, objectOf, rowOf,
 } from '../http/index.ts';
+import { provesNoMailbox } from '../runtime/index.ts';
 import { Optional } from '../validation/index.ts';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';
 import { noticesOf, noticesOnRecord, returned, CONTACT_PROPERTIES, type MyNotices } from './notices.queries.ts';
@@ -89,12 +90,12 @@ export class NoticesController {
 
   @Post('notices/returns')
   @ForOperator()
-  @Describes('Report a letter that came back', 'It is on record as not served, its recipient sees that, and nothing more is sent to the address.')
+  @Describes('Report a letter that came back', 'It is on record as not served, and its recipient sees that. After 5.1.x or 5.2.1, nothing more is sent to the address.')
   @Rejects('ReturnedBefore', 'NotFound')
   async returned(@Command(ReturnLetter) { letter, status }: ReturnLetter, @Acting() acting: Acting) {
     const { tables } = await this.views.read(noticesView, { waitFor: this.log.head().position });
     const found = returned(tables, letter) ?? notFound('letter', letter);
-    return this.commands.run(Object.assign(new RecordReturn(), { ...found, cause: status }), acting);
+    return this.commands.run(Object.assign(new RecordReturn(), { ...found, cause: status, isGone: provesNoMailbox(status) }), acting);
   }
 
   @Get('notices')

@@ -85,7 +85,7 @@ export function needsNewCode(log: Pick<LogReader, 'readStream'>, person: string,
 export const reachNobody = (means: Means, { roles }: Viewer): boolean => means === 'file' && roles.includes('steward');
 
 /** What came back: the letter's id names its kind and the address; whom it was for, and of which notice it was, is looked up. */
-export function returned({ contact, service }: NoticesTables, id: string): Omit<RecordReturn, 'cause'> | undefined {
+export function returned({ contact, service }: NoticesTables, id: string): Omit<RecordReturn, 'cause' | 'isGone'> | undefined {
   const { letter, kind, contact: to } = partsOfLetter(id);
   const person = contact.list({ where: { contact: to }, limit: 1 }).rows[0]?.key;
   if (person === undefined) return undefined;

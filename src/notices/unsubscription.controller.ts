@@ -2,7 +2,7 @@
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import { communityShown, communityView, CONTACT_KEY, languageOf, OPTIONAL_NOTICES, type NoticeLanguage } from '../community/index.ts';
 import { ChooseNotices } from '../community/stated/index.ts';
-import { Answers, answer, Commands, Describes, FileContent, LogReader, notFound, PathId, Public, Secrets, TakesFile, Views, type Acting } from '../http/index.ts';
+import { Answers, answer, Commands, Describes, FileContent, IgnoresBody, LogReader, notFound, PathId, Public, Secrets, Views, type Acting } from '../http/index.ts';
 import { commandIdOfRequest } from '../kernel/index.ts';
 import { noticesView } from './notices.view.ts';
 import { contactOfReceipt, leavingPage } from './unsubscribing.ts';
@@ -38,7 +38,7 @@ export class UnsubscriptionController {
   @Post(':receipt')
   @HttpCode(200)
   @Public()
-  @TakesFile()
+  @IgnoresBody()
   @Describes('No more notices', 'In one click, also by mail programs (RFC 8058); the body does not matter. What the validity of something hangs on still comes.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async leave(@PathId('receipt') receipt: string, @FileContent() { content }: FileContent) {

@@ -2,7 +2,7 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { MailUnavailable, type Delivery, type Letter, type Mail } from './mail.ts';
+import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail } from './mail.ts';
 
 /** Connections to a server at a time. */
 const CONNECTIONS = 5;
@@ -40,6 +40,12 @@ export function openMail(url: URL): Mail {
   return url.protocol === 'file:' ? new MailDirectory(fileURLToPath(new URL(url.pathname, 'file://')), from) : new SmtpMail(url, from);
 }
 
+const allowsSelfSigned = (url: URL): boolean => url.searchParams.get('certificate') === 'self-signed';
+
+/** The names of a mail URL's options that have no effect. */
+export const unknownMailOptions = (url: URL): string[] =>
+  [...new Set(url.searchParams.keys())].filter((name) => name !== 'from' && !(name === 'certificate' && allowsSelfSigned(url)));
+
 /** Each letter is a file of its id, which a mail program opens; sent again, it is the same file. */
 class MailDirectory implements Mail {
   readonly kind = 'file';
@@ -53,7 +59,7 @@ class MailDirectory implements Mail {
 
   async send(letter: Letter): Promise<Delivery> {
     const { createTransport } = await nodemailer();
-    const { message } = await createTransport({ streamTransport: true, buffer: true, newline: 'unix' }).sendMail(messageOf(letter, this.from));
+    const { message } = await createTransport({ streamTransport: true, buffer: true, newline: 'windows' }).sendMail(messageOf(letter, this.from));
     const file = join(this.directory, `${letter.id}.eml`);
     try {
       await mkdir(this.directory, { recursive: true, mode: 0o700 });
@@ -74,6 +80,7 @@ class MailDirectory implements Mail {
 }
 
 interface SmtpFailure {
+  readonly message: string;
   /** nodemailer's own: EENVELOPE, ECONNECTION, … */
   readonly code?: string;
   /** The server's: 550, … */
@@ -91,6 +98,7 @@ class SmtpMail implements Mail {
   private readonly url: URL;
   private readonly from: string;
   private transport: ReturnType<SmtpMail['connect']> | undefined;
+  private askingForUtf8: Promise<boolean> | undefined;
 
   constructor(url: URL, from: string) {
     this.url = url;
@@ -99,6 +107,7 @@ class SmtpMail implements Mail {
 
   async send(letter: Letter): Promise<Delivery> {
     try {
+      if ([letter.to, this.from].some(needsUtf8) && !(await this.offersUtf8())) return { outcome: 'deferred', cause: 'SMTPUTF8NotOffered' };
       await (await this.connected()).sendMail(messageOf(letter, this.from));
       return { outcome: 'sent' };
     } catch (error) {
@@ -120,37 +129,78 @@ class SmtpMail implements Mail {
   }
 
   private async connect() {
-    const { protocol, hostname, port, username, password } = this.url;
-    const secure = protocol === 'smtps:';
+    const { username, password } = this.url;
     const { createTransport } = await nodemailer();
     return createTransport({
+      ...connectionTo(this.url),
       pool: true,
       maxConnections: CONNECTIONS,
-      host: hostname.replace(/^\[|\]$/g, ''),
-      port: port === '' ? (secure ? 465 : 587) : Number(port),
-      secure,
-      // A password is never sent in the clear.
-      requireTLS: !secure && username !== '',
       ...(username === '' ? {} : { auth: { user: decodeURIComponent(username), pass: decodeURIComponent(password) } }),
-      connectionTimeout: CONNECTING,
-      greetingTimeout: CONNECTING,
-      dnsTimeout: CONNECTING,
-      socketTimeout: SILENCE,
     });
   }
+
+  /** Letters that leave together share one question. */
+  private offersUtf8(): Promise<boolean> {
+    return (this.askingForUtf8 ??= extensionsOf(this.url)
+      .then((extensions) => /^250[ -]SMTPUTF8\b/im.test(extensions))
+      .finally(() => (this.askingForUtf8 = undefined)));
+  }
+}
+
+function connectionTo(url: URL) {
+  const { protocol, hostname, port, username } = url;
+  const secure = protocol === 'smtps:';
+  return {
+    host: hostname.replace(/^\[|\]$/g, ''),
+    port: port === '' ? (secure ? 465 : 587) : Number(port),
+    secure,
+    // A password is never sent in the clear.
+    requireTLS: !secure && username !== '',
+    ...(allowsSelfSigned(url) ? { tls: { rejectUnauthorized: false } } : {}),
+    connectionTimeout: CONNECTING,
+    greetingTimeout: CONNECTING,
+    dnsTimeout: CONNECTING,
+    socketTimeout: SILENCE,
+  };
+}
+
+/** Only the part before the @ matters: a display name and a domain can be encoded in ASCII. */
+const needsUtf8 = (address: string): boolean => /\P{ASCII}/u.test(address.slice(address.lastIndexOf('<') + 1, address.lastIndexOf('@')));
+
+/** The server's answer to EHLO. nodemailer's pool keeps it to itself, and would send any address to any server. */
+async function extensionsOf(url: URL): Promise<string> {
+  const { default: Connection } = await import('nodemailer/lib/smtp-connection');
+  const connection = new Connection(connectionTo(url));
+  return new Promise((resolve, reject) => {
+    connection.on('error', reject).on('end', () => reject(new Error('the server closed the connection')));
+    connection.connect((error) => {
+      if (error) return reject(error);
+      resolve(connection.lastServerResponse || '');
+      connection.quit();
+    });
+  });
 }
 
 /** nodemailer's own, of what it does not even offer to a server. */
 const UNFIT = new Set(['EENVELOPE', 'EMESSAGE']);
 
-/** There is no such mailbox, or none any more (RFC 3463); without an enhanced status, what RFC 5321 says so with. Rules of the server's own are none of them, nor what it says of the sender. */
-const NO_MAILBOX = /^5\d\d 5\.(1\.(?![78]$)\d+|2\.1)$|^55[013]$/;
+/** Why a connection failed. The server's own words are left out: they may repeat an address. */
+function outageOf({ code, message, response, command }: SmtpFailure, status: string): string {
+  if (code === 'EAUTH') return `the server refused the user name or password (${status})`;
+  if (response) return `the server answered ${command === undefined || command === 'CONN' ? 'the connection' : command} with ${status}`;
+  if (/self.signed/.test(message)) return 'the certificate is self-signed; for a local server, add certificate=self-signed to the mail URL';
+  if (message.includes('wrong version number')) return 'this port does not begin with TLS; use smtp:// instead of smtps://';
+  return message;
+}
 
 /** @throws MailUnavailable where it was not about the letter */
-function deliveryOf({ code, responseCode, response, command }: SmtpFailure): Delivery {
-  if (!responseCode && UNFIT.has(code ?? '')) return { outcome: 'refused', cause: 'AddressNotUsable' };
-  if (!responseCode || !OF_THE_LETTER.has(command ?? '')) throw new MailUnavailable(responseCode ? String(responseCode) : (code ?? 'unknown'));
-  const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response ?? '')?.[1];
-  const cause = enhanced === undefined ? String(responseCode) : `${responseCode} ${enhanced}`;
-  return { outcome: NO_MAILBOX.test(cause) ? 'refused' : 'deferred', cause };
+function deliveryOf(failure: SmtpFailure): Delivery {
+  const { code = '', responseCode, response = '', command = '' } = failure;
+  if (!responseCode && UNFIT.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
+  const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
+  const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
+  if (!responseCode || !OF_THE_LETTER.has(command)) throw new MailUnavailable(outageOf(failure, cause));
+  // After DATA it is the letter that is refused, by a spam filter perhaps, whatever code comes with it.
+  const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced);
+  return { outcome: isGone ? 'refused' : 'deferred', cause };
 }

@@ -32,10 +32,13 @@ export interface Mail {
   close(): void;
 }
 
-/** The transport cannot be used: no connection, no access, no disk. Says no address and no secret. */
+/** The transport cannot be used: no connection, no access, no disk. Says no mail address and no secret. */
 export class MailUnavailable extends Error {
   constructor(cause: string) {
     super(`no mail can be sent: ${cause}`);
     this.name = 'MailUnavailable';
   }
 }
+
+/** Whether an enhanced status code (RFC 3463) proves that a mailbox is gone. 5.1.7 and 5.1.8 are about the sender's. */
+export const provesNoMailbox = (status: string): boolean => /^5\.(1\.(?![78]$)\d+|2\.1)$/.test(status);

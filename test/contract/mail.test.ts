@@ -3,8 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { openMail, type Mail } from '../../src/runtime/index.ts';
-import { smtpServer, type SmtpServer } from '../support/smtp-server.ts';
+import { openMail, unknownMailOptions, type Mail } from '../../src/runtime/index.ts';
+import { certificateFor } from '../support/certificate.ts';
+import { smtpServer, type Manners, type SmtpServer } from '../support/smtp-server.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 
 const directory = temporaryDirectory();
@@ -70,7 +71,7 @@ describe('what a server says', () => {
 
   test('of its own rules is no fault of the mailbox: it may be another answer later', async () => {
     const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}?from=town@quay.example`));
-    const answers = { '554 5.7.1 policy': 'deferred', '550 5.7.26 who sends is not known': 'deferred', '550 5.1.8 bad sender': 'deferred', '552 5.2.2 over quota': 'deferred', '554 no': 'deferred', '550 5.2.1 disabled': 'refused', '550 no such user': 'refused' };
+    const answers = { '554 5.7.1 policy': 'deferred', '550 5.7.26 who sends is not known': 'deferred', '550 5.1.8 bad sender': 'deferred', '552 5.2.2 over quota': 'deferred', '554 no': 'deferred', '550 5.2.1 disabled': 'refused', '550 no such user': 'deferred', '551 not local': 'deferred', '553 no': 'deferred' };
     for (const [said, outcome] of Object.entries(answers)) {
       server.answers.set('strict@quay.example', said);
       expect([said, await mail.send(letter({ to: 'strict@quay.example' }))]).toEqual([said, expect.objectContaining({ outcome })]);
@@ -91,4 +92,51 @@ describe('what a server says', () => {
     writeFileSync(join(directory.path, 'no-directory'), '');
     await expect(openMail(pathToFileURL(join(directory.path, 'no-directory'))).send(letter())).rejects.toMatchObject({ name: 'MailUnavailable' });
   });
+});
+
+test('every line of a file ends in CRLF', async () => {
+  await openMail(pathToFileURL(join(directory.path, 'lines'))).send(letter());
+  const lineEnds = readFileSync(join(directory.path, 'lines', 'vote-opens-1.eml'), 'utf8').match(/\r?\n/g);
+  expect(new Set(lineEnds)).toEqual(new Set(['\r\n']));
+});
+
+/** Sends one letter to a new server: what came of it, and for whom the server took it. */
+async function sendOne(manners: Manners, { to = 'mara@quay.example', scheme = 'smtp', options = '', isBusy = false } = {}) {
+  const other = await smtpServer(0, manners);
+  other.busy = isBusy;
+  const mail = openMail(new URL(`${scheme}://127.0.0.1:${other.port}?from=Mühlheim <town@quay.example>${options}`));
+  const result = await mail.send(letter({ to })).catch((error: Error) => error.message);
+  mail.close();
+  await other.close();
+  return [result, ...other.taken.map((one) => one.to)];
+}
+
+test('a refusal after DATA never proves that a mailbox is gone', async () => {
+  expect(await sendOne({ afterData: '550 5.1.1 spam' })).toEqual([{ outcome: 'deferred', cause: '550 5.1.1' }]);
+});
+
+test('an address beyond ASCII goes only to a server that offers SMTPUTF8, unless its domain alone is', async () => {
+  const to = 'jürgen@quay.example';
+  expect(await sendOne({}, { to })).toEqual([{ outcome: 'deferred', cause: 'SMTPUTF8NotOffered' }]);
+  expect(await sendOne({ offersUtf8: true }, { to })).toEqual([{ outcome: 'sent' }, to]);
+  expect(await sendOne({}, { to: 'mara@müller.example' })).toEqual([{ outcome: 'sent' }, 'mara@xn--mller-kva.example']);
+});
+
+test('a self-signed certificate is accepted only where the URL says so', async () => {
+  const local = { certificate: certificateFor('localhost') };
+  expect(await sendOne(local, { scheme: 'smtps' })).toEqual([expect.stringContaining('add certificate=self-signed')]);
+  expect(await sendOne(local, { scheme: 'smtps', options: '&certificate=self-signed' })).toEqual([{ outcome: 'sent' }, 'mara@quay.example']);
+});
+
+test('a connection that fails says why', async () => {
+  expect(await sendOne({}, { scheme: 'smtps' })).toEqual([expect.stringContaining('use smtp:// instead')]);
+  for (const to of ['mara@quay.example', 'jürgen@quay.example']) {
+    expect(await sendOne({}, { to, isBusy: true })).toEqual([expect.stringContaining('answered the connection with 421 4.3.2')]);
+  }
+});
+
+test('options of the URL that have no effect are named', () => {
+  const unknown = (options: string) => unknownMailOptions(new URL(`smtp://mail.example?from=town@quay.example&${options}`));
+  expect(unknown('certificate=self-signed')).toEqual([]);
+  expect(unknown('certificate=any&ignoreTLS=true')).toEqual(['certificate', 'ignoreTLS']);
 });

@@ -15,7 +15,7 @@ let proposal: string;
 function letters(to: string): { readonly file: string; readonly subject: string; readonly text: string }[] {
   const directory = join(commons.place.service.data, 'mail');
   return readdirSync(directory).toSorted().flatMap((file) => {
-    const raw = readFileSync(join(directory, file), 'utf8');
+    const raw = readFileSync(join(directory, file), 'utf8').replaceAll('\r\n', '\n');
     if (!raw.includes(`To: ${to}`)) return [];
     const [head = '', ...rest] = raw.split('\n\n');
     const decoded = (text: string) => text.replaceAll(/=\n/g, '').replaceAll(/(?:=[0-9A-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll('=', ''), 'hex').toString('utf8'));

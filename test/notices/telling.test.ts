@@ -39,7 +39,7 @@ describe('an address', () => {
 
   test('is given up once a letter came back, if it is still in use', () => {
     const letter = { notice: 'n', kind: 'token', subject: 's', person: NOOR, contact: CONTACT, cause: '5.1.1' } as const;
-    const report = (past: readonly NoticeEvent[], inUse = CONTACT) => given(returning, past, { contact: { inUse, off: [], entered: [] } }).when('RecordReturn', letter, { actor: 'operator' });
+    const report = (past: readonly NoticeEvent[], inUse = CONTACT) => given(returning, past, { contact: { inUse, off: [], entered: [] } }).when('RecordReturn', { ...letter, isGone: true }, { actor: 'operator' });
     const failed: NoticeEvent = { type: 'NoticeFailed', data: letter };
     report([]).then(failed);
     report([failed]).thenRefused('ReturnedBefore');

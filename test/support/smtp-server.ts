@@ -1,5 +1,7 @@
 // A mail server for tests, as far as one client needs it (RFC 5321): it keeps what it takes, and answers recipients as it is told to.
 import { createServer, type Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
+import type { MadeCertificate } from './certificate.ts';
 
 export interface Taken {
   readonly to: string;
@@ -17,13 +19,21 @@ export interface SmtpServer {
   close(): Promise<void>;
 }
 
+export interface Manners {
+  /** It speaks TLS from the start. */
+  readonly certificate?: MadeCertificate;
+  readonly offersUtf8?: boolean;
+  /** What it says to every message, instead of taking it. */
+  readonly afterData?: string;
+}
+
 /** @param port a free one unless told */
-export async function smtpServer(port = 0): Promise<SmtpServer> {
+export async function smtpServer(port = 0, { certificate, offersUtf8, afterData }: Manners = {}): Promise<SmtpServer> {
   const taken: Taken[] = [];
   const answers = new Map<string, string>();
   const sockets = new Set<Socket>();
   const state = { busy: false };
-  const server = createServer((socket) => {
+  const serve = (socket: Socket): void => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket)).on('error', () => {});
     const say = (line: string): void => void socket.write(`${line}\r\n`);
@@ -38,6 +48,7 @@ export async function smtpServer(port = 0): Promise<SmtpServer> {
         inData = true;
         say('354 go on');
       } else if (verb === 'QUIT') socket.end('221 2.0.0 bye\r\n');
+      else if (verb === 'EHLO' && offersUtf8) say('250-tests\r\n250 SMTPUTF8');
       else say(verb === 'EHLO' ? '250 tests' : '250 2.0.0 ok');
     };
     socket.setEncoding('utf8').on('data', (chunk: string) => {
@@ -50,13 +61,14 @@ export async function smtpServer(port = 0): Promise<SmtpServer> {
         if (!inData) line(text);
         else {
           inData = false;
-          taken.push({ to, message: text.replaceAll('\r\n', '\n') });
-          say('250 2.0.0 taken');
+          if (afterData === undefined) taken.push({ to, message: text.replaceAll('\r\n', '\n') });
+          say(afterData ?? '250 2.0.0 taken');
         }
       }
     });
     say('220 tests ready');
-  });
+  };
+  const server = certificate ? createTlsServer(certificate, serve) : createServer(serve);
   await new Promise<void>((listening) => server.listen(port, '127.0.0.1', listening));
   return {
     port: (server.address() as { port: number }).port,
