@@ -7,3 +7,4 @@ export * from './ids.ts';
 export * from './local-time.ts';
 export * from './quantity.ts';
 export * from './rejection.ts';
+export * from './time-in-words.ts';

@@ -1,7 +1,7 @@
 // What notices say: plain text, in the reader's language, with nothing in it of other persons.
 import type { NoticeLanguage } from '../community/index.ts';
 import { resultIn } from '../governance/index.ts';
-import { localTime } from '../kernel/index.ts';
+import { deadlineInWords, timeInWords } from '../kernel/index.ts';
 import type { Facts } from './addressing.ts';
 import { GERMAN } from './letters.de.ts';
 import { isBinding, type NoticeKind } from './notice.ts';
@@ -72,6 +72,9 @@ const PHRASES: Readonly<Record<NoticeLanguage, Phrases>> = { en: ENGLISH, de: GE
 /** Subjects are one line, and no longer than mail programs show. */
 export const inOneLine = (text: string): string => text.replaceAll(/[\p{Cc}\s]+/gu, ' ').trim().slice(0, 200);
 
+/** Notices that say when something happens or begins. All others name a deadline. */
+const BEGINNINGS: readonly NoticeKind[] = ['emergency', 'relinking', 'freeze', 'session', 'session-off', 'token'];
+
 export interface Place {
   /** IANA name. */
   readonly timeZone: string;
@@ -81,7 +84,8 @@ export interface Place {
 
 export function worded(kind: NoticeKind, { title, at, certificate, path }: Facts, language: NoticeLanguage, { timeZone, url }: Place, { code = '', unsubscribe = '' }: { readonly code?: string; readonly unsubscribe?: string } = {}): { readonly subject: string; readonly text: string } {
   const phrases = PHRASES[language];
-  const when = at === undefined ? '' : `${localTime(at, timeZone, language)} (${timeZone})`;
+  const inWords = BEGINNINGS.includes(kind) ? timeInWords : deadlineInWords;
+  const when = at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`;
   const [subject, text] = phrases.of[kind]({ title: inOneLine(title), at: when, result: certificate === undefined ? '' : resultIn(language, certificate), code });
   const why = kind === 'confirmation' ? phrases.unasked : isBinding(kind) ? phrases.binding : `${phrases.optional}\n${unsubscribe}\n${phrases.choose}\n${url}/my-page/notices`;
   const onward = kind === 'confirmation' ? `${phrases.orOpen}\n${url}/my-page#${code}` : `${phrases.more}\n${url}${path}`;

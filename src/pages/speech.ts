@@ -1,6 +1,6 @@
 // Numbers, days and quantities as people say them, in the reader's language and the community's time.
 import type { NoticeLanguage } from '../community/index.ts';
-import { msOf, type Instant } from '../kernel/index.ts';
+import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '../kernel/index.ts';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
@@ -94,14 +94,25 @@ export class Speech {
   /** `29`, where the month stands beside. */
   dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
   year = (at: Instant | number): string => this.format(at, 'year');
-  time = (at: Instant | number): string => this.format(at, 'time');
+  /** `14:00`; `02:30 UTC+02:00` in the hour that comes twice. */
+  time = (at: Instant | number): string => this.format(at, 'time') + offsetIfAmbiguous(inMs(at), this.timeZone);
   /** `Friday 29 September, 14:00`. */
   moment = (at: Instant | number): string => `${this.date(at)}, ${this.time(at)}`;
   /** `29 September, 14:00`. */
   dayAndTime = (at: Instant | number): string => `${this.day(at)}, ${this.time(at)}`;
 
+  /** The same for a deadline: midnight is 24:00 of the day before, so that nobody comes a day late. */
+  readonly end = {
+    day: (at: Instant | number): string => this.day(this.lastDay(at)),
+    date: (at: Instant | number): string => this.date(this.lastDay(at)),
+    time: (at: Instant | number): string => (this.lastDay(at) === at ? this.time(at) : '24:00'),
+    moment: (at: Instant | number): string => `${this.end.date(at)}, ${this.end.time(at)}`,
+    dayAndTime: (at: Instant | number): string => `${this.end.day(at)}, ${this.end.time(at)}`,
+    daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDay(at)),
+  };
+
   /** `2147-09-24T13:00`, as fields for a moment have it. */
-  local = (at: Instant | number): string => `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.time(at)}`;
+  local = (at: Instant | number): string => `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.format(at, 'time')}`;
 
   /** How many midnights lie between now and a moment: 0 today, 1 tomorrow, −1 yesterday. */
   daysFromNow(at: Instant | number): number {
@@ -125,6 +136,7 @@ export class Speech {
     return this.language === 'en' ? text.replace(/Sept\b/, 'Sep').replace(/^(\p{L}+), /u, '$1 ') : text;
   }
 
+  private lastDay = (at: Instant | number): Instant | number => dayEndedBy(inMs(at), this.timeZone) ?? at;
   private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
   private yearOf = (at: Instant | number): string => (this.isThisYear(at) ? '' : ` ${this.year(at)}`);
 }

@@ -112,10 +112,15 @@ export class Visit {
   }
 
   /** `tomorrow, 13:00`, or the day. */
-  when(at: Instant): string {
+  when(at: Instant, say: Speech['end'] = this.say): string {
     const { today, tomorrow, yesterday } = this.words.time;
-    const near = new Map([[0, today], [1, tomorrow], [-1, yesterday]]).get(this.say.daysFromNow(at));
-    return near ? near(this.say.time(at)) : this.say.moment(at);
+    const near = new Map([[0, today], [1, tomorrow], [-1, yesterday]]).get(say.daysFromNow(at));
+    return near ? near(say.time(at)) : say.moment(at);
+  }
+
+  /** The same for a deadline: `today, 24:00`. */
+  deadline(at: Instant): string {
+    return this.when(at, this.say.end);
   }
 
   /** An address as of the moment that is read. */

@@ -26,6 +26,12 @@ describe('a calendar', () => {
     expect(moved).toEqual(expect.arrayContaining(['UID:p.closes@mossgate', 'DTSTART:21470301T100000Z', 'SEQUENCE:9']));
   });
 
+  test('escapes its name, and ends its last line', () => {
+    const text = calendar([], { name: 'Moss, Gate; A\\B\nEND:VCALENDAR' });
+    for (const property of ['NAME', 'X-WR-CALNAME']) expect(linesOf(text)).toContain(String.raw`${property}:Moss\, Gate\; A\\B\nEND:VCALENDAR`);
+    expect(text).toMatch(/\r\nEND:VCALENDAR\r\n$/);
+  });
+
   test('can be told in a language that is none', () => {
     expect(calendar([entry], { language: 'no_such' })).toContain('Wednesday');
   });

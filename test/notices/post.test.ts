@@ -97,13 +97,16 @@ describe('given a mail server', () => {
     expect(got(address).slice(-2)).toEqual(['vote-closes', 'result']);
   });
 
-  test('when a session is called, and called off again, then she is told of both', async () => {
+  test('when a session is called, and called off again, then she is told of both, and so are calendars', async () => {
     const before = got(address).length;
     const called = await commons.zara.posts('/sessions', { title: 'Spring', place: 'Main hall', beginsAt: commons.place.in({ days: 2 }) });
     await commons.place.passes({ seconds: 1 });
+    const calendar = async (path: string) => (await commons.zara.reads(path, await commons.place.head())).text;
+    expect(await calendar('/calendar')).not.toContain('STATUS:');
     await commons.zara.posts(`/sessions/${called.body.id}/cancellation`, { reason: 'It rains.' });
     await commons.place.passes({ seconds: 1 });
     expect(got(address).slice(before)).toEqual(['session', 'session-off']);
+    for (const path of ['', '/my-page', `/sessions/${called.body.id}`]) expect(await calendar(`${path}/calendar`)).toContain('STATUS:CANCELLED');
   });
 
   test('when a letter comes back days later, then the operator reports it by its id, once, and she sees it', async () => {
@@ -113,6 +116,8 @@ describe('given a mail server', () => {
     // Whoever moves her relinking could else keep her from hearing of it.
     expect(told(await report(commons.zara))).toBe('403 OperatorOnly');
     expect(told(await report(operator, letterOf({ kind: 'token', subject: 's', since: '' }, mara.id)))).toBe('404 NotFound');
+    expect(told(await operator.posts('/notices/returns', { letter, status: '5.7.1' }))).toBe('200 NoticeFailed');
+    expect(await mine()).toMatchObject({ state: 'in-use' });
     expect(told(await report(operator))).toBe('200 NoticeFailed');
     expect(told(await report(operator))).toBe('409 ReturnedBefore');
     expect(await mine()).toMatchObject({ state: 'refused', cause: '5.1.1' });
@@ -130,7 +135,11 @@ describe('given a mail server', () => {
     expect((await mine()).off).toEqual([]);
     const click = (path: string) => fetch(commons.place.service.url + path, { method: 'POST', headers: { 'content-type': 'application/x-www-form-urlencoded' }, body: 'List-Unsubscribe=One-Click' });
     expect((await click(pathname.replace(/.{4}$/, 'AAAA'))).status).toBe(404);
-    for (const _ of [1, 2]) expect((await click(pathname)).status).toBe(200);
+    const multipart = new FormData();
+    multipart.set('List-Unsubscribe', 'One-Click');
+    expect((await fetch(commons.place.service.url + pathname, { method: 'POST', body: multipart })).status).toBe(200);
+    expect((await mine()).off).not.toEqual([]);
+    expect((await click(pathname)).status).toBe(200);
     const { off, optional, state } = await mine();
     expect([off, state]).toEqual([optional, 'in-use']);
     await commons.place.passes({ days: 7 });

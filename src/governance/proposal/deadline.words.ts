@@ -31,6 +31,7 @@ export interface Deadline {
   readonly what: keyof Due;
   readonly title: string;
   readonly fact?: string;
+  readonly isCalledOff?: boolean;
   /** Of the page that tells more of it. */
   readonly path: string;
   /** Position of the last change of what it is about. */
@@ -81,11 +82,14 @@ const GERMAN: Due = {
 
 const DUE: Readonly<Record<NoticeLanguage, Due>> = { en: ENGLISH, de: GERMAN };
 
+const BEGINNINGS: readonly (keyof Due)[] = ['opens', 'session', 'emergency'];
+
 /** Deadlines as entries of a calendar, in the community's language or else in English. `site`: where people reach the service. */
 export function calendarEntries(deadlines: readonly Deadline[], { community, language }: { readonly community: string; readonly language: string }, site: string) {
   const written = languageOf(language);
-  return deadlines.map(({ id, at, what, title, fact, path, since }) => {
+  return deadlines.map(({ id, at, what, title, fact, path, since, isCalledOff = false }) => {
     const [summary, description] = DUE[written][what](what === 'closes' && fact !== undefined ? PAPER_WORDS[written].outcome[fact as Outcome] : fact);
-    return { uid: `${id}@${community}`, at, summary: `${summary}: ${title}`, description, url: site + path, since };
+    const isEnd = !BEGINNINGS.includes(what);
+    return { uid: `${id}@${community}`, at, isEnd, isCalledOff, summary: `${summary}: ${title}`, description, url: site + path, since };
   });
 }

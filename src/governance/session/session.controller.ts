@@ -6,7 +6,7 @@ import {
   Acting, Answers, answer, CALENDAR, calendarOf, Command, Commands, Describes, ForLinkedPersons, Inquiries, Listing, LogReader, NOBODY, notFound, Paging, PathId, Public, PublicUrl, Reading, Rejects, rowOf, Secrets, timeOfPosition,
   Viewing, Views,
 } from '../../http/index.ts';
-import { instantOf, localTime, msOf } from '../../kernel/index.ts';
+import { instantOf, timeInWords, msOf } from '../../kernel/index.ts';
 import { Optional } from '../../validation/index.ts';
 import { calendarEntries } from '../proposal/deadline.words.ts';
 import { protocolStatus } from '../proposal/protocol-status.view.ts';
@@ -192,7 +192,7 @@ export class SessionController {
 
   @Get(':session/calendar')
   @Public()
-  @Describes('A session as an entry for a calendar', 'iCalendar, with one event; none once the session is called off. `/calendar` has all of them, to subscribe to.')
+  @Describes('A session as an entry for a calendar', 'iCalendar, with one event, which is CANCELLED once the session is called off. `/calendar` has all of them, to subscribe to.')
   @Answers(text, 'one', { mediaType: 'text/calendar' })
   async calendar(@PathId('session') session: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(sessionsView, at);
@@ -214,7 +214,7 @@ export class SessionController {
       community: name, kind: row.kind, title: row.title, place: row.place, reasons: row.reasons, agenda: row.agenda as readonly AgendaItem[],
       titleOf: (proposal) => proposalFor(governance.tables, viewer, proposal)?.title,
       nameOf: (person) => nameOf(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
-      when: (time) => localTime(instantOf(time), timeZone, localeOf(language)),
+      when: (time) => timeInWords(instantOf(time), timeZone, localeOf(language)),
     };
     return { position, row, paper };
   }

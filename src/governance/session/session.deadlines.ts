@@ -8,9 +8,11 @@ import type { SessionRow, SessionTables } from './sessions.queries.ts';
 const MOST = 100;
 const newest = { order: 'newest', limit: MOST } as const;
 
-/** When a session begins; nothing for one that was called off. */
-export const beginningOf = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] =>
-  state === 'called-off' ? [] : [{ id: `${key}.begins`, at: beginsAt, what: kind === 'emergency' ? 'emergency' : 'session', title, fact: place, path: `/sessions/${key}`, since }];
+/** When a session begins. One that was called off stays, so that calendars which imported it learn of that. */
+export const beginningOf = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] => [{
+  id: `${key}.begins`, at: beginsAt, what: kind === 'emergency' ? 'emergency' : 'session', title, fact: place, path: `/sessions/${key}`, since,
+  isCalledOff: state === 'called-off',
+}];
 
 interface Ending {
   readonly key: string;

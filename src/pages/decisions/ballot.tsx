@@ -90,7 +90,7 @@ export function Ballot({ visit, row, possible }: Props) {
       <fieldset><legend>{has ? decisions.change : decisions.yourVote}</legend><Fields visit={visit} row={row} chosen={refused?.typed.get('choice') ?? ballot?.choice} /></fieldset>
       {sealing !== undefined && <><noscript><p><b>{decisions.needsScript}</b></p></noscript><p data-cannot hidden><b>{decisions.needsScript}</b></p></>}
       <button class="btn wide tall" disabled={sealing !== undefined}>{decisions.cast}</button>
-      <p>{decisions.seen[privacy](row.closesAt === null ? '' : visit.when(row.closesAt))}</p>
+      <p>{decisions.seen[privacy](row.closesAt === null ? '' : visit.deadline(row.closesAt))}</p>
       {!has && row.delegation !== null && <p><a href={`/delegations?proposal=${row.key}`}>{decisions.delegating.link}</a></p>}
     </PostForm>
   );

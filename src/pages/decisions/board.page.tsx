@@ -8,7 +8,7 @@ import type { Board, Group, Listed } from './board.ts';
 export function lineOf(visit: Visit, row: ProposalRow): string {
   const { words: { decisions }, say } = visit;
   const { state, closesAt, outcome, certificate } = row;
-  if (['voting', 'override-voting'].includes(state) && closesAt !== null) return decisions.until(visit.when(closesAt));
+  if (['voting', 'override-voting'].includes(state) && closesAt !== null) return decisions.until(visit.deadline(closesAt));
   if (certificate !== null && outcome !== null) {
     const counts = countsCertified(certificate as Certificate);
     const told = 'yes' in counts ? ` ${decisions.counted(say.number(counts.yes), say.number(counts.no), say.number(counts.abstain))}.` : '';

@@ -43,7 +43,7 @@ export function ClaimsPage({ visit, row: { key, title, canvassUntil }, claims }:
     <>
       <p class="when"><a href={visit.to(`/proposals/${key}`)}>{title}</a></p>
       <h1><b>{who}</b> {what}</h1>
-      {claims.length > 0 && <p class="big">{words.how} {canvassUntil !== null && words.until(visit.when(canvassUntil))}</p>}
+      {claims.length > 0 && <p class="big">{words.how} {canvassUntil !== null && words.until(visit.deadline(canvassUntil))}</p>}
       <div class="lead slim">{claims.map((claim) => <Claim visit={visit} proposal={key} claim={claim} />)}</div>
     </>
   );

@@ -19,6 +19,7 @@ export interface Step {
   readonly at: Instant;
   readonly text: string;
   readonly isAhead: boolean;
+  readonly isEnd?: boolean;
 }
 
 export interface Effect {
@@ -107,7 +108,7 @@ export function stepsOf(visit: Visit, row: ProposalRow): readonly Step[] {
   ];
   // What could be done until a time that has passed is history that nobody needs.
   const isTold = (at: Instant, text: string): boolean => at > now || ![step.swing, step.dispute, step.guardians, step.waits].includes(text);
-  const told = steps.flatMap(([at, text]): Step[] => (at && isTold(at, text) ? [{ at, text, isAhead: at > now }] : []));
+  const told = steps.flatMap(([at, text]): Step[] => (at && isTold(at, text) ? [{ at, text, isAhead: at > now, isEnd: closesAt !== null && at >= closesAt }] : []));
   const last = told.at(-1);
   return isVoted && outcome === null && last?.isAhead ? [...told.slice(0, -1), { ...last, text: `${last.text} ${step.force}` }] : told;
 }

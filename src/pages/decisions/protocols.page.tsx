@@ -11,7 +11,7 @@ type ResolutionRow = NonNullable<ReturnType<GovernanceTables['resolution']['get'
 /** Since when it binds, and until when. */
 function Time({ visit, enactedAt, until }: { readonly visit: Visit; readonly enactedAt: string; readonly until: string | null }) {
   const { words: { decisions: { protocols } }, say } = visit;
-  return <>{protocols.since(say.day(enactedAt))}{until !== null && `, ${protocols.until(say.day(until))}`}</>;
+  return <>{protocols.since(say.day(enactedAt))}{until !== null && `, ${protocols.until(say.end.day(until))}`}</>;
 }
 
 export function ProtocolsPage({ visit, rows, resolutions }: { readonly visit: Visit; readonly rows: readonly ProtocolRow[]; readonly resolutions: readonly ResolutionRow[] }) {
@@ -78,7 +78,7 @@ export function ProtocolPage({ visit, seen }: { readonly visit: Visit; readonly 
           <section>
             <h2>{protocols.says}</h2>
             {(shown.clauses as readonly Clause[]).map((clause) => <p class="big">{clauseInWords(visit, clause)}</p>)}
-            {((row?.suspended ?? []) as readonly SuspendedClause[]).map(({ clause, until }) => <p><b>{protocols.suspended(clause, say.dayAndTime(until))}</b></p>)}
+            {((row?.suspended ?? []) as readonly SuspendedClause[]).map(({ clause, until }) => <p><b>{protocols.suspended(clause, say.end.dayAndTime(until))}</b></p>)}
             {row && visit.viewer.member && !visit.isPast && <p class="foot"><a href={`/protocols/${row.key}/change`}>{changing.change.link}</a><a href={`/protocols/${row.key}/end`}>{changing.end.link}</a></p>}
           </section>
           {earlier.length > 0 && (

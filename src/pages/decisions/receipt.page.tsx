@@ -58,7 +58,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps }: Props) {
       <p class="big">{said(visit, row, ballot)}</p>
       <Slip visit={visit} row={row} statement={statement} />
       <p><a class="btn" href={`/receipts/${statement.position}.json`} download={`receipt-${statement.position}.json`}>{receipt.save}</a></p>
-      <p class="soft">{receipt.proves}{isOpen && <> {receipt.change(visit.when(row.closesAt ?? say.now.toString()))} <a href={`${at}#ballot`}>{receipt.changeLink}</a></>}</p>
+      <p class="soft">{receipt.proves}{isOpen && <> {receipt.change(visit.deadline(row.closesAt ?? say.now.toString()))} <a href={`${at}#ballot`}>{receipt.changeLink}</a></>}</p>
       <p class="foot"><a href="/receipts">{receipt.check.title}</a></p>
       {ahead.length > 0 && <><h2 class="lead">{receipt.next}</h2><Steps visit={visit} steps={ahead} /></>}
       <p class="lead"><a href="/">{visit.words.refused.toToday}</a></p>

@@ -74,7 +74,7 @@ export function measureInWords(visit: Visit, measure: SingleMeasure, inForce?: {
     case 'adopt-protocol':
       return [
         ...measure.clauses.map((clause) => clauseInWords(visit, clause, inForce?.clauses.find(({ id, kind }) => id === clause.id && kind === clause.kind))),
-        ...(measure.until === undefined ? [] : [words.ends(say.day(measure.until))]),
+        ...(measure.until === undefined ? [] : [words.ends(say.end.day(measure.until))]),
       ];
     case 'repeal-protocol':
       return [words.repeal(materialWord(measure.protocol))];
@@ -91,13 +91,13 @@ export function measureInWords(visit: Visit, measure: SingleMeasure, inForce?: {
     case 'expel-party':
       return [words.expelParty(visit.name(measure.party))];
     case 'raise-barrier':
-      return [words.barrier(say.day(measure.until))];
+      return [words.barrier(say.end.day(measure.until))];
     case 'lift-barrier':
       return [words.lift];
     case 'mandate-rally':
-      return [words.rally(measure.place, say.day(measure.until))];
+      return [words.rally(measure.place, say.end.day(measure.until))];
     case 'ratify-suspension':
-      return [words.ratifySuspension(materialWord(measure.protocol), say.day(measure.until))];
+      return [words.ratifySuspension(materialWord(measure.protocol), say.end.day(measure.until))];
     case 'ratify-emergency':
       return [words.ratifyEmergency];
     default:

@@ -2,8 +2,18 @@
 import type { Instant } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
 
-export const Steps = ({ visit, steps }: { readonly visit: Visit; readonly steps: readonly { readonly at: Instant; readonly text: string; readonly isAhead: boolean }[] }) => (
+interface Step {
+  readonly at: Instant;
+  readonly text: string;
+  readonly isAhead: boolean;
+  /** Something ends then, rather than begins. */
+  readonly isEnd?: boolean;
+}
+
+export const Steps = ({ visit, steps }: { readonly visit: Visit; readonly steps: readonly Step[] }) => (
   <ol class="steps">
-    {steps.map(({ at, text, isAhead }) => <li class={isAhead ? 'next' : undefined}><b>{visit.say.dayAndTime(at)}</b>{text}</li>)}
+    {steps.map(({ at, text, isAhead, isEnd }) => (
+      <li class={isAhead ? 'next' : undefined}><b>{(isEnd ? visit.say.end : visit.say).dayAndTime(at)}</b>{text}</li>
+    ))}
   </ol>
 );

@@ -27,7 +27,7 @@ function Answer({ visit, row, acts: { may, offer, place } }: Props) {
   const to = offersOf(row, offer.key);
   return (
     <Yours title={words.title(whoIs(visit, as))}>
-      <p>{words.terms(visit.name(offer.from), offer.passes !== 'custody', whom(visit, offer.owner))}{offer.expiresAt !== null && ` ${words.until(visit.when(offer.expiresAt))}`}</p>
+      <p>{words.terms(visit.name(offer.from), offer.passes !== 'custody', whom(visit, offer.owner))}{offer.expiresAt !== null && ` ${words.until(visit.deadline(offer.expiresAt))}`}</p>
       {missing.length > 0 ? <p><b>{words.second(say.list(missing.map((role) => clauses.roles[role]), 'disjunction'))}</b></p> : (
         <PostForm id="accept" action={`${to}/acceptance`} onBehalfOf={nameOf(visit, as)}>
           <Field visit={visit} name="location" label={words.place} hint={words.placeHint(row.location)} value={place} maxLength={200} />
@@ -101,7 +101,7 @@ function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
   const seconds = (offer.confirmedBy as readonly string[]).map((person) => visit.name(person));
   return (
     <section><h2>{words.title}</h2>
-      <p>{words.text(visit.name(offer.offeredBy), whom(visit, offer.to), say.dayAndTime(offer.offeredAt))}{offer.expiresAt !== null && ` ${answer.until(visit.when(offer.expiresAt))}`}</p>
+      <p>{words.text(visit.name(offer.offeredBy), whom(visit, offer.to), say.dayAndTime(offer.offeredAt))}{offer.expiresAt !== null && ` ${answer.until(visit.deadline(offer.expiresAt))}`}</p>
       {seconds.length > 0 && <p>{words.confirmed(say.list(seconds))}</p>}
       {missing.length > 0 && <p><b>{answer.second(say.list(missing.map((role) => clauses.roles[role]), 'disjunction'))}</b></p>}
       {may.withdraw.may && <PostForm action={`${offersOf(row, offer.key)}/withdrawal`} onBehalfOf={nameOf(visit, may.withdraw.as)}><div class="acts"><button class="btn line">{words.withdraw}</button></div></PostForm>}
@@ -138,7 +138,7 @@ function HandOver({ visit, row, acts }: Props) {
         <ToWhom visit={visit} acts={acts} />
         <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
         {purposes.length > 0 && <Select visit={visit} name="purpose" label={words.purpose} options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]} />}
-        <Select visit={visit} name="expiresAt" label={words.expires} options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.moment(at))] as const)]} />
+        <Select visit={visit} name="expiresAt" label={words.expires} options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]} />
         <div class="acts"><button class="btn">{words.act}</button></div>
         <p class="soft">{words.note}</p>
       </PostForm>

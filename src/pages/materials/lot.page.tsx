@@ -36,13 +36,13 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes } }: { re
   return (
     <section><h2>{rules.title}</h2>
       {bindings.length + barriers.length === 0 && <><p class="big">{rules.none}</p><p>{rules.free(stuffOf(visit, tables, row.material))}</p></>}
-      {barriers.map(({ title, until }) => <p class="big">{rules.barrier(title, say.dayAndTime(until))}</p>)}
+      {barriers.map(({ title, until }) => <p class="big">{rules.barrier(title, say.end.dayAndTime(until))}</p>)}
       {bindings.map(({ protocol, title, enactedAt, until, clauses, suspended }) => {
         const link = linkTo(visit.to(`/protocols/${protocol}`));
         return (
           <>
             {clauses.map((clause) => <p class="big">{clauseInWords(visit, { ...clause, materials: [row.material] })}</p>)}
-            <p><Phrase of={clauses.length > 0 ? rules.saysSo(link, title, say.day(enactedAt), until === null ? undefined : say.day(until)) : rules.suspended(link, title)} /></p>
+            <p><Phrase of={clauses.length > 0 ? rules.saysSo(link, title, say.day(enactedAt), until === null ? undefined : say.end.day(until)) : rules.suspended(link, title)} /></p>
             {clauses.length > 0 && suspended.length > 0 && <p><Phrase of={rules.suspended(link, title)} /></p>}
           </>
         );
@@ -86,7 +86,7 @@ function Changed({ visit, bindings, present }: { readonly visit: Visit; readonly
 
 function Stay({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; readonly row: LotRow }) {
   const { lot } = visit.words.materials;
-  return leaveBy === null ? null : <b> {(overdue === null ? lot.leaveBy : lot.overdue)(visit.say.day(leaveBy))}</b>;
+  return leaveBy === null ? null : <b> {(overdue === null ? lot.leaveBy : lot.overdue)(visit.say.end.day(leaveBy))}</b>;
 }
 
 export function LotPage({ seen }: { readonly seen: LotSeen }) {

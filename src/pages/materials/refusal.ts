@@ -54,7 +54,7 @@ export function explainedRefusal(visit: Visit, governance: GovernanceTables, { b
     rules,
     barriers: barriers.map(({ barrier: id, words }) => {
       const raised = barrier.get(id);
-      return raised ? said.barrier(raised.title, say.dayAndTime(raised.until)) : words;
+      return raised ? said.barrier(raised.title, say.end.dayAndTime(raised.until)) : words;
     }),
     ways: [...ways, ...(barriers.length > 0 ? [refused.wait] : [])],
     isOnRecord: rejection.recordedAt !== undefined,

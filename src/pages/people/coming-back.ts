@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { communityShown, communityView, CONTACT_KEY, languageOf, signInPath, SIGN_IN_KEY, type SignInLink } from '../../community/index.ts';
 import { Post, PublicUrl, Secrets, ServiceClock, Views } from '../../http/index.ts';
-import { after, instantOf, localTime } from '../../kernel/index.ts';
+import { after, instantOf, deadlineInWords } from '../../kernel/index.ts';
 import { Mailboxes, noticesView, signInLetter } from '../../notices/index.ts';
 import { MailUnavailable, type Letter } from '../../runtime/index.ts';
 
@@ -56,7 +56,7 @@ export class ComingBack {
     if (to === undefined || !community || !known) return undefined;
     const language = languageOf(row?.language ?? null, community.language);
     const link = this.linkFor(person);
-    const until = `${localTime(link.until, community.timeZone, language)} (${community.timeZone})`;
+    const until = `${deadlineInWords(link.until, community.timeZone, language)} (${community.timeZone})`;
     const said = signInLetter(language, { community: community.name, name: this.secrets.open(known.name) ?? '', url: this.site.url + this.pathOf(link), until });
     return { id: `sign-in-${link.link}`, to, language, ...said };
   }

@@ -46,7 +46,7 @@ export function CodeForm({ visit, awaiting: { address, until }, isPosted, needsN
       <h3>{isPosted ? letters.confirm(address) : letters.unconfirmed(address)}</h3>
       {!isPosted && <p>{letters.codeInFile}</p>}
       <PostForm action="/my-page/contact/confirmation" data-code="">
-        <Field visit={visit} name="code" label={letters.code} hint={letters.codeHint(visit.say.day(until))} autocomplete="one-time-code" required />
+        <Field visit={visit} name="code" label={letters.code} hint={letters.codeHint(visit.say.end.day(until))} autocomplete="one-time-code" required />
         <div class="acts"><button class="btn">{letters.confirmIt}</button></div>
       </PostForm>
       <details><summary>{letters.other}</summary><AddressForm visit={visit} /></details>

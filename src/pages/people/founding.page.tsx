@@ -69,7 +69,7 @@ function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readon
             <button class="as-link">{isOver ? founding.offerAnew : founding.replace}</button>
           </PostForm>
         );
-        const about = !isOver && <p class="soft">{founding.oneEach(visit.say.day(expiresAt))}</p>;
+        const about = !isOver && <p class="soft">{founding.oneEach(visit.say.end.day(expiresAt))}</p>;
         return i === 0 ? (
           <>
             <section class="yours"><h2>{founding.invite(0)}</h2>{card}</section>

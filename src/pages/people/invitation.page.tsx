@@ -39,7 +39,7 @@ function ForOne({ visit, shown: { invitation }, url, title: [invite, one], subje
 export function OneInvitation(one: Invitation) {
   const { visit, shown: { expiresAt } } = one;
   const { invitation: words, members } = visit.words.joining;
-  return <ForOne {...one} title={words.one} subject={words.subject(visit.community?.name ?? '')} oneUse={words.oneUse(visit.say.day(expiresAt))} back={['/members', members.back]} />;
+  return <ForOne {...one} title={words.one} subject={words.subject(visit.community?.name ?? '')} oneUse={words.oneUse(visit.say.end.day(expiresAt))} back={['/members', members.back]} />;
 }
 
 /** For who is to act for a party. */
@@ -47,7 +47,7 @@ export function ToAct(one: Invitation) {
   const { visit, shown: { expiresAt, party } } = one;
   const { link: words } = visit.words.parties;
   const name = visit.name(party ?? '');
-  return <ForOne {...one} title={words.title(name)} subject={words.subject(name, visit.community?.name ?? '')} oneUse={words.oneUse(visit.say.day(expiresAt))} back={[`/parties/${party}`, words.back(name)]} />;
+  return <ForOne {...one} title={words.title(name)} subject={words.subject(name, visit.community?.name ?? '')} oneUse={words.oneUse(visit.say.end.day(expiresAt))} back={[`/parties/${party}`, words.back(name)]} />;
 }
 
 /** Printed, it is the poster, and nothing else. */
@@ -67,7 +67,7 @@ export function Poster({ visit, shown: { invitation, expiresAt }, url }: Invitat
         <Mend visit={visit} />
         <h2>{words.hangUp}</h2>
         <p>{words.print}</p>
-        <p class="soft">{words.anybody(visit.say.day(expiresAt))}</p>
+        <p class="soft">{words.anybody(visit.say.end.day(expiresAt))}</p>
         <div class="hand"><AsText visit={visit} url={url} /></div>
         <Revoke visit={visit} invitation={invitation} />
       </div>

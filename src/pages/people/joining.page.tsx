@@ -102,7 +102,7 @@ export function Invited({ visit, offer, deeds, steps, as, account, isPosted }: I
       {account === undefined ? <Accept visit={visit} offer={offer} as={as} isPosted={isPosted} class={look} /> : <AccountFirst visit={visit} to={`/join/${invitation}`} why={visit.words.signIn.account.beforeJoining} issuer={account} class={look} />}
       {deeds && <Strata visit={visit} deeds={deeds} />}
       {steps.length > 0 && <><h2>{join.next}</h2><Steps steps={steps} done={0} /></>}
-      <p class="soft">{join.notYours(visit.say.day(expiresAt))}</p>
+      <p class="soft">{join.notYours(visit.say.end.day(expiresAt))}</p>
     </div>
   );
 }

@@ -35,7 +35,7 @@ function Gone({ visit, member: { person }, striking, possible }: MemberSeen) {
   const isAsked = !isPast && possible.confirmStriking;
   return (
     <section class={isAsked ? 'yours' : undefined}>
-      <h2>{endsAt === null ? words.title(name) : words.ends(name, visit.when(endsAt))}</h2>
+      <h2>{endsAt === null ? words.title(name) : words.ends(name, visit.deadline(endsAt))}</h2>
       <p>{by === null ? words.confirmed(because) : words.moved(visit.name(by), name, because)}</p>
       {by !== null && <p>{words.next}</p>}
       {!isPast && (
@@ -53,7 +53,7 @@ const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text
 function Role({ visit, role: { role, person, grantedAt, until, proposal, resting } }: { readonly visit: Visit; readonly role: HolderShown }) {
   const { words: { standing: { member: words }, joining: { members, mine } }, say, isPast, viewer } = visit;
   const title = capital(mine.roles[role]);
-  const term = [words.since(say.day(grantedAt)), ...(until === null ? [] : [words.until(say.day(until))])].join(', ');
+  const term = [words.since(say.day(grantedAt)), ...(until === null ? [] : [words.until(say.end.day(until))])].join(', ');
   return (
     <li>
       <b>{title}</b>
@@ -73,7 +73,7 @@ function Does({ visit, member, roles, parties }: MemberSeen) {
       {roles.length === 0 && <p>{words.plain}</p>}
       <ul class="news">
         {roles.toSorted((a, b) => OFFICES.indexOf(a.role) - OFFICES.indexOf(b.role)).map((role) => <Role visit={visit} role={role} />)}
-        {parties.map(({ party, name, until }) => <li>{words.actsFor} <a href={visit.to(`/parties/${party}`)}>{name}</a><span>{words.until(say.day(until))}</span></li>)}
+        {parties.map(({ party, name, until }) => <li>{words.actsFor} <a href={visit.to(`/parties/${party}`)}>{name}</a><span>{words.until(say.end.day(until))}</span></li>)}
       </ul>
     </section>
   );

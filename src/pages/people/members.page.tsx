@@ -52,7 +52,7 @@ function Invitation({ visit, shown: { invitation, issuedBy, expiresAt, several }
   const { members } = visit.words.joining;
   const isOwn = issuedBy === visit.viewer.person;
   const what = several ? members.poster : members.oneLink;
-  const until = expiresAt <= visit.now ? members.expired : members.until(visit.say.day(expiresAt));
+  const until = expiresAt <= visit.now ? members.expired : members.until(visit.say.end.day(expiresAt));
   return <li>{isOwn ? <a href={`/invitations/${invitation}`}>{what}</a> : <b>{what}</b>}<span>{isOwn ? until : `${visit.name(issuedBy)}, ${until}`}</span></li>;
 }
 
@@ -84,7 +84,7 @@ function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: 
           <h3>{members.roles[role][0]}</h3>
           <p class="soft">{members.roles[role][1]}</p>
           <ul class="inline">{holders.map(({ person, until, resting }) => (
-            <li><Person visit={visit} person={person} />{resting ? ` (${members.resting})` : until === null ? '' : ` ${members.until(visit.say.day(until))}`}</li>
+            <li><Person visit={visit} person={person} />{resting ? ` (${members.resting})` : until === null ? '' : ` ${members.until(visit.say.end.day(until))}`}</li>
           ))}</ul>
         </div>
       ))}

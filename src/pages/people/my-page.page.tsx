@@ -43,7 +43,7 @@ function AboutMe({ visit, mine: { member, suspension, relinking } }: { readonly 
   const canAppeal = member?.status === 'refused' || (suspension?.state === 'suspended' && suspension.nextUntil !== null && suspension.nextUntil > visit.now);
   return (
     <>
-      {suspension && <section><h2>{mine.suspended(visit.say.day(suspension.until))}</h2><p>{mine.grounds[suspension.ground]}</p><p><a href={`/members/${person}/suspension`}>{mine.reasons}</a></p></section>}
+      {suspension && <section><h2>{mine.suspended(visit.say.end.day(suspension.until))}</h2><p>{mine.grounds[suspension.ground]}</p><p><a href={`/members/${person}/suspension`}>{mine.reasons}</a></p></section>}
       {canAppeal && (
         <section class="yours">
           <h2>{mine.appeal}</h2>
@@ -54,7 +54,7 @@ function AboutMe({ visit, mine: { member, suspension, relinking } }: { readonly 
         <section class="yours"><h2>{mine.relinked}</h2><p>{mine.relinkedFrom(visit.when(relinking.effectiveAt))}</p><PostForm action="/my-page/relinking/end"><input type="hidden" name="person" value={person} /><button class="btn wide">{mine.notMe}</button></PostForm></section>
       )}
       {member?.endsAt && (
-        <section class="yours"><h2>{mine.gone}</h2><p>{mine.goneFrom(visit.when(member.endsAt))}</p><PostForm action="/my-page/striking/end"><input type="hidden" name="person" value={person} /><button class="btn wide">{mine.stillHere}</button></PostForm></section>
+        <section class="yours"><h2>{mine.gone}</h2><p>{mine.goneFrom(visit.deadline(member.endsAt))}</p><PostForm action="/my-page/striking/end"><input type="hidden" name="person" value={person} /><button class="btn wide">{mine.stillHere}</button></PostForm></section>
       )}
     </>
   );
@@ -99,7 +99,7 @@ function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties
     <section>
       <h2>{mine.parties}</h2>
       <ul class="news">{parties.map(({ party, name, scope, until }) => (
-        <li><a href={visit.to(`/parties/${party}`)}>{name}</a><span>{visit.say.list(scope.map((one) => mine.scopes[one]))}{until === null ? '' : `, ${mine.until(visit.say.day(until))}`}</span></li>
+        <li><a href={visit.to(`/parties/${party}`)}>{name}</a><span>{visit.say.list(scope.map((one) => mine.scopes[one]))}{until === null ? '' : `, ${mine.until(visit.say.end.day(until))}`}</span></li>
       ))}</ul>
     </section>
   );
@@ -180,7 +180,7 @@ export function NextDevice({ visit, url, until }: { readonly visit: Visit; reado
     <div class="slim">
       <p class="when"><a href="/my-page">{mine.back}</a></p>
       <h1>{mine.scan[0]} <b>{mine.scan[1]}</b></h1>
-      <section class="yours"><Reach visit={visit} url={url} /><Qr text={url} label={link.label} /><p>{mine.scanHow(visit.say.time(until))}</p></section>
+      <section class="yours"><Reach visit={visit} url={url} /><Qr text={url} label={link.label} /><p>{mine.scanHow(visit.say.end.time(until))}</p></section>
       <details><summary>{link.read}</summary><p class="address">{url}</p></details>
       <p class="soft">{mine.onlyYou}</p>
     </div>

@@ -37,7 +37,7 @@ function Invite({ visit, party: { party, name } }: Pick<PartySeen, 'visit' | 'pa
       <fieldset class="field"><legend>{words.may(name)}</legend>
         {SCOPES.map((scope) => <label class="tick-box plain"><input type="checkbox" name="scope[]" value={scope} checked />{words.scopes[scope]}</label>)}
       </fieldset>
-      <Select visit={visit} name="until" label={words.howLong} value={terms[USUAL_TERM]} options={terms.map((until, i) => [until, words.terms[i]?.(say.day(until)) ?? until] as const)} />
+      <Select visit={visit} name="until" label={words.howLong} value={terms[USUAL_TERM]} options={terms.map((until, i) => [until, words.terms[i]?.(say.end.day(until)) ?? until] as const)} />
       <div class="acts"><button class="btn">{words.invite}</button></div>
     </PostForm>
   );
@@ -50,7 +50,7 @@ function Invited({ visit, invitations }: Pick<PartySeen, 'visit' | 'invitations'
     <>
       <h3 class="apart">{words.invited}</h3>
       <ul class="news">{invitations.map(({ invitation, issuedBy, expiresAt }) => {
-        const until = expiresAt <= now ? members.expired : members.until(say.day(expiresAt));
+        const until = expiresAt <= now ? members.expired : members.until(say.end.day(expiresAt));
         return <li>{issuedBy === viewer.person ? <a href={`/invitations/${invitation}`}>{words.showAgain}</a> : <b>{words.invitedBy(visit.name(issuedBy))}</b>}<span>{until}</span></li>;
       })}</ul>
     </>
@@ -70,7 +70,7 @@ function Acting({ visit, party, invitations }: PartySeen) {
       {acting.length === 0 && <p>{party.kind === 'facility' ? words.nobodyRuns : words.nobodyAsks}</p>}
       {acting.length > 0 && (
         <ul class="news">{acting.map(({ person, scope, until }) => (
-          <li>{named(person)}<span>{words.mayDo(scope, say.day(until))}</span>
+          <li>{named(person)}<span>{words.mayDo(scope, say.end.day(until))}</span>
             {mayAct && <PostForm action={`/parties/${party.party}/representatives/${person}/end`}><button class="as-link" aria-label={words.endOf(visit.name(person))}>{words.end}</button></PostForm>}
           </li>
         ))}</ul>

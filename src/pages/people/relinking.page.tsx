@@ -30,7 +30,7 @@ function Lost({ visit, row }: { readonly visit: Visit; readonly row: RelinkingSh
     <section class={isAsked ? 'yours' : undefined}>
       <h2>{name}</h2>
       {effectiveAt === null ? <p>{words.moved(visit.name(movedBy), name)}</p> : <p>{words.confirmed(say.list([movedBy, confirmedBy ?? ''].map((one) => visit.name(one))), name, visit.when(effectiveAt))}</p>}
-      {effectiveAt === null && claimedBy.length === 0 && <p>{words.unclaimed(name, say.day(expiresAt))}</p>}
+      {effectiveAt === null && claimedBy.length === 0 && <p>{words.unclaimed(name, say.end.day(expiresAt))}</p>}
       {isAsked && <Recognise visit={visit} row={row} />}
       {possible.show && <p>{words.own} <a href={`/persons/${person}/relinking`}>{words.showLink}</a></p>}
       {possible.stop && !isPast && <PostForm action={`/persons/${person}/relinking/end`}><button class="as-link" aria-label={words.stopFor(name)}>{words.stop}</button></PostForm>}

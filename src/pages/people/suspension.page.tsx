@@ -26,10 +26,10 @@ function Motion({ visit, shown, motion }: { readonly visit: Visit; readonly show
       {isAsked && (
         <PostForm action={`/members/${shown.person}/suspension/confirmation`}>
           <input type="hidden" name="motion:number" value={motion.motion} />
-          <div class="acts"><button class="btn">{words.confirm(say.day(motion.until))}</button></div>
+          <div class="acts"><button class="btn">{words.confirm(say.end.day(motion.until))}</button></div>
         </PostForm>
       )}
-      <p class="soft apart">{words.confirmUntil(visit.when(motion.nextUntil))}</p>
+      <p class="soft apart">{words.confirmUntil(visit.deadline(motion.nextUntil))}</p>
     </section>
   );
 }
@@ -56,7 +56,7 @@ function Appeal({ visit, shown: { person, statement, lot, opinions, nextUntil } 
       {statement !== null && <section><h2>{words.answer(visit.name(person))}</h2><p class="quote written">{people.said(statement)}</p></section>}
       {lot && (
         <section><h2>{words.judges}</h2>
-          {nextUntil !== null && <p>{words.drawn(say.list(lot.judges.map((judge) => visit.name(judge))), visit.when(nextUntil))}</p>}
+          {nextUntil !== null && <p>{words.drawn(say.list(lot.judges.map((judge) => visit.name(judge))), visit.deadline(nextUntil))}</p>}
           <ul class="news">{opinions.map(({ judge, finding }) => <li>{words.found(visit.name(judge), finding)}</li>)}</ul>
         </section>
       )}
@@ -72,7 +72,7 @@ function InForce({ visit, shown, possible }: { readonly visit: Visit; readonly s
     <>
       <section>
         <Said visit={visit} {...shown} />
-        {state === 'suspended' && nextUntil !== null && <p>{words.canAppeal(visit.name(person), visit.when(nextUntil))}</p>}
+        {state === 'suspended' && nextUntil !== null && <p>{words.canAppeal(visit.name(person), visit.deadline(nextUntil))}</p>}
         {state === 'confirmed' && <p>{words.stands}</p>}
         {possible.appeal && !visit.isPast && <p><a class="btn" href="/my-page">{words.appeal}</a></p>}
         {possible.lift && !visit.isPast && <PostForm action={`/members/${person}/suspension/end`}><div class="acts"><button class="btn line">{words.lift}</button></div></PostForm>}
@@ -86,7 +86,7 @@ export function SuspensionPage({ visit, shown, possible }: { readonly visit: Vis
   const { words: { standing: { suspension: words } }, say, isPast } = visit;
   const { person, state, until, motions } = shown;
   const name = visit.name(person);
-  const [who, what] = state === 'moved' ? words.should(name) : state === 'appealed' ? words.appeals(name) : words.is(name, say.day(until));
+  const [who, what] = state === 'moved' ? words.should(name) : state === 'appealed' ? words.appeals(name) : words.is(name, say.end.day(until));
   return (
     <>
       <Back visit={visit} person={person} />
@@ -114,7 +114,7 @@ export function NoSuspension({ visit, member: { person, roles }, possible }: { r
     return <><Back visit={visit} person={person} /><h1><b>{words.none(name)}</b></h1>{isOfficer && <p class="big">{words.byVote(name, say.list(roles.map((role) => mine.roles[role])))}</p>}</>;
   }
   const [suspend, whom] = words.suspend(name);
-  const terms = TERMS.map((days) => [endOfTerm(now, { days }), words.days(days, say.day(endOfTerm(now, { days })))] as const);
+  const terms = TERMS.map((days) => [endOfTerm(now, { days }), words.days(days, say.end.day(endOfTerm(now, { days })))] as const);
   return (
     <>
       <Back visit={visit} person={person} />

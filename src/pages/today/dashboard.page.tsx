@@ -43,7 +43,7 @@ export function WaitsList({ visit, waits: { shown, all } }: { readonly visit: Vi
   const [one, ...others] = shown;
   if (!one) return null;
   const { words: { today, time }, say } = visit;
-  const until = ({ kind, until: at = '' }: Wait): string => (kind === 'sessions' ? (at <= visit.now ? today.begun : today.begins(visit.when(at))) : today.closes(visit.when(at)));
+  const until = ({ kind, until: at = '' }: Wait): string => (kind === 'sessions' ? (at <= visit.now ? today.begun : today.begins(visit.when(at))) : today.closes(visit.deadline(at)));
   const more = all - shown.length;
   return (
     <>
@@ -80,7 +80,7 @@ function Votes({ visit, votes, isWall }: Of & { readonly votes: readonly VoteSho
           {others.slice(0, isWall ? 2 : 5).map((vote) => (
             <li>
               {isWall ? <b>{vote.title}</b> : <a href={visit.to(`/proposals/${vote.proposal}`)}>{vote.title}</a>}
-              <span class="soft">{today.closes(visit.when(vote.closesAt))}</span>
+              <span class="soft">{today.closes(visit.deadline(vote.closesAt))}</span>
               {vote.bar && <RollBar visit={visit} vote={{ ...vote.bar, quorum: undefined }} />}
             </li>
           ))}
@@ -103,7 +103,7 @@ export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readon
           return (
             <li>
               <b>{number}<small>{unit}</small></b>
-              <span><Phrase of={today.runsOut[what](linkTo(visit.to(pathOf(clock))), clock.title)} links={!isWall} /><br /><span class="soft">{say.moment(clock.at)}</span></span>
+              <span><Phrase of={today.runsOut[what](linkTo(visit.to(pathOf(clock))), clock.title)} links={!isWall} /><br /><span class="soft">{say.end.moment(clock.at)}</span></span>
             </li>
           );
         })}

@@ -54,7 +54,7 @@ function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
   const [first, ...others] = votes as readonly [OpenVote, ...OpenVote[]];
   if (others.length === 0) {
     const title = first.title.length > LONGEST_TITLE ? undefined : first.title;
-    return situation.oneVote(linkTo(speaker.to(`/proposals/${first.proposal}`)), title, first.prospect, say.date(first.closesAt));
+    return situation.oneVote(linkTo(speaker.to(`/proposals/${first.proposal}`)), title, first.prospect, say.end.date(first.closesAt));
   }
   const prospects = PROSPECTS.flatMap((prospect) => {
     const n = votes.filter((vote) => vote.prospect === prospect).length;

@@ -48,7 +48,7 @@ function OpenVotes({ visit, votes, isWall }: { readonly visit: Visit; readonly v
   return (
     <section>
       <h2>{votes.length === 0 ? today.noVotes : today.upForVote}</h2>
-      <ul class="news">{votes.map(({ proposal, title, closesAt }) => <li>{isWall ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}<span>{today.closes(visit.when(closesAt))}</span></li>)}</ul>
+      <ul class="news">{votes.map(({ proposal, title, closesAt }) => <li>{isWall ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}<span>{today.closes(visit.deadline(closesAt))}</span></li>)}</ul>
     </section>
   );
 }

@@ -1,0 +1,41 @@
+// Two times that readers mistake: one in the hour that comes twice when clocks go back, and a deadline at midnight.
+import { instantOf, msOf, type Instant } from './clock.ts';
+import { localTime } from './local-time.ts';
+
+const MINUTE = 60_000;
+const DAY = 86_400_000;
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** How far a zone is ahead of UTC, as `+02:00` and in ms. */
+function offsetAt(ms: number, timeZone: string): { readonly text: string; readonly ms: number } {
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
+  formats.set(timeZone, format);
+  const [text = '+00:00', sign, hours = 0, minutes = 0] = /([+-])(\d\d):(\d\d)/.exec(format.format(ms)) ?? [];
+  return { text, ms: (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE };
+}
+
+/** ` UTC+02:00`, to follow a time that local clocks show twice; empty for any other time. */
+export function offsetIfAmbiguous(ms: number, timeZone: string): string {
+  const setBack = offsetAt(ms - DAY, timeZone).ms - offsetAt(ms + DAY, timeZone).ms;
+  if (setBack <= 0 || offsetAt(ms - setBack, timeZone).ms === offsetAt(ms + setBack, timeZone).ms) return '';
+  return ` UTC${offsetAt(ms, timeZone).text}`;
+}
+
+/** For a deadline in the first minute of a local day: a moment of the day that it ends. */
+export function dayEndedBy(ms: number, timeZone: string): number | undefined {
+  const dayOf = (at: number): number => Math.floor((at + offsetAt(at, timeZone).ms) / DAY);
+  return dayOf(ms - MINUTE) < dayOf(ms) ? ms - MINUTE : undefined;
+}
+
+/** The day and time at which something happens or begins. */
+export const timeInWords = (at: Instant, timeZone: string, language: string): string =>
+  localTime(at, timeZone, language) + offsetIfAmbiguous(msOf(at), timeZone);
+
+/** The day and time at which something ends. Midnight is 24:00 of the day before, so that nobody comes a day late. */
+export function deadlineInWords(at: Instant, timeZone: string, language: string): string {
+  const lastDay = dayEndedBy(msOf(at), timeZone);
+  if (lastDay === undefined) return timeInWords(at, timeZone, language);
+  // Intl has no 24:00: it takes the place of `23:59` or `11:59 PM`.
+  return localTime(instantOf(lastDay), timeZone, language).replace(/\d\d[:.]59\D*$/, '24:00');
+}
