@@ -693,7 +693,7 @@ describe('a community in force', () => {
     };
     const filed = (await (await file(zara, 'a cut belt')).json()) as { hash: string; position: number };
     expect(await (await file(oren, 'a cut belt')).json()).toEqual(filed);
-    expect((await file(zara, 'void main', 'text/x-c')).status).toBe(415);
+    expect((await file(zara, 'seen=true', 'application/x-www-form-urlencoded')).status).toBe(415);
     expect((await file(zara, '')).status).toBe(422);
     const content = await does(zara, 'GET', `/evidence/${filed.hash}?waitFor=${filed.position}`);
     expect(content.body).toEqual({ text: 'a cut belt' });
