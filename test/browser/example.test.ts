@@ -1,4 +1,5 @@
 // What people do every day, in a real browser, in the example.
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Page, Request } from 'playwright-core';
@@ -51,6 +52,42 @@ inBrowser('the example', (browser) => {
       await page.getByRole('radio', { name: 'No' }).check();
       await page.getByRole('button', { name: 'Cast my vote' }).click();
       await page.getByText('You said no.').waitFor();
+    });
+
+    test('reads on the receipt which options they approved, without a ranking', async () => {
+      const page = await as('Emre Castellanos');
+      await openProposal(page, 'When is the workshop open for all?');
+      for (const box of await page.getByRole('checkbox').all()) await box.uncheck();
+      await page.getByRole('button', { name: 'Cast my vote' }).click();
+      await page.getByText('You said no to all of them.').waitFor();
+      await page.getByRole('link', { name: 'Change your vote' }).click();
+      await page.getByRole('checkbox', { name: 'On Tuesdays' }).check();
+      await page.getByRole('checkbox', { name: 'On Sundays' }).check();
+      await page.getByRole('button', { name: 'Cast my vote' }).click();
+      await page.getByText('You said yes to: On Tuesdays and On Sundays').waitFor();
+    });
+
+    test('downloads each list as a spreadsheet, narrowed as the page is', async () => {
+      const page = await as('Rosa Quispe', DESK);
+      const rowsAt = async (path: string): Promise<string[]> => {
+        await page.goto(url + path);
+        const link = page.getByRole('link', { name: 'Download as a spreadsheet' }).first();
+        const [saved] = await Promise.all([page.waitForEvent('download'), link.click()]);
+        return (await readFile(await saved.path(), 'utf8')).trim().split('\n').slice(1);
+      };
+      const lists = ['/proposals', '/protocols', '/sessions', '/materials', '/requests', '/defence', '/members', '/parties', '/transfers'];
+      for (const path of lists) expect(await rowsAt(path)).not.toEqual([]);
+      const lots = await rowsAt('/lots?search=&material=biosilk');
+      expect(new Set(lots.map((row) => row.split(',')[1]))).toEqual(new Set(['biosilk']));
+    });
+
+    test('finds links only on rows that have an address', async () => {
+      const page = await as('Rosa Quispe', DESK);
+      await page.goto(`${url}/denied-offers`);
+      await page.getByRole('table').waitFor();
+      expect(await page.getByRole('table').getByRole('link').count()).toBe(0);
+      await page.goto(`${url}/transfers`);
+      expect(await page.getByRole('table').getByRole('link').count()).toBeGreaterThan(0);
     });
 
     test('votes by keyboard alone', async () => {
@@ -206,7 +243,7 @@ inBrowser('the example', (browser) => {
       await openProposal(page, 'Timber is counted');
       await page.getByRole('link', { name: 'Emre Castellanos' }).click();
       await page.getByRole('heading', { name: 'Your answer is missing' }).waitFor();
-      await page.getByRole('button', { name: 'Take it over' }).click();
+      await page.getByRole('button', { name: 'Accept the change' }).click();
       await page.getByText('Whoever holds or gets timber reports every 30 days').waitFor();
     });
 
@@ -261,7 +298,7 @@ inBrowser('the example', (browser) => {
     await steward.getByRole('link', { name: 'Call a session' }).click();
     await steward.getByLabel('What is it called?').fill('On the quay');
     const begins = steward.getByLabel('When does it begin?');
-    await begins.fill((await begins.getAttribute('min')) as string);
+    await begins.fill(await steward.getByLabel('Or read any moment').inputValue());
     await steward.getByLabel('Where?').fill('Pier 4');
     await steward.getByLabel('A footbridge over the inlet').check();
     await steward.getByLabel('What else is there to talk about?').fill('- 5 % on the waste fee');

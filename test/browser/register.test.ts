@@ -97,7 +97,7 @@ inBrowser('a town’s register', (browser) => {
 
     await pia.getByRole('link', { name: 'Am I in?' }).click();
     await heading(pia, 'You are signed in here as Pia Lind.');
-    await pia.goto(`${zara.url}/my-page`);
+    await pia.getByRole('link', { name: 'Add a mail address' }).click();
     await heading(pia, 'Pia Lind, you are a member.');
     await pia.getByText('This one').waitFor();
     await pia.getByRole('button', { name: 'Sign out' }).click();
@@ -109,7 +109,9 @@ inBrowser('a town’s register', (browser) => {
     await desk.goto(`${commons.zara.url}/register/letters?since=0`);
     const code = (await desk.getByRole('article').filter({ hasText: 'Jürgen Müller' }).locator('.code').textContent()) ?? '';
     const phone = await browser.page(PHONE);
-    await phone.goto(`${commons.zara.url}/letter`);
+    await phone.goto(`${commons.zara.url}/sign-in`);
+    await phone.getByRole('link', { name: 'Enter the code' }).click();
+    await phone.getByLabel('Code from the letter').waitFor();
     expect(await barriers(phone)).toEqual([]);
     await phone.goto(`${commons.zara.url}/letter#${code}`);
     await phone.reload();

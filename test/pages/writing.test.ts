@@ -96,7 +96,7 @@ describe('a text that is talked about', () => {
     expect(await (atMara as Browser).send(`${path}/acceptance`)).toMatchObject({ status: 303, location: at });
     const { text } = await (atMara as Browser).open(at);
     expect(text).toContain('We weave and sew it ourselves.');
-    expect(text).toContain('Mara took it over on 1 March.');
+    expect(text).toContain('Mara accepted it on 1 March.');
   });
 
   test('keeps its words when its proposer declines, and everybody reads why', async () => {

@@ -1,6 +1,7 @@
 import type { Outcome } from '../../community/index.ts';
 import { countsCertified, type Certificate, type ProposalRow, type ProposalShown, type SessionRow } from '../../governance/index.ts';
 import type { Page } from '../../runtime/index.ts';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { Board, Group, Listed } from './board.ts';
 
@@ -77,6 +78,7 @@ export function BoardPage({ visit, board, found, session }: Shown) {
       <div class="board">
         {found ? <Found visit={visit} found={found} /> : ORDER.map((group) => board[group].length > 0 && <><h2>{decisions[group]}</h2><Rows visit={visit} rows={board[group]} /></>)}
         {!found && board.decided.length > 0 && <p class="foot"><a href={visit.to('/proposals?all=1')}>{decisions.more}</a> <a href={visit.to('/protocols')}>{decisions.inForce}</a></p>}
+        {!isEmpty && <SpreadsheetLink visit={visit} list="/proposals" filters={['search']} />}
       </div>
     </>
   );

@@ -97,7 +97,7 @@ function Sponsors({ visit, seen: { row, possible, sponsors } }: Props) {
 }
 
 /** What stewards and its proposer can do to bring it on. */
-function Stewardship({ visit, seen: { row, possible } }: Props) {
+function Stewardship({ visit, seen: { row, possible, amendments } }: Props) {
   const { words: { decisions }, community } = visit;
   const at = `/proposals/${row.key}`;
   const rules = community?.rules;
@@ -107,7 +107,12 @@ function Stewardship({ visit, seen: { row, possible } }: Props) {
       {possible.submit && <PostForm action={`${at}/submission`} class="yours"><button class="btn wide">{decisions.submit}</button></PostForm>}
       {possible.admit && <PostForm action={`${at}/admission`} class="yours">{read}<p>{decisions.admitHint}</p><div class="acts"><button class="btn">{decisions.admit}</button></div></PostForm>}
       {possible.freeze && rules && (
-        <PostForm action={`${at}/freeze`} class="yours">{read}<p>{decisions.freezeHint(lasting(visit, rules.reading), lasting(visit, rules.voting))}</p><div class="acts"><button class="btn">{decisions.freeze}</button></div></PostForm>
+        <PostForm action={`${at}/freeze`} class="yours">
+          {read}
+          <p>{decisions.freezeHint(lasting(visit, rules.reading), lasting(visit, rules.voting))}</p>
+          {amendments.some(({ state }) => state === 'open') && <p><a href="#amendments">{decisions.unanswered}</a></p>}
+          <div class="acts"><button class="btn">{decisions.freeze}</button></div>
+        </PostForm>
       )}
       {possible.rebase && <section class="yours"><h2>{decisions.rewriting.moved.title}</h2><p>{decisions.rewriting.moved.rewrite}</p><a class="btn wide" href={`${at}/rebase`}>{decisions.rewriting.rebase.link}</a></section>}
       {possible.revise && <p><a href={`${at}/revisions`}>{decisions.revise}</a></p>}

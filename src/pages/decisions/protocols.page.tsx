@@ -2,6 +2,7 @@ import type { Clause } from '../../community/index.ts';
 import type { GovernanceTables, ProposalRow, ProtocolTextRow, SuspendedClause } from '../../governance/index.ts';
 import { clauseInWords } from '../kit/clause.ts';
 import { Roll } from '../kit/roll.tsx';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { Standing } from './proposal.ts';
 
@@ -30,10 +31,12 @@ export function ProtocolsPage({ visit, rows, resolutions }: { readonly visit: Vi
             <p class="soft"><Time visit={visit} enactedAt={enactedAt} until={until} /></p>
           </section>
         ))}
+        {rows.length > 0 && <SpreadsheetLink visit={visit} list="/protocols" />}
       </div>
       {resolutions.length > 0 && (
         <section><h2>{protocols.resolutions}</h2>
           <ul class="news">{resolutions.map(({ key, title, prose, adoptedAt }) => <li><a href={visit.to(`/proposals/${key}`)}>{title}</a><span>{prose}</span><span>{say.day(adoptedAt)}</span></li>)}</ul>
+          <SpreadsheetLink visit={visit} list="/resolutions" />
         </section>
       )}
     </>

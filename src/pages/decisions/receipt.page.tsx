@@ -41,8 +41,13 @@ function said({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }
   if (choice === null || row.privacy !== 'open') return receipt.secret;
   if (choice in decisions.choice) return receipt.youSaid(decisions.choice[choice as keyof typeof decisions.choice].toLowerCase());
   if (!isBetweenOptions(row)) return '';
-  const titles = new Map((row.measure as ChooseOne).options.map(({ option, title }) => [option, title]));
-  return decisions.order(choice.split(/[>,]/).map((group) => say.list(group.split('=').map((code) => titles.get(code) ?? decisions.statusQuo))).join(' · '));
+  const { method, options } = row.measure as ChooseOne;
+  if (method === 'approval') {
+    const ticked = options.filter(({ option }) => choice.split(',').includes(option)).map(({ title }) => title);
+    return ticked.length === 0 ? decisions.approvedNone : decisions.approved(say.list(ticked));
+  }
+  const titles = new Map(options.map(({ option, title }) => [option, title]));
+  return decisions.order(choice.split('>').map((group) => say.list(group.split('=').map((code) => titles.get(code) ?? decisions.statusQuo))).join(' · '));
 }
 
 export function ReceiptPage({ visit, row, ballot, statement, steps }: Props) {

@@ -1,6 +1,7 @@
 import type { Page } from '../../runtime/index.ts';
 import { linkTo, Phrase, type Sentence } from '../kit/phrase.tsx';
 import type { RefusedShown } from '../today/outside.ts';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 
 export interface ReportRow {
@@ -38,6 +39,7 @@ function Reports({ visit, reports }: { readonly visit: Visit; readonly reports: 
           </li>
         ))}
       </ul>
+      {reports.length > 0 && <SpreadsheetLink visit={visit} list="/sabotage" />}
     </section>
   );
 }
@@ -65,6 +67,7 @@ function Refused({ visit, refused, party }: { readonly visit: Visit } & Pick<Ove
         </table>
       )}
       {next !== undefined && <p class="foot"><a class="btn line" href={visit.to(next)}>{readable.next}</a></p>}
+      {refused.rows.length > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={['party']} />}
     </section>
   );
 }

@@ -7,7 +7,7 @@ export const VISITOR = 'visitor';
 
 export function CastBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
   const { words: { example }, viewer } = visit;
-  const present = cast.find(({ person }) => person === viewer.person)?.key ?? VISITOR;
+  const present = viewer.person === undefined ? VISITOR : cast.find(({ person }) => person === viewer.person)?.key;
   return (
     <form class="cast" method="post" action="/example">
       <p><b>{example.title}</b> <span>{example.be}</span></p>

@@ -1,6 +1,7 @@
 // Data that has no page of its own yet, in words that can be read: names for ids, days for instants, lists as tables.
 import type { ComponentChildren } from 'preact';
 import { INSTANT, isUuid } from '../../kernel/index.ts';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 
 /** `textRevision` → `Text revision`. */
@@ -13,6 +14,8 @@ const heading = (name: string): string => {
 const isForPrograms = (name: string): boolean => /(^since$|Hash$|Root$|^cursor$)/.test(name);
 const MOST_COLUMNS = 6;
 const DEEPEST = 5;
+/** Lists without a page of their own whose rows have an address. */
+const HAS_ROW_ADDRESSES = /\/(barriers|comments|disputes|refused-requests|sabotage|transfers)$/;
 
 type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -35,7 +38,7 @@ function List({ visit, fields, depth }: { readonly visit: Visit; readonly fields
 }
 
 /** Rows with a page of their own are linked to it. */
-function Rows({ visit, rows, depth, base }: { readonly visit: Visit; readonly rows: readonly unknown[]; readonly depth: number; readonly base?: string }) {
+function Rows({ visit, rows, depth, base }: { readonly visit: Visit; readonly rows: readonly unknown[]; readonly depth: number; readonly base?: string | undefined }) {
   const fields = rows.filter(isFields);
   const columns = [...new Set(fields.flatMap((row) => Object.entries(row).filter(isShown).filter(([, value]) => isPlain(value)).map(([name]) => name)))]
     .filter((name) => name !== 'key').slice(0, MOST_COLUMNS);
@@ -64,12 +67,14 @@ export function Readable({ visit, body }: { readonly visit: Visit; readonly body
   const { words: { readable }, say, path, query } = visit;
   const page = isFields(body) && Array.isArray(body['rows']) ? (body as { readonly rows: readonly unknown[]; readonly next?: string }) : undefined;
   const next = page?.next === undefined ? undefined : `${path}?${new URLSearchParams({ ...(query as Record<string, string>), cursor: page.next }).toString()}`;
+  const filters = Object.keys(query).filter((name) => !['cursor', 'asOf', 'at'].includes(name));
   return (
     <>
       <h1><b>{titleOf(path)}</b></h1>
       <section>
-        {page ? <Rows visit={visit} rows={page.rows} depth={0} base={path} /> : <Value visit={visit} value={body} depth={0} />}
+        {page ? <Rows visit={visit} rows={page.rows} depth={0} base={HAS_ROW_ADDRESSES.test(path) ? path : undefined} /> : <Value visit={visit} value={body} depth={0} />}
         {next !== undefined && <p><a href={next}>{readable.next}</a></p>}
+        {page && page.rows.length > 0 && <SpreadsheetLink visit={visit} list={path} filters={filters} />}
       </section>
       <p class="soft">{readable.from(say.number(visit.position))} <a href="/docs">{readable.api}</a></p>
     </>

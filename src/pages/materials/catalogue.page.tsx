@@ -4,6 +4,7 @@ import { bindingOn, type GovernanceTables } from '../../governance/index.ts';
 import { clauseInWords } from '../kit/clause.ts';
 import { MaterialPatterns, patternOf } from '../kit/material.tsx';
 import { Phrase, type Sentence } from '../kit/phrase.tsx';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import { inLargeUnits } from './stock.ts';
 
@@ -20,7 +21,8 @@ export interface CatalogueSeen {
 function Amount({ visit, material, balances }: { readonly visit: Visit; readonly material: string; readonly balances: Balances }) {
   const { words: { materials }, say } = visit;
   const sums = [...balances.balanced, ...balances.unbalanced].filter((one) => one.material === material);
-  if (sums.length === 0) return <p class="soft">{materials.catalogue.none}</p>;
+  // Outsiders see only their own lots, which says nothing about the community's stock.
+  if (sums.length === 0) return visit.viewer.member ? <p class="soft">{materials.catalogue.none}</p> : null;
   const lots = sums.reduce((all, one) => all + one.lots, 0);
   return <p><a href={visit.to(`/lots?material=${material}`)}>{materials.catalogue.sum(say.list(sums.map(({ quantity }) => visit.amount(inLargeUnits(quantity)))), materials.lots(lots, say.number(lots)))}</a></p>;
 }
@@ -55,6 +57,7 @@ export function CataloguePage({ visit, governance, heading, rows, balances, next
         </li>
       ))}</ul>
       {next !== undefined && <p class="foot"><a class="btn line" href={next}>{catalogue.next}</a></p>}
+      {rows.length > 0 && <SpreadsheetLink visit={visit} list="/materials" />}
     </>
   );
 }

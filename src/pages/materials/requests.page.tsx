@@ -5,6 +5,7 @@ import { PostForm } from '../kit/form.tsx';
 import { MaterialPatterns, Swatch } from '../kit/material.tsx';
 import { Phrase, type Sentence } from '../kit/phrase.tsx';
 import { Steps } from '../kit/steps.tsx';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { Acts } from './acts.ts';
 import { Reply } from './acts.page.tsx';
@@ -76,6 +77,7 @@ export function RequestsPage(seen: RequestsSeen) {
       <WaitingList waiting={waiting} />
       {rows.length + barred.length === 0 && <p class="big">{viewer.member ? words.none : words.ownNone}</p>}
       <div class="lead">{rows.length > 0 && <Asked {...seen} />}<Barred {...seen} /></div>
+      {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { CustodyTables, LotRow, LotsAsked } from '../../custody/index.ts';
 import { MaterialPatterns, patternOf, Swatch } from '../kit/material.tsx';
 import { Phrase } from '../kit/phrase.tsx';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import { numberShown, what, whom } from './naming.ts';
 import { addressOf, type Stock, type Sum } from './stock.ts';
@@ -122,6 +123,7 @@ export function StockPage(seen: StockSeen) {
       <p class="foot">{visit.viewer.member && !visit.isPast && <a href="/lots/new">{visit.words.materials.intake.title}</a>}<a href={visit.to('/materials')}>{words.catalogue}</a>{viewer.person !== undefined && <a href={visit.to('/requests')}>{words.requests}</a>}</p>
       {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
       {!isEmpty && <><Sums visit={visit} asked={asked} stock={stock} /><Lots {...seen} /></>}
+      {!isEmpty && <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />}
     </>
   );
 }

@@ -2,7 +2,7 @@
 import { Mend } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
 import { leavingPath } from './account.ts';
-import { LetterForm } from './sign-in.page.tsx';
+import { LetterForm, OtherWays } from './sign-in.page.tsx';
 
 interface AccountProps {
   readonly visit: Visit;
@@ -23,7 +23,7 @@ export function ByAccount({ visit, issuer, to, isPosted }: AccountProps & { read
       {visit.community && isPosted && (
         <details open={visit.refused?.typed.has('address')}><summary>{account.orByMail}</summary><p>{signIn.how}</p><LetterForm visit={visit} /></details>
       )}
-      {visit.community && <><h2>{signIn.otherwise}</h2><ul class="ways">{account.ways.map((way) => <li>{way}</li>)}</ul></>}
+      {visit.community && <OtherWays visit={visit} ways={account.ways} />}
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import type { InvitationShown, MemberShown } from '../../community/index.ts';
 import { Mend, PostForm } from '../kit/form.tsx';
 import { NoLetters } from '../kit/no-letters.tsx';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { Members } from './members.ts';
 
@@ -127,6 +128,7 @@ export function MembersPage({ visit, shown, noLetters }: { readonly visit: Visit
         {next !== undefined && <p class="apart"><a href={visit.to(`/members?cursor=${encodeURIComponent(next)}`)}>{members.more}</a></p>}
         {suspended.length > 0 && <><h3 class="apart">{members.suspended}</h3><Names visit={visit} people={suspended} /></>}
         {shown.hasLeft && <p class="apart"><a href={visit.to('/members?status=left')}>{members.left}</a></p>}
+        <SpreadsheetLink visit={visit} list="/members" />
       </section>
     </>
   );
@@ -141,6 +143,7 @@ export function FormerMembers({ visit, rows, next }: { readonly visit: Visit; re
       <h1><b>{members.left}</b></h1>
       <section class="lead">{rows.length === 0 && <p>{members.nobodyLeft}</p>}<ul class="news">{rows.map(({ person, endedAt }) => <li><Person visit={visit} person={person} />{endedAt !== null && <span>{visit.say.date(endedAt)}</span>}</li>)}</ul>
         {next !== undefined && <p><a href={visit.to(`/members?status=left&cursor=${encodeURIComponent(next)}`)}>{members.more}</a></p>}
+        {rows.length > 0 && <SpreadsheetLink visit={visit} list="/members" filters={['status']} />}
       </section>
     </>
   );

@@ -154,6 +154,7 @@ export function MyPage({ visit, mine, contact, devices, steps, isPosted, needsNe
   return (
     <>
       <Who visit={visit} member={mine.member} parties={mine.parties} />
+      {!visit.viewer.member && mine.parties.length > 0 && <p class="big">{visit.words.materials.stock.ownEmptyWhy}</p>}
       <Mend visit={visit} labels={{ address: visit.words.signIn.address, code: visit.words.signIn.code, statement: joining.mine.statement }} />
       <div class="two">
         <div>

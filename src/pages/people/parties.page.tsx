@@ -1,6 +1,7 @@
 // All parties: those from outside, and the community's own facilities.
 import { PARTY_KINDS, type PartyShown } from '../../community/index.ts';
 import { Field, Mend, PostForm, Select } from '../kit/form.tsx';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import { actingFor } from './parties.ts';
 
@@ -54,6 +55,7 @@ export function PartiesPage({ visit, rows, next }: { readonly visit: Visit; read
           {others.length > 0 && <section><h2>{words.outside}</h2><List visit={visit} rows={others} /></section>}
           {own.length > 0 && <section><h2>{words.own}</h2><List visit={visit} rows={own} /></section>}
           {next !== undefined && <p class="foot"><a href={visit.to(`/parties?cursor=${encodeURIComponent(next)}`)}>{readable.next}</a></p>}
+          {rows.length > 0 && <SpreadsheetLink visit={visit} list="/parties" />}
         </div>
         {mayAdd && <Add visit={visit} />}
       </div>

@@ -21,6 +21,16 @@ export function LetterForm({ visit }: { readonly visit: Visit }) {
   );
 }
 
+export function OtherWays({ visit, ways }: { readonly visit: Visit; readonly ways: readonly string[] }) {
+  const { signIn, register: { claim } } = visit.words;
+  return (
+    <>
+      <h2>{signIn.otherwise}</h2>
+      <ul class="ways"><li>{claim.haveLetter} <a href="/letter">{claim.enterCode}</a></li>{ways.map((way) => <li>{way}</li>)}</ul>
+    </>
+  );
+}
+
 export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
   const { signIn } = visit.words;
   const isReturned = visit.refused !== undefined;
@@ -32,8 +42,7 @@ export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
       {isAsked && <p>{signIn.nothingCame}</p>}
       <Mend visit={visit} labels={{ address: signIn.address }} />
       {(!isAsked || isReturned) && <LetterForm visit={visit} />}
-      <h2>{signIn.otherwise}</h2>
-      <ul class="ways">{signIn.ways.map((way) => <li>{way}</li>)}</ul>
+      <OtherWays visit={visit} ways={signIn.ways} />
     </div>
   );
 }

@@ -38,14 +38,18 @@ export function AlmostIn({ visit, identity, name }: { readonly visit: Visit; rea
 }
 
 export function IsIn({ visit }: { readonly visit: Visit }) {
-  const { register: { claim }, frame, joining: { mine } } = visit.words;
+  const { register: { claim }, refused, joining: { mine } } = visit.words;
   const [you, name] = claim.isIn(visit.name(visit.viewer.person ?? ''));
   return (
     <div class="slim">
       <h1>{you} <b>{name}</b></h1>
-      <p><a class="btn" href="/">{frame.today}</a></p>
-      <p>{claim.forAnother}</p>
-      <PostForm action="/sign-out"><button class="as-link">{mine.signOut}</button></PostForm>
+      <p class="big">{claim.canVote}</p>
+      <p class="acts"><a class="btn" href="/">{refused.toToday}</a><a class="btn line" href="/my-page">{claim.addAddress}</a></p>
+      <details class="lead">
+        <summary>{claim.notYours}</summary>
+        <p>{claim.forAnother}</p>
+        <PostForm action="/sign-out"><button class="as-link">{mine.signOut}</button></PostForm>
+      </details>
     </div>
   );
 }

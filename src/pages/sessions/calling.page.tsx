@@ -55,10 +55,11 @@ function Rules({ visit, calling: { kind, limits } }: { readonly visit: Visit; re
 function When({ visit, calling: { kind, limits, away } }: { readonly visit: Visit; readonly calling: Calling }) {
   const { words: { sessions: { calling: words } }, say } = visit;
   const place = placeOf(say.timeZone);
-  const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local', min: say.local(say.now) } as const;
+  const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
+  // No earliest time: whoever calls a session for right now may be a few minutes late.
   if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint(place)} required />;
   const { until } = away;
-  if (until === undefined || until <= visit.now) return <Field {...common} hint={words.soonest(place, lasting(visit, limits.notice))} />;
+  if (until === undefined || until <= visit.now) return <Field {...common} hint={words.soonest(place, lasting(visit, limits.notice))} min={say.local(say.now)} />;
   // Fields know no seconds.
   const earliest = say.local(Math.ceil(Date.parse(until) / MINUTE) * MINUTE);
   return <Field {...common} hint={`${words.whenHint(place)} ${words.until(visit.when(until))}`} value={earliest} min={earliest} required />;

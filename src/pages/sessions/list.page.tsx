@@ -1,5 +1,6 @@
 import type { SessionRow } from '../../governance/index.ts';
 import type { Page } from '../../runtime/index.ts';
+import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import { runningSince } from './session.page.tsx';
 
@@ -50,6 +51,7 @@ export function SessionsPage({ visit, listed: { ahead, over, callers, canCall } 
         {ahead.length > 0 && <><h2>{sessions.ahead}</h2><Rows visit={visit} rows={ahead} /></>}
         {over.rows.length > 0 && <><h2>{sessions.over}</h2><Rows visit={visit} rows={over.rows} /></>}
         {over.next !== undefined && <p class="foot"><a href={visit.to(`/sessions?after=${over.next}`)}>{sessions.older}</a></p>}
+        {ahead.length + over.rows.length > 0 && <SpreadsheetLink visit={visit} list="/sessions" />}
       </div>
     </>
   );

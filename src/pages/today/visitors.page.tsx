@@ -91,7 +91,7 @@ export function Outside({ visit, waits, own, shown }: { readonly visit: Visit; r
         <div>
           <section>
             <h2>{today.asked(parties)}</h2>
-            {own.asked.length === 0 && <p class="soft">{today.notAsked}</p>}
+            {own.asked.length === 0 && <p class="soft">{today.notAsked} {visit.words.materials.stock.ownEmptyWhy}</p>}
             <ul class="news">{own.asked.map(({ request, material, holder, state, at }) => <li><a href={visit.to(`/requests/${request}`)}>{material}</a><span>{today.answers[state](visit.name(holder))} · {say.day(at)}</span></li>)}</ul>
           </section>
           <section>

@@ -185,6 +185,8 @@ export const decisions: Words['decisions'] = {
   outcome: { passed: 'Angenommen.', NoQuorum: 'Es haben zu wenige abgestimmt.', NotApproved: 'Abgelehnt.', Tied: 'Stimmengleichheit: Es ändert sich nichts.', Unopened: 'Die Stimmzettel konnten nicht geöffnet werden.' },
   elected: { ranked: (title) => `„${title}“ wurde gewählt: Es ist mehr Menschen lieber als jede andere Möglichkeit.`, approval: (title) => `„${title}“ wurde gewählt: Damit können die meisten leben.` },
   order: (titles) => `Von der ersten bis zur letzten: ${titles}`,
+  approved: (titles) => `Sie haben Ja gesagt zu: ${titles}`,
+  approvedNone: 'Sie haben zu allem Nein gesagt.',
   marked: (n) => `${n} Menschen haben gesagt, was sie davon halten.`,
   counted: (yes, no, abstain) => `${yes} Ja, ${no} Nein, ${abstain} enthalten`,
   back: 'Zu allen Beschlüssen',
@@ -225,7 +227,8 @@ export const decisions: Words['decisions'] = {
   },
   comments: 'Kommentare', noComments: 'Noch hat niemand etwas gesagt.', comment: 'Ihr Kommentar', send: 'Kommentieren', answer: 'Antworten', hidden: 'Dieser Kommentar wurde verborgen.', withdrawn: 'Dieser Kommentar wurde zurückgezogen.', moreComments: 'Weitere Kommentare',
   admit: 'Für alle lesbar machen', admitHint: 'Sie haben diesen Text gelesen. Für die Verwaltung sagen Sie damit, dass man darüber sprechen und abstimmen kann, nicht, ob er gut ist.',
-  freeze: 'Zur Abstimmung bringen', freezeHint: (reading, voting) => `Der Text steht dann fest. Alle haben ${reading} Zeit zum Lesen und ${voting} zum Abstimmen.`,
+  freeze: 'Zur Abstimmung bringen', freezeHint: (reading, voting) => `Sobald Sie ihn zur Abstimmung bringen, steht der Text fest. Alle haben ${reading} Zeit zum Lesen und ${voting} zum Abstimmen.`,
+  unanswered: 'Ein Änderungsvorschlag ist noch nicht beantwortet.',
   submit: 'Einreichen', later: 'Noch nicht', revise: 'Text ändern', withdraw: 'Zurückziehen',
 
   receipt: {

@@ -89,6 +89,7 @@ export const readable: Words['readable'] = {
   yes: 'ja',
   no: 'nein',
   api: 'Was man hier tun kann, steht in der API-Beschreibung.',
+  spreadsheet: 'Als Tabelle herunterladen',
 };
 
 export const example: Words['example'] = {

@@ -31,7 +31,7 @@ export const parties: Words['parties'] = {
   mayDo: (scope, day) => `Darf ${scope.length > 1 ? 'um Material bitten, es übernehmen und übergeben' : scope.includes('requests') ? 'um Material bitten' : 'Material übernehmen und übergeben'}, bis ${day}`,
   nobodyAsks: 'Niemand. Deshalb kann niemand in diesem Namen um Material bitten oder welches übernehmen.',
   nobodyRuns: 'Niemand. Deshalb kann dort nichts übernommen oder weitergegeben werden.',
-  may: (name) => `Was darf die Person für ${name} tun?`,
+  may: (name) => `Laden Sie jemanden ein. Was darf die Person für ${name} tun?`,
   scopes: { requests: 'Um Material bitten', transfers: 'Material übernehmen und übergeben' },
   howLong: 'Für wie lange?',
   terms: [(day) => `Drei Monate, bis ${day}`, (day) => `Ein Jahr, bis ${day}`, (day) => `Drei Jahre, bis ${day}`],

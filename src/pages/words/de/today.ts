@@ -129,7 +129,7 @@ export const today: Words['today'] = {
   appliedNext: 'Jemand aus der Verwaltung nimmt Sie auf. Dann sehen Sie, was Mitglieder sehen, und stimmen über alles Neue mit ab.',
   nothingWaits: (parties) => ['Auf ', strong(parties), ' wartet nichts.'],
   asked: (parties) => `Wonach ${parties} gefragt hat`,
-  notAsked: 'Noch nach nichts. Hier stehen die Anfragen mit ihren Antworten.',
+  notAsked: 'Noch nach nichts.',
   answers: {
     open: (holder) => `Wartet auf Antwort von ${holder}`, offered: (holder) => `Angeboten von ${holder}`, met: () => 'Übergeben', declined: (holder) => `Abgelehnt von ${holder}`,
     withdrawn: () => 'Zurückgezogen', lapsed: () => 'Verfallen',

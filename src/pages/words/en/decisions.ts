@@ -112,7 +112,7 @@ export const decisions = {
   rewriting: {
     revisions: { headline: ['Change', 'the text'], act: 'Save it', next: '', notNow: 'Its proposer can change the text until the vote is called.' },
     amendments: {
-      headline: ['How would', 'you put it?'], act: 'Suggest it', next: 'Its proposer takes it over or declines it. Everybody can see what you suggest.',
+      headline: ['How would', 'you put it?'], act: 'Suggest it', next: 'Its proposer accepts or declines it. Everybody can see what you suggest.',
       notNow: 'Members can suggest changes to what somebody else has proposed, while it is being talked about.',
     },
     rebase: {
@@ -127,10 +127,10 @@ export const decisions = {
   },
   amendments: {
     title: 'Suggested changes', by: (name: string, day: string) => `${name}, ${day}`, suggest: 'Suggest a change', headline: (name: string) => [`${name} suggests`, 'a change.'],
-    open: (proposer: string) => `${proposer} has not answered yet.`, accepted: (proposer: string, day: string) => `${proposer} took it over on ${day}.`,
+    open: (proposer: string) => `${proposer} has not answered yet.`, accepted: (proposer: string, day: string) => `${proposer} accepted it on ${day}.`,
     rejected: (proposer: string, day: string, reason: string | null) => `${proposer} declined it on ${day}${reason === null ? '.' : `: “${reason}”`}`,
     withdrawn: (day: string) => `It was taken back on ${day}.`, lapsed: 'It is out of date: the text has changed since, or is not talked about any more.',
-    yours: 'Your answer is missing', accept: 'Take it over', acceptHint: 'It becomes your proposal’s text. Other suggestions are then out of date.', decline: 'Decline it', reason: 'Why not?', reasonHint: 'Everybody can read this.',
+    yours: 'Your answer is missing', accept: 'Accept the change', acceptHint: 'If you accept it, it becomes your proposal’s text. Other suggestions are then out of date.', decline: 'Decline it', reason: 'Why not?', reasonHint: 'Everybody can read this.',
     takeBack: 'Take it back', changes: 'What would change', does: 'What it does', more: 'It would also change how this is voted on.', lost: 'Taken out', gained: 'New',
   },
   delegating: {
@@ -191,6 +191,8 @@ export const decisions = {
   outcome: { passed: 'It passed.', NoQuorum: 'Too few people voted.', NotApproved: 'It failed.', Tied: 'It was a tie, so nothing changes.', Unopened: 'The ballots could not be opened.' },
   elected: { ranked: (title: string) => `“${title}” was chosen: more people prefer it to each of the others.`, approval: (title: string) => `“${title}” was chosen: most people can live with it.` },
   order: (titles: string) => `From first to last: ${titles}`,
+  approved: (titles: string) => `You said yes to: ${titles}`,
+  approvedNone: 'You said no to all of them.',
   marked: (n: string) => `${n} people said what they think.`,
   counted: (yes: string, no: string, abstain: string) => `${yes} yes, ${no} no, ${abstain} abstained`,
   back: 'Back to all decisions',
@@ -231,7 +233,8 @@ export const decisions = {
   },
   comments: 'Comments', noComments: 'Nobody has said anything yet.', comment: 'Your comment', send: 'Comment', answer: 'Answer', hidden: 'This comment was hidden.', withdrawn: 'This comment was withdrawn.', moreComments: 'More comments',
   admit: 'Let everybody read it', admitHint: 'You have read this text. As a steward you say that it can be talked about and voted on, not whether it is good.',
-  freeze: 'Bring it to its vote', freezeHint: (reading: string, voting: string) => `The text is fixed then. Everybody has ${reading} to read it, and ${voting} to vote.`,
+  freeze: 'Bring it to its vote', freezeHint: (reading: string, voting: string) => `Once you bring it to its vote, the text cannot be changed. Everybody has ${reading} to read it, and ${voting} to vote.`,
+  unanswered: 'A suggested change has not been answered yet.',
   submit: 'Hand it in', later: 'Not yet', revise: 'Change the text', withdraw: 'Withdraw it',
 
   receipt: {

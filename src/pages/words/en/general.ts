@@ -96,6 +96,7 @@ export const readable = {
   yes: 'yes',
   no: 'no',
   api: 'The API reference says what can be done here.',
+  spreadsheet: 'Download as a spreadsheet',
 };
 
 /** The bar of the example. */

@@ -18,7 +18,7 @@ export const parties = {
   addWhy: 'Then invite the person who acts for it. They sign in, and can ask for material.',
   name: 'Its name',
   kind: 'What is it?',
-  kinds: { external: 'A buyer, or anybody else from outside', carrier: 'A carrier', facility: 'One of our own facilities' } as Readonly<Record<PartyKind, string>>,
+  kinds: { external: 'A buyer or other outsider', carrier: 'A carrier', facility: 'One of our own facilities' } as Readonly<Record<PartyKind, string>>,
   enter: 'Add it',
 
   is: { external: 'is from outside.', carrier: 'carries material.', facility: 'is one of our facilities.' } as Readonly<Record<PartyKind, string>>,
@@ -32,7 +32,7 @@ export const parties = {
   mayDo: (scope: readonly Scope[], day: string) => `May ${scope.length > 1 ? 'ask for material, take it over and hand it over' : scope.includes('requests') ? 'ask for material' : 'take over and hand over material'}, until ${day}`,
   nobodyAsks: 'Nobody does, so it can neither ask for material nor take any over.',
   nobodyRuns: 'Nobody does, so it can take nothing over and hand nothing on.',
-  may: (name: string) => `What may they do for ${name}?`,
+  may: (name: string) => `Invite somebody. What may they do for ${name}?`,
   scopes: { requests: 'Ask for material', transfers: 'Take over and hand over material' } as Readonly<Record<Scope, string>>,
   howLong: 'For how long?',
   terms: [(day: string) => `Three months, until ${day}`, (day: string) => `A year, until ${day}`, (day: string) => `Three years, until ${day}`],

@@ -218,7 +218,7 @@ export const joining = {
     goTo: 'They go to',
     cameBack: (address: string) => `A letter to ${address} came back, so we send no more there. Give your address again, or another one.`,
     noAddress: 'Give a mail address: then a link can bring you back in when this device is lost, and you hear of votes.',
-    chooseLetters: 'Choose what you are written of',
+    chooseLetters: 'Choose which letters you get',
     devices: 'Signed in on',
     browser: 'A browser',
     thisOne: 'This one',

@@ -139,7 +139,7 @@ export const today = {
   appliedNext: 'A steward lets you in. From then on you see what members see, and vote on everything new.',
   nothingWaits: (parties: string): Sentence => ['Nothing waits for ', strong(parties), '.'],
   asked: (parties: string) => `What ${parties} asked for`,
-  notAsked: 'Nothing yet. Requests stand here with their answers.',
+  notAsked: 'Nothing yet.',
   answers: {
     open: (holder: string) => `Waits for an answer from ${holder}`, offered: (holder: string) => `Offered by ${holder}`, met: () => 'Handed over', declined: (holder: string) => `Declined by ${holder}`,
     withdrawn: () => 'Withdrawn', lapsed: () => 'Lapsed',
