@@ -8,7 +8,7 @@ interface Watched {
   readonly log: Pick<EventLog, 'status' | 'head'>;
   readonly views: Pick<LiveViews, 'status'>;
   readonly obligations: Pick<ObligationsRunner, 'status'>;
-  readonly clockWatch: Pick<ClockWatch, 'trusted' | 'drift'>;
+  readonly clockWatch: Pick<ClockWatch, 'trusted' | 'trustedIn' | 'drift'>;
   /** ms that log and views may lag. */
   readonly maxLag: number;
 }
@@ -62,8 +62,11 @@ export class ServiceReadiness implements Readiness {
   }
 
   private clock(): ReadinessCheck {
-    const ok = this.watched.clockWatch.trusted();
-    return ok ? { ok } : { ok, reason: `the clock has jumped by ${Math.round(this.watched.clockWatch.drift())} ms`, driftMs: Math.round(this.watched.clockWatch.drift()) };
+    const { clockWatch } = this.watched;
+    if (clockWatch.trusted()) return { ok: true };
+    const driftMs = Math.round(clockWatch.drift());
+    const seconds = Math.ceil(clockWatch.trustedIn() / 1000);
+    return { ok: false, reason: `the clock has jumped by ${driftMs} ms; if it runs steadily, the service resumes in ${seconds} s`, driftMs };
   }
 
   private accepting(): ReadinessCheck {

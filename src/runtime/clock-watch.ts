@@ -6,16 +6,20 @@ import { runtimeRejections } from './rejections.ts';
 const TOLERANCE = 2_000;
 /** A trusted reading becomes the one to compare with after this long, in ms: small corrections do not add up. */
 const REANCHOR = 60_000;
+/** After a jump the clock must run steadily for this long, in ms, so that a brief error closes no vote. */
+const PROBATION = 60_000;
 
 /**
  * Trust is lost when the wall clock jumps, forward or back, by more than two seconds against the monotonic clock.
- * It returns by itself when the wall clock comes back to where the last trusted reading says that it should be, and with a
- * restart, when the wall clock is taken as it is: which of the two is right is for the operator to say.
+ * It returns at once if the clock is set back to where it should be. Otherwise the new time is accepted once the clock has run
+ * steadily for a minute: the machine has slept, or its clock was corrected.
  */
 export class ClockWatch {
   private readonly clock: Clock;
   private wall: number;
   private monotonic: number;
+  /** The latest jump, and when it was noticed by the monotonic clock. */
+  private jump: { readonly drift: number; readonly noticed: number } | undefined;
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -30,13 +34,25 @@ export class ClockWatch {
 
   trusted(): boolean {
     const wall = this.clock.now();
-    const elapsed = this.clock.monotonic() - this.monotonic;
-    if (Math.abs(wall - this.wall - elapsed) > TOLERANCE) return false;
-    if (elapsed > REANCHOR) {
+    const monotonic = this.clock.monotonic();
+    const elapsed = monotonic - this.monotonic;
+    const drift = wall - this.wall - elapsed;
+    const hasJumped = Math.abs(drift) > TOLERANCE;
+    if (hasJumped) {
+      if (!this.jump || Math.abs(drift - this.jump.drift) > TOLERANCE) this.jump = { drift, noticed: monotonic };
+      if (this.trustedIn() > 0) return false;
+    }
+    this.jump = undefined;
+    if (hasJumped || elapsed > REANCHOR) {
       this.wall = wall;
-      this.monotonic += elapsed;
+      this.monotonic = monotonic;
     }
     return true;
+  }
+
+  /** In how many ms the new time is accepted, unless the clock jumps again. */
+  trustedIn(): number {
+    return this.jump ? Math.max(0, this.jump.noticed + PROBATION - this.clock.monotonic()) : 0;
   }
 
   /** @throws Rejection ClockUntrusted, with the drift in ms */

@@ -52,7 +52,7 @@ const FIRST_PAUSE = 100;
 const LAST_PAUSE = 10_000;
 /** So often is an obligation that alone cannot be carried out now tried before the next one's turn comes. */
 const PATIENT_TRIES = 5;
-/** The clock is looked at this often while something is owed, ms: it may be moved by less than it takes to distrust it. */
+/** The clock is looked at this often, ms, even when nothing is owed: recovery from a jump starts when the jump is noticed. */
 const GLANCE = 10_000;
 const GLANCE_UNTRUSTED = 1_000;
 const SETTLE_WITHIN = 5_000;
@@ -319,9 +319,8 @@ export class ObligationsRunner {
   private sleep(): void {
     clearTimeout(this.glance);
     const { clock, clockWatch } = this.parts;
-    const next = this.list.next();
-    if (!next || this.stopped || this.paused) return;
-    const wait = next.dueMs - clock.now();
+    if (this.stopped || this.paused) return;
+    const wait = (this.list.next()?.dueMs ?? Infinity) - clock.now();
     if (clock instanceof SimulatedClock && clock.stands && wait > 0) return;
     const ms = clockWatch.trusted() ? Math.min(Math.max(wait, 0), GLANCE) : GLANCE_UNTRUSTED;
     this.glance = setTimeout(() => this.work(), ms).unref();

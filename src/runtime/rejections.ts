@@ -36,7 +36,7 @@ export const runtimeRejections = defineRejections({
   ClockUntrusted: [
     503,
     'the clock has jumped',
-    'While wall clock and monotonic clock part by more than two seconds, nothing is decided and no deadline fires.',
+    'After the clock jumps, nothing is decided and no deadline fires until it has run steadily for a minute. Try again then.',
   ],
   PositionBeyondHead: [
     422,

@@ -37,6 +37,17 @@ describe('a wall clock that jumps', () => {
     watch.assertTrusted();
   });
 
+  test.each([['forward', HOUR], ['back', -HOUR]])('an hour %s is accepted after a steady minute, which each further jump restarts', (_, jump) => {
+    const watch = new ClockWatch(clock);
+    const trustedAfter = (ms: number, by = 0): boolean => {
+      pass(ms, by);
+      return watch.trusted();
+    };
+    expect([trustedAfter(0, jump), trustedAfter(59_000, jump), trustedAfter(59_999), trustedAfter(1)]).toEqual([false, false, false, true]);
+    expect(watch.drift()).toBe(0);
+    expect(trustedAfter(0, 2 * jump)).toBe(false);
+  });
+
   test('a simulated clock that is moved is no jump', () => {
     const simulated = new SimulatedClock('2147-01-01T00:00:00.000Z');
     const watch = new ClockWatch(simulated);
@@ -89,5 +100,16 @@ describe('a service whose clock jumps', () => {
     clock.pass(1_500);
     await town.until(`/proposals/${proposal}`, town.zara.token, ({ state }) => state === 'enacted');
     expect((await typesSince(before)).filter((type) => type === 'governance.polls-closed.v1')).toHaveLength(1);
+  });
+
+  test('after a sleep, says when it will resume, then closes the vote that fell due and takes commands', async () => {
+    const proposal = await town.proposal('keep-asleep', [], instantOf(clock.now() + 2_000));
+    await town.until(`/proposals/${proposal}`, town.zara.token, ({ state }) => state === 'voting');
+    await done(service.url, 'PUT', `/proposals/${proposal}/ballot`, { token: town.zara.token, body: { choice: 'yes' } });
+    clock.jump(8 * HOUR);
+    expect(await ready()).toMatchObject({ status: 503, body: { checks: { clock: { reason: expect.stringContaining('resumes in 60 s') } } } });
+    clock.pass(60_000);
+    await town.until(`/proposals/${proposal}`, town.zara.token, ({ state }) => state === 'enacted');
+    expect([(await ready()).status, (await party('awake')).status]).toEqual([200, 200]);
   });
 });
