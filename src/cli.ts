@@ -1,6 +1,7 @@
 // The command line: `biolithic COMMAND`.
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { EXIT, failureOf } from './cli/failure.ts';
+import { addBackupCommands } from './cli/backup.command.ts';
 import { addBallotCommands } from './cli/ballot.command.ts';
 import { addLogCommands } from './cli/log.command.ts';
 import { addRecountCommand } from './cli/recount.command.ts';
@@ -24,6 +25,7 @@ addServiceCommands(program);
 addSignInCommand(program);
 addViewCommands(program, verify);
 addLogCommands(program, verify);
+addBackupCommands(program);
 addRecountCommand(program);
 addBallotCommands(program);
 addStoryCommand(program);

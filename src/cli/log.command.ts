@@ -1,15 +1,14 @@
-// Commands on the log file: print or follow it, check it, back it up, put a backup in place.
+// Commands on the log file: print or follow it, and check it.
 import type { Command } from 'commander';
 import type { Config } from '../config.ts';
-import { backupLog, logFileIn, restoreLog, verifyLog } from '../event-log/index.ts';
+import { verifyLog } from '../event-log/index.ts';
 import { Failure } from './failure.ts';
 import { interruption } from './interruption.ts';
 import { eventsOf, lineOf, logOrBackup, openLogOf } from './log.ts';
 import { configOf, LOG, position, takes } from './options.ts';
-import { grouped, note, Progress, say } from './terminal.ts';
+import { grouped, Progress, say } from './terminal.ts';
 
 const VERIFIED = [...LOG, 'eventLog'] as const;
-const BACKED_UP = [...LOG, 'secrets', 'evidence'] as const;
 
 interface LogOptions {
   readonly follow?: true;
@@ -42,26 +41,6 @@ export function addLogCommands(program: Command, verify: Command): void {
     const { position, chain } = await verifyLog(file, ({ position: done, of }) => progress.update(done, of));
     say(`The log is whole: ${progress.end(position)}. Head ${grouped(position)}, chain ${chain}`);
     if (config.eventLog !== 'sqlite') await compareCopy(config);
-  });
-
-  const backup = takes(program.command('backup').argument('<file>', 'file to make, or directory to make it in').description('Copy the log as it stands, also beside a running service, and check the copy'), BACKED_UP).action(
-    async (target: string) => {
-      const config = configOf(backup, BACKED_UP);
-      openLogOf(config).close();
-      const progress = new Progress('Checking the copy', 'events');
-      const made = await backupLog(logFileIn(config.data), target, ({ position: done, of }) => progress.update(done, of));
-      say(`${made.file}: ${progress.end(made.position)}, checked. Chain ${made.chain}`);
-      note(`Not in it, on purpose: the keys in ${config.secrets} and the evidence in ${config.evidence}.`);
-      note('Keep copies of both apart from the log: without its keys, personal text in the log cannot be read.');
-    },
-  );
-
-  const restore = takes(program.command('restore').argument('<file>', 'backup to take the log from').description('Make a backup the log of a data directory that has none'), LOG).action(async (from: string) => {
-    const config = configOf(restore, LOG);
-    const progress = new Progress('Checking the log', 'events');
-    const { position, chain } = await restoreLog(from, config.data, { namespace: config.namespace, onProgress: ({ position: done, of }) => progress.update(done, of) });
-    say(`${config.data}: ${progress.end(position)}, checked. Chain ${chain}`);
-    note('The views are built from it when the service starts.');
   });
 }
 

@@ -1,0 +1,63 @@
+// The files of a full backup: durable copies, and the manifest that lists them with their hashes.
+import { createHash } from 'node:crypto';
+import { createReadStream, existsSync } from 'node:fs';
+import { mkdir, open, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { INSTANT, type Instant } from '../kernel/index.ts';
+import { Failure, EXIT } from './failure.ts';
+
+const MANIFEST = 'manifest.txt';
+const FORMAT = 'biolithic backup 1';
+const ENTRY = /^([0-9a-f]{64}) {2}(log\.sqlite|(?:secrets|evidence)(?:\/[^./][^/]*)+)$/;
+
+export interface Manifest {
+  readonly at: Instant;
+  /** SHA-256 by path within the backup. */
+  readonly hashes: ReadonlyMap<string, string>;
+}
+
+export async function hashOf(file: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const chunk of createReadStream(file)) hash.update(chunk as Buffer);
+  return hash.digest('hex');
+}
+
+export async function syncDirectory(directory: string): Promise<void> {
+  const handle = await open(directory, 'r');
+  await handle.sync().finally(() => handle.close());
+}
+
+/** Only its owner can read the copy. Nothing is overwritten. */
+export async function copyDurably(from: string, to: string): Promise<void> {
+  await mkdir(dirname(to), { recursive: true, mode: 0o700 });
+  const source = await open(from, 'r');
+  await writeFile(to, source.createReadStream(), { flag: 'wx', mode: 0o600, flush: true }).finally(() => source.close());
+  await syncDirectory(dirname(to));
+}
+
+export async function writeManifest(backup: string, { at, hashes }: Manifest): Promise<void> {
+  const lines = [FORMAT, at, `${hashes.size} files`, ...[...hashes].map(([path, hash]) => `${hash}  ${path}`)];
+  await writeFile(join(backup, MANIFEST), `${lines.join('\n')}\n`, { mode: 0o600, flush: true });
+  await syncDirectory(backup);
+}
+
+const damaged = (file: string): Failure => new Failure('BackupDamaged', `${file} is missing or damaged; restore another backup`);
+
+/** Reads the manifest and checks every file against it. @throws Failure NoBackup, BackupDamaged */
+export async function checkedManifest(backup: string): Promise<Manifest> {
+  const manifest = join(backup, MANIFEST);
+  if (!existsSync(manifest)) {
+    throw new Failure('NoBackup', `${backup} has no ${MANIFEST}; name one of the biolithic-… directories that backup --all made`, EXIT.unreachable);
+  }
+  const [format, at = '', count, ...entries] = (await readFile(manifest, 'utf8')).trimEnd().split('\n');
+  if (format !== FORMAT || !INSTANT.test(at) || count !== `${entries.length} files`) throw damaged(manifest);
+  const hashes = new Map<string, string>();
+  for (const entry of entries) {
+    const [, hash, path] = ENTRY.exec(entry) ?? [];
+    if (hash === undefined || path === undefined) throw damaged(manifest);
+    const file = join(backup, path);
+    if (!existsSync(file) || (await hashOf(file)) !== hash) throw damaged(file);
+    hashes.set(path, hash);
+  }
+  return { at, hashes };
+}

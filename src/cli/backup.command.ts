@@ -1,0 +1,56 @@
+// Commands that make a backup, of everything or of the log alone, and restore one.
+import { statSync } from 'node:fs';
+import type { Command } from 'commander';
+import type { Config } from '../config.ts';
+import { backupLog, logFileIn, restoreLog, type VerificationProgress } from '../event-log/index.ts';
+import { Failure } from './failure.ts';
+import { backUpAll, restoreAll } from './full-backup.ts';
+import { openLogOf } from './log.ts';
+import { configOf, LOG, takes } from './options.ts';
+import { note, Progress, say } from './terminal.ts';
+
+const BACKED_UP = [...LOG, 'secrets', 'evidence'] as const;
+
+export function addBackupCommands(program: Command): void {
+  takes(program.command('backup'), BACKED_UP)
+    .description('Copy the log, or everything with --all, and check the copy; also beside a running service')
+    .argument('<target>', 'directory to make the backup in; for the log alone, also a file to make')
+    .option('--all', 'back up log, keys and evidence into a new, dated directory')
+    .action(async (target: string, { all }: { readonly all?: true }, command: Command) => {
+      const config = configOf(command, BACKED_UP);
+      openLogOf(config).close();
+      await (all ? saveEverything : saveLog)(config, target, new Progress('Checking the copy', 'events'));
+    });
+
+  takes(program.command('restore'), BACKED_UP)
+    .description('Restore a backup into a data directory that has no log')
+    .argument('<backup>', 'directory of a full backup, or file with the log alone')
+    .action((backup: string, _: unknown, command: Command) => restore(configOf(command, BACKED_UP), backup));
+}
+
+const shownBy = (progress: Progress) => ({ position, of }: VerificationProgress) => progress.update(position, of);
+
+async function saveEverything(config: Config, target: string, progress: Progress): Promise<void> {
+  const { directory, position, chain, damaged } = await backUpAll(config, target, shownBy(progress));
+  say(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
+  if (damaged.length > 0) {
+    throw new Failure('EvidenceDamaged', `the backup was made, but these files are damaged; copy them from an older one: ${damaged.join(', ')}`);
+  }
+}
+
+async function saveLog(config: Config, target: string, progress: Progress): Promise<void> {
+  const { file, position, chain } = await backupLog(logFileIn(config.data), target, shownBy(progress));
+  say(`${file}: ${progress.end(position)}, checked. Chain ${chain}`);
+  note(`Not in it, on purpose: the keys in ${config.secrets} and the evidence in ${config.evidence}.`);
+  note('The service cannot start without its keys. To back up everything: biolithic backup --all DIRECTORY');
+}
+
+async function restore(config: Config, backup: string): Promise<void> {
+  const progress = new Progress('Checking the log', 'events');
+  const isFull = statSync(backup, { throwIfNoEntry: false })?.isDirectory();
+  const { position, chain } = isFull
+    ? await restoreAll(config, backup, shownBy(progress))
+    : await restoreLog(backup, config.data, { namespace: config.namespace, onProgress: shownBy(progress) });
+  say(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${progress.end(position)}, checked. Chain ${chain}`);
+  note('The views are built from it when the service starts.');
+}

@@ -1,0 +1,96 @@
+// A full backup: log, keys and evidence in one directory, laid out like a data directory.
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { basename, join, relative, resolve, sep } from 'node:path';
+import type { Config } from '../config.ts';
+import { backupLog, logFileIn, restoreLog, TargetExists, type Verification, type VerificationProgress } from '../event-log/index.ts';
+import { instantOf, systemClock } from '../kernel/index.ts';
+import { recordBackup } from '../last-backup.ts';
+import { openSecretsDirectory } from '../runtime/index.ts';
+import { checkedManifest, copyDurably, hashOf, syncDirectory, writeManifest } from './backup-files.ts';
+import { EXIT, Failure } from './failure.ts';
+import { openLogOf } from './log.ts';
+
+const STORES = ['secrets', 'evidence'] as const;
+const EVIDENCE_FILE = /^evidence\/..\/[0-9a-f]{64}$/;
+/** Drafts of keys, uploads under way, and what belongs to the file system. */
+const LEFT_OUT = /^(\.|incoming$|lost\+found$)/;
+
+type OnProgress = (progress: VerificationProgress) => void;
+
+export interface FullBackup extends Verification {
+  readonly directory: string;
+  /** Evidence files whose content does not have the hash in their name. They do not keep the rest from being saved. */
+  readonly damaged: readonly string[];
+}
+
+/** Makes a new directory in `target`, which gets its final name only when it is complete. */
+export async function backUpAll(config: Config, target: string, onProgress: OnProgress): Promise<FullBackup> {
+  assertCanBackUp(config, target);
+  const at = instantOf(systemClock.now());
+  const directory = join(target, `biolithic-${at.replaceAll(':', '-')}`);
+  const draft = `${directory}.part`;
+  await mkdir(draft, { recursive: true, mode: 0o700 });
+  try {
+    // The log comes first: keys and evidence are stored before the events that need them, so later copies lack nothing.
+    const { file: log, ...verified } = await backupLog(logFileIn(config.data), logFileIn(draft), onProgress);
+    const hashes = new Map([[basename(log), await hashOf(log)]]);
+    const damaged: string[] = [];
+    for (const store of STORES) {
+      for await (const file of filesIn(config[store])) {
+        const path = join(store, relative(config[store], file));
+        await copyDurably(file, join(draft, path));
+        hashes.set(path, await hashOf(join(draft, path)));
+        if (EVIDENCE_FILE.test(path) && hashes.get(path) !== basename(path)) damaged.push(file);
+      }
+    }
+    await writeManifest(draft, { at, hashes });
+    await rename(draft, directory);
+    await syncDirectory(target);
+    await recordBackup(config.data, at);
+    return { ...verified, directory, damaged };
+  } finally {
+    await rm(draft, { recursive: true, force: true });
+  }
+}
+
+function assertCanBackUp(config: Config, target: string): void {
+  openSecretsDirectory(config.secrets, { create: false });
+  if (!existsSync(config.evidence)) {
+    throw new Failure('NoEvidence', `${config.evidence} does not exist; say where the evidence is with --evidence`, EXIT.unreachable);
+  }
+  if (STORES.some((store) => (resolve(target) + sep).startsWith(config[store] + sep))) {
+    throw new Failure('TargetInsideSource', `${target} would itself be backed up; name a directory outside keys and evidence`, EXIT.usage);
+  }
+}
+
+async function* filesIn(directory: string): AsyncGenerator<string> {
+  for (const name of await readdir(directory)) {
+    if (LEFT_OUT.test(name)) continue;
+    const path = join(directory, name);
+    if ((await stat(path)).isDirectory()) yield* filesIn(path);
+    else yield path;
+  }
+}
+
+/** Checks everything before it writes anything. Keys and evidence that have survived stay in place. */
+export async function restoreAll(config: Config, backup: string, onProgress: OnProgress): Promise<Verification> {
+  if (existsSync(logFileIn(config.data))) throw new TargetExists(logFileIn(config.data));
+  const { at, hashes } = await checkedManifest(backup);
+  openLogOf(config, logFileIn(backup)).close();
+  const missing = new Map<string, string>();
+  for (const [path, hash] of hashes) {
+    const store = STORES.find((name) => path.startsWith(name + sep));
+    if (store === undefined) continue;
+    const file = join(config[store], relative(store, path));
+    if (!existsSync(file)) missing.set(path, file);
+    else if ((await hashOf(file)) !== hash) {
+      throw new Failure('TargetExists', `${file} differs from the backup; move it away, or restore into an empty directory`, EXIT.unreachable);
+    }
+  }
+  for (const [path, file] of missing) await copyDurably(join(backup, path), file);
+  // The log comes last, so that a restore that was interrupted can be run again.
+  const verified = await restoreLog(logFileIn(backup), config.data, { namespace: config.namespace, onProgress });
+  await recordBackup(config.data, at);
+  return verified;
+}
