@@ -3,13 +3,14 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AppModule, ROOMS } from './app.module.ts';
 import type { Config } from './config.ts';
-import { CHARTER_STREAM, foundingLink, signInPath, SIGN_IN_KEY } from './community/index.ts';
+import { charter, CHARTER_STREAM, foundingLink, signInPath, SIGN_IN_KEY } from './community/index.ts';
 import { rejectionOf, roomsOf, type ExampleCast, type PublicUrl } from './http/index.ts';
 import {
   ApiDocument, EvidenceLimit, Feed, FeedReaders, Metrics, NoLocalIssuer, OpenIdIssuer, openEdge, openJournal, RateLimit, SigningIssuer, Standing, TokenVerifier,
   type Edge, type EdgeParts, type Journal,
 } from './http/opening/index.ts';
 import { after, instantOf, personIdOf, SimulatedClock, type Clock } from './kernel/index.ts';
+import { lastBackup } from './last-backup.ts';
 import { byLetter, openPostOffice, together } from './post-office.ts';
 import { catalogue, processes } from './registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime } from './runtime/index.ts';
@@ -107,6 +108,7 @@ async function assemble(config: Config, journal: Journal, metrics: Metrics, stor
     post,
     ...(move ? { dial: { now: () => clock.now(), advanceTo: move } } : {}),
     ...(example ? { example } : {}),
+    ...(config.eventLog === 'sqlite' && clock.kind === 'system' && !example ? { backups: { last: () => lastBackup(config.data) } } : {}),
   };
   metrics.observe({
     logPosition: () => log.head().position,
@@ -119,10 +121,11 @@ async function assemble(config: Config, journal: Journal, metrics: Metrics, stor
   });
   edge = await openEdge(AppModule.of(parts), {
     bodyLimit: config.bodyLimit,
+    evidenceLimit: config.evidenceLimit,
     trustProxy: config.trustProxy,
     certificate: certificateOf(config),
     journal,
-    timeline: { positionAt: (time) => log.positionAt(time), now: () => clock.now() },
+    timeline: { positionAt: (time) => log.positionAt(time), now: () => clock.now(), timeZone: () => timeZoneOf(executor) },
     onProblem: (name) => metrics.refused(name),
   });
   const stop = async (): Promise<void> => {
@@ -160,6 +163,11 @@ async function assemble(config: Config, journal: Journal, metrics: Metrics, stor
     foundingUrl: () => site.url + foundingPath(stores, founderOf(config, issuer)),
     passTime: move ?? (() => Promise.reject(new Error('only a simulated clock can be moved'))),
   };
+}
+
+function timeZoneOf({ folds }: CommandExecutor): string {
+  const { state } = folds.load(charter, CHARTER_STREAM);
+  return state.status === 'absent' ? 'UTC' : state.timeZone;
 }
 
 /** Who tells who somebody is: this service itself, or another issuer. */

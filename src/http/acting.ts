@@ -46,12 +46,15 @@ export function idempotencyKeyOf(header: string | readonly string[] | undefined)
   return key;
 }
 
-/** @throws InvalidPrecondition */
+/** A proxy that compresses an answer makes its tag weak, or appends the encoding. The position still means the same. */
+const POSITION_TAG = /^(?:W\/)?"(0|[1-9][0-9]{0,14})(?:-(?:gzip|br|zstd))?"$/;
+
+/** `*` sets no condition. A list matches if any of its tags does, so its latest position decides. @throws InvalidPrecondition */
 export function positionOfIfMatch(header: string | undefined): number | undefined {
-  if (header === undefined) return undefined;
-  const position = /^"(0|[1-9][0-9]{0,14})"$/.exec(header)?.[1];
-  if (position === undefined) throw edgeRejections.InvalidPrecondition();
-  return Number(position);
+  if (header === undefined || header === '*') return undefined;
+  const positions = header.split(',').flatMap((tag) => POSITION_TAG.exec(tag.trim())?.[1] ?? []);
+  if (positions.length === 0) throw edgeRejections.InvalidPrecondition();
+  return Math.max(...positions.map(Number));
 }
 
 const decorate = createParamDecorator((_: unknown, context: ExecutionContext): Acting => {

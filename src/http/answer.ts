@@ -23,6 +23,11 @@ export class Answer {
 /** With a media type, the body is a text of it; without one, it becomes JSON. */
 export const answer = (position: number, body: unknown, mediaType?: string): Answer => new Answer(position, body, mediaType);
 
+/** An answer that can change with the time alone, while its position stays the same: it is never replaced by a 304. */
+export class TimedAnswer extends Answer {}
+
+export const timedAnswer = (position: number, body: unknown): Answer => new TimedAnswer(position, body);
+
 /** @throws NotFound always: for `row ?? notFound('lot', id)`. */
 export function notFound(what: string, id: string): never {
   throw edgeRejections.NotFound({ what, id });

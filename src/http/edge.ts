@@ -28,6 +28,8 @@ import { sendSecurityHeaders } from './security-headers.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
+  /** Largest evidence file, in bytes. */
+  readonly evidenceLimit: number;
   /** Addresses and networks of proxies; absent: nobody's X-Forwarded-For is believed. */
   readonly trustProxy: readonly string[] | undefined;
   /** Absent: plain HTTP. */
@@ -37,8 +39,10 @@ export interface EdgeSettings {
   readonly onProblem: (name: string) => void;
 }
 
-/** A request has this long to arrive, ms: slow senders do not hold connections for ever. */
+/** A request has this long to arrive, ms, plus what the largest file takes: slow senders do not hold connections for ever. */
 const ARRIVAL = 120_000;
+/** A phone with poor reception sends 256 kbit/s. */
+const SLOW_BYTES_PER_SECOND = 32 * 1024;
 /** While closing, idle connections are looked for this often, ms. */
 const SWEEP = 20;
 /** While closing, a connection over which nothing was ever asked is given this long, ms. */
@@ -47,7 +51,7 @@ const LONGEST_PARAMETER = 256;
 
 /** Makes the application; nothing listens yet. @throws CertificateUnusable */
 export async function openEdge(root: DynamicModule | Type, settings: EdgeSettings): Promise<Edge> {
-  const { bodyLimit, trustProxy, certificate, journal, timeline, onProblem } = settings;
+  const { bodyLimit, evidenceLimit, trustProxy, certificate, journal, timeline, onProblem } = settings;
   const run = randomBytes(4).toString('hex');
   let requests = 0;
   const adapter = new FastifyAdapter({
@@ -58,7 +62,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     logController: new LogController({ disableRequestLogging: true }),
     // One journal for all: a child for every request costs more than the few lines that are written.
     childLoggerFactory: () => journal,
-    requestTimeout: ARRIVAL,
+    requestTimeout: ARRIVAL + Math.ceil(evidenceLimit / SLOW_BYTES_PER_SECOND) * 1000,
     // While closing, what comes on open connections is still answered.
     return503OnClosing: false,
     // Nothing that a client says about itself is believed, but where a known proxy says it.

@@ -19,7 +19,7 @@ import { HourlyLimits } from './hourly-limits.ts';
 import { LocalIssuer } from './local-issuer.ts';
 import { Metrics } from './metrics.ts';
 import { OpenIdIssuer } from './openid-issuer.ts';
-import { Blobs, EvidenceLimit, ExampleCast, Inquiries, LogReader, Obligations, Post, PublicUrl, Secrets, ServiceClock, Views } from './ports.ts';
+import { Backups, Blobs, EvidenceLimit, ExampleCast, Inquiries, LogReader, Obligations, Post, PublicUrl, Secrets, ServiceClock, Views } from './ports.ts';
 import { RateLimit } from './rate-limit.ts';
 import { Readiness } from './readiness.ts';
 import { Standing } from './standing.ts';
@@ -50,6 +50,7 @@ export interface EdgeParts {
   readonly evidenceLimit: EvidenceLimit;
   readonly publicUrl: PublicUrl;
   readonly post: Post;
+  readonly backups?: Backups;
   /** Who builds the views anew. */
   readonly viewKeeping?: ViewKeeping;
   /** With a simulated clock only: it can be moved. */
@@ -85,6 +86,7 @@ export class HttpModule {
       { provide: PublicUrl, useValue: parts.publicUrl },
       { provide: Post, useValue: parts.post },
       ...(parts.viewKeeping ? [{ provide: ViewKeeping, useValue: parts.viewKeeping }] : []),
+      ...(parts.backups ? [{ provide: Backups, useValue: parts.backups }] : []),
       ...(parts.dial ? [{ provide: ClockDial, useValue: parts.dial }] : []),
       ...(parts.example ? [{ provide: ExampleCast, useValue: parts.example }] : []),
       ...(parts.openIdIssuer ? [{ provide: OpenIdIssuer, useValue: parts.openIdIssuer }] : []),
@@ -95,7 +97,10 @@ export class HttpModule {
       imports: [CqrsModule.forRoot()],
       controllers: [EventsController, StatusController, ...(parts.viewKeeping ? [ViewsController] : []), ...(parts.dial ? [ClockController] : [])],
       providers: [...ports, Commands, Disclosures, HourlyLimits, SubmissionHandler, { provide: APP_GUARD, useClass: AccessGuard }],
-      exports: [BrowserSessions, Commands, Disclosures, Errands, HourlyLimits, Views, Inquiries, Obligations, Secrets, Blobs, LogReader, ServiceClock, LocalIssuer, EvidenceLimit, Post, PublicUrl, Standing, ...(parts.example ? [ExampleCast] : []), ...(parts.openIdIssuer ? [OpenIdIssuer] : [])],
+      exports: [
+        BrowserSessions, Commands, Disclosures, Errands, HourlyLimits, Views, Inquiries, Obligations, Secrets, Blobs, LogReader, ServiceClock, LocalIssuer, EvidenceLimit, Post, PublicUrl, Standing,
+        ...(parts.backups ? [Backups] : []), ...(parts.example ? [ExampleCast] : []), ...(parts.openIdIssuer ? [OpenIdIssuer] : []),
+      ],
     };
   }
 }

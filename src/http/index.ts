@@ -49,6 +49,7 @@
 // - `@Listing(Filter) filter`: the rest of the query string, validated; `class Filter extends Paging` has `cursor` and `limit`.
 //   Query values are text: use `@Type(() => Number)` for numbers. Without `@Listing` a query property other than asOf and waitFor is 400.
 // - `return answer(position, body)` sets ETag and `Biolithic-Position`, and answers If-None-Match.
+//   A read that uses the clock returns `timedAnswer` instead.
 // - Response schemas: `@Answers(Class)` of a class with class-validator decorators, or `@Answers(rowOf(view.tables.lot, { state: { enum: STATES } }))`:
 //   what is in JSON columns, and which texts a column knows, is said here. In a schema, a class stands for its own.
 // - What is not open to every member: `await disclosures.record(viewer, 'claim', persons)` before it is answered, with those whose it is.
@@ -61,7 +62,7 @@
 // signatures (Viewer) need `import type`. ExampleCast is there in the example only: `@Optional() private readonly example?: ExampleCast`; so is
 // OpenIdIssuer, where people have their accounts with one.
 export { type Access, ForIdentified, ForLinkedPersons, ForOperator, ForRoles, Public } from './access.ts';
-export { Acknowledgement, Answer, answer, notFound } from './answer.ts';
+export { Acknowledgement, Answer, answer, notFound, timedAnswer } from './answer.ts';
 export { inTurns } from '../runtime/index.ts';
 export { assetPath } from './assets.ts';
 export { Acting, NOBODY } from './acting.ts';
@@ -78,7 +79,7 @@ export { FileContent, IgnoresBody, TakesFile, TriesFile } from './file-content.t
 export { hourly, HourlyLimits } from './hourly-limits.ts';
 export { LocalIssuer, type MintedToken } from './local-issuer.ts';
 export { issuerRejections, OpenIdIssuer } from './openid-issuer.ts';
-export { Blobs, EvidenceLimit, ExampleCast, type ExamplePart, Inquiries, LogReader, Obligations, Post, PublicUrl, Secrets, ServiceClock, timeOfPosition, Views } from './ports.ts';
+export { Backups, Blobs, EvidenceLimit, ExampleCast, type ExamplePart, Inquiries, LogReader, Obligations, Post, PublicUrl, Secrets, ServiceClock, timeOfPosition, Views } from './ports.ts';
 export { BrowserPages, Html, SeeOther } from './pages.ts';
 export { rejectionOf } from './problem.ts';
 export { bodyOf, typedIn } from './form-body.ts';

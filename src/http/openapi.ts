@@ -44,11 +44,12 @@ const parameter = (name: string, place: 'query' | 'header' | 'path', schema: Sch
   description,
 });
 
-const AS_OF = parameter('asOf', 'query', { anyOf: [POSITION, { type: 'string', format: 'date-time' }] }, 'Position, or instant that has passed, to read as of. Default: now.');
+const AS_OF = parameter('asOf', 'query', { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
+  'Position, past instant, or day (its end, in the community’s time zone) to read as of. Default: now.');
 const WAIT_FOR = parameter('waitFor', 'query', POSITION, 'Position that must be visible in the answer; waited for, within bounds.');
-const IF_NONE_MATCH = parameter('If-None-Match', 'header', { type: 'string' }, 'ETag of an earlier answer: 304 when nothing has happened since.');
+const IF_NONE_MATCH = parameter('If-None-Match', 'header', { type: 'string' }, 'ETag of an earlier answer: 304 when nothing has happened since, unless the answer depends on the time.');
 const IDEMPOTENCY_KEY = parameter('Idempotency-Key', 'header', { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' }, 'A text of your own, new for every command and the same for every resend of it.', true);
-const IF_MATCH = parameter('If-Match', 'header', { type: 'string', pattern: '^"(0|[1-9][0-9]*)"$' }, 'ETag of what the command rests on: refused when its subject has changed since.');
+const IF_MATCH = parameter('If-Match', 'header', { type: 'string' }, 'ETag of what the command rests on: refused when its subject has changed since. Weak tags, lists and * are accepted.');
 const LAST_EVENT_ID = parameter('Last-Event-ID', 'header', POSITION, 'Id of the last event received: the feed goes on after it.');
 const ON_BEHALF_OF = parameter('Biolithic-On-Behalf-Of', 'header', { type: 'string', format: 'uuid' }, 'PartyId in whose name the caller acts.');
 const DRY_RUN = parameter('Biolithic-Dry-Run', 'header', { type: 'string', enum: ['true', 'false', '?1', '?0'] }, 'true: tells what the command would come to, and does nothing.');

@@ -1,6 +1,6 @@
 // The runtime's ports as classes, so that Nest can inject them by type.
 import type { LogReader as LogReaderPort } from '../event-log/index.ts';
-import type { Clock } from '../kernel/index.ts';
+import type { Clock, Instant } from '../kernel/index.ts';
 import type { Asking, Blobs as BlobsPort, Delivery, Inquiry, Letter, Mail, OpenObligation, ReadAt, Secrets as SecretsPort, Snapshot, Tables, View } from '../runtime/index.ts';
 
 /** Reads views; see `Views` in the runtime. */
@@ -82,6 +82,12 @@ export abstract class Post {
   abstract readonly means: Mail['kind'];
   /** @throws MailUnavailable when no letter can be sent now */
   abstract send(letter: Letter): Promise<Delivery>;
+}
+
+/** Provided for a real community on a local log: a cluster is backed up by its own means. */
+export abstract class Backups {
+  /** When the last full backup was made, if there is one on record. */
+  abstract last(): Promise<Instant | undefined>;
 }
 
 /** Largest evidence file, in bytes, as configured. */

@@ -3,7 +3,7 @@ import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, isISO8601, IsString, Max, MaxLength, Min } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { INSTANT, msOf } from '../kernel/index.ts';
+import { boundsOfDay, INSTANT, msOf } from '../kernel/index.ts';
 import type { ReadAt } from '../runtime/index.ts';
 import { isForbiddenName } from './body.ts';
 import { describeRoute, routeMetadata } from './metadata.ts';
@@ -36,11 +36,16 @@ export class Paging {
 }
 
 const POSITION = /^(0|[1-9][0-9]{0,14})$/;
+const DAY = /^[1-9]\d{3}-\d{2}-\d{2}$/;
+/** A `+` that was not escaped in a query string arrives as a space. */
+const LOST_PLUS = / (?=\d{2}:\d{2}$)/;
 
 /** What resolves an instant to a position, and says what time it is. Set on every request by the service. */
 export interface Timeline {
   positionAt(time: number): number;
   now(): number;
+  /** The community's; UTC before it is founded. */
+  timeZone(): string;
 }
 
 const timelines = new WeakMap<object, Timeline>();
@@ -55,10 +60,18 @@ export function parsePosition(text: unknown): number | undefined {
 function asOfFrom(text: unknown, timeline: Timeline): number {
   const position = parsePosition(text);
   if (position !== undefined) return position;
-  const time = typeof text === 'string' && INSTANT.test(text) && isISO8601(text, { strict: true }) ? msOf(text) : Number.NaN;
-  if (Number.isNaN(time)) throw edgeRejections.InvalidAsOf();
-  if (time > timeline.now()) throw edgeRejections.InstantInFuture({ asOf: text });
-  return timeline.positionAt(time);
+  if (typeof text !== 'string') throw edgeRejections.InvalidAsOf();
+  return timeline.positionAt(timeFrom(text.replace(LOST_PLUS, '+'), timeline));
+}
+
+/** A day alone means its end in the community's time zone; today means now. */
+function timeFrom(asOf: string, timeline: Timeline): number {
+  const isDay = DAY.test(asOf);
+  if (!(isDay || INSTANT.test(asOf)) || !isISO8601(asOf, { strict: true })) throw edgeRejections.InvalidAsOf();
+  const day = isDay ? boundsOfDay(asOf, timeline.timeZone()) : undefined;
+  const start = day?.start ?? msOf(asOf);
+  if (start > timeline.now()) throw edgeRejections.InstantInFuture({ asOf });
+  return day ? Math.min(day.end - 1, timeline.now()) : start;
 }
 
 const unknownProperty = (name: string): Error =>

@@ -1,6 +1,6 @@
 // Headers that every answer carries: the position it is as of, and whether the client has it already.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { Answer } from './answer.ts';
+import { Answer, TimedAnswer } from './answer.ts';
 import { asHtml, asRedirect, Html, SeeOther, type BrowserPages } from './pages.ts';
 import { asksForPage } from './representation.ts';
 import { allRows, asksForSheet, asSheet } from './sheets.ts';
@@ -13,12 +13,14 @@ const tagOf = (position: number): string => `"${position}"`;
 const names = (header: string, tag: string): boolean =>
   header.trim() === '*' || header.split(',').some((part) => part.trim().replace(/^W\//, '') === tag);
 
-function unwrap(request: FastifyRequest, reply: FastifyReply, { position, body, mediaType }: Answer): unknown {
+function unwrap(request: FastifyRequest, reply: FastifyReply, answer: Answer): unknown {
+  const { position, body, mediaType } = answer;
   const tag = tagOf(position);
   reply.header('etag', tag).header(POSITION_HEADER, String(position)).header('cache-control', 'private, no-cache').header('vary', 'accept, authorization, cookie');
   const known = request.headers['if-none-match'];
   // What a past moment shows also depends on the roles of now, so only reads of now are answered by tag.
-  if (known !== undefined && names(known, tag) && (request.query as Record<string, unknown>)['asOf'] === undefined) {
+  const isPast = (request.query as Record<string, unknown>)['asOf'] !== undefined;
+  if (known !== undefined && names(known, tag) && !isPast && !(answer instanceof TimedAnswer)) {
     reply.code(304);
     return undefined;
   }

@@ -22,3 +22,22 @@ function formatOf(timeZone: string, language: string): Intl.DateTimeFormat {
     return new Intl.DateTimeFormat('en', options);
   }
 }
+
+const DAY = 86_400_000;
+
+/** When a calendar day (`2026-03-02`) starts in a zone, and when the next one does, in ms. */
+export function boundsOfDay(day: string, timeZone: string): { readonly start: number; readonly end: number } {
+  const format = new Intl.DateTimeFormat('en', { timeZone, day: 'numeric' });
+  // Found by bisection, because some zones change their clocks at midnight, which then comes twice or not at all.
+  const startOf = (utcMidnight: number): number => {
+    const dayOfMonth = new Date(utcMidnight).getUTCDate();
+    let [before, within] = [utcMidnight - DAY, utcMidnight + DAY];
+    while (within - before > 1) {
+      const middle = Math.floor((before + within) / 2);
+      if (Number(format.format(middle)) === dayOfMonth) within = middle;
+      else before = middle;
+    }
+    return within;
+  };
+  return { start: startOf(Date.parse(day)), end: startOf(Date.parse(day) + DAY) };
+}

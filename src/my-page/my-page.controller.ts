@@ -4,7 +4,7 @@ import { actsOf, actsView, communityView, MEMBERSHIP_STATES, MISCONDUCT, OFFICES
 import { accounts, materialCustody, BECAUSE, OVERDUE, PASSES, REQUEST_STATES, TRANSFER_STATES } from '../custody/index.ts';
 import { defenceLog } from '../defence/index.ts';
 import { amendmentsView, commentsView, delegationsView, disputesView, pollingView, protocolStatus, SESSION_KINDS, sessionsView, trusteesView, type AwaitedAmendment, type AwaitedAppeal, type AwaitedBallot, type AwaitedBatch, type AwaitedClaim, type AwaitedDispute, type AwaitedKey, type AwaitedObjection, type AwaitedSession, type AwaitedStation, type EndingProtocol, type LostDelegation, type OwnFreeze } from '../governance/index.ts';
-import { Answers, Describes, ForLinkedPersons, Listing, LogReader, Paging, Reading, rowOf, Secrets, ServiceClock, timeOfPosition, Viewing, Views, answer, objectOf } from '../http/index.ts';
+import { Answers, Describes, ForLinkedPersons, Listing, LogReader, Paging, Reading, rowOf, Secrets, ServiceClock, timeOfPosition, Viewing, Views, answer, objectOf, timedAnswer } from '../http/index.ts';
 import { instantOf } from '../kernel/index.ts';
 import { contactOf, CONTACT_PROPERTIES, noticesView, type ContactShown } from '../notices/index.ts';
 import { myPage, type MyPage, type MyParty, type ReportToCorroborate, type TitledProposal } from './my-page.ts';
@@ -133,7 +133,7 @@ export class MyPageController {
     };
     const now = instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position));
     const notices = await this.views.read(noticesView, same);
-    return answer(position, { ...myPage(tables, viewer, (sealed) => this.secrets.open(sealed), now), contact: contactOf(notices.tables, this.secrets, viewer.person) });
+    return timedAnswer(position, { ...myPage(tables, viewer, (sealed) => this.secrets.open(sealed), now), contact: contactOf(notices.tables, this.secrets, viewer.person) });
   }
 
   @Get('acts')

@@ -60,6 +60,15 @@ describe('a command', () => {
     expect(response.body).toMatchObject({ title: 'Hamlet rude note', detail: 'the note is rude', rule: 'Notes are kind.', details: { text: 'rude' } });
   });
 
+  test.each([
+    ['*', 200], ['W/"NOW"', 200], ['"NOW-gzip"', 200], ['"1", W/"NOW", "2"', 200], ['"other", "NOW"', 200],
+    ['W/"1"', 412], ['"0", "1"', 412], ['NOW', 400], [',', 400],
+  ])('with If-Match: %s is answered %i', async (tags, status) => {
+    const { body } = await pin({ text: 'to be hidden' });
+    const headers = { Authorization: `Bearer ${ada.token}`, 'Idempotency-Key': newKey(), 'If-Match': tags.replace('NOW', body.position) };
+    expect((await request(hamlet.url).post(`/notes/${body.id}/hide`).set(headers).send({})).status).toBe(status);
+  });
+
   test('with If-Match is refused when something has happened since', async () => {
     const { body } = await pin({ text: 'to be hidden' });
     const hide = (ifMatch: string) =>

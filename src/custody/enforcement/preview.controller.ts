@@ -4,7 +4,7 @@ import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import type { Conflict, Somebody } from '../../community/index.ts';
 import { proposalFor, membersOnly, protocolStatus } from '../../governance/index.ts';
-import { Answers, Describes, ForLinkedPersons, Inquiries, Listing, PathId, Reading, Rejects, ServiceClock, Viewing, Views, answer, notFound, objectOf } from '../../http/index.ts';
+import { Answers, Describes, ForLinkedPersons, Inquiries, Listing, PathId, Reading, Rejects, ServiceClock, Viewing, Views, timedAnswer, notFound, objectOf } from '../../http/index.ts';
 import { instantOf } from '../../kernel/index.ts';
 import { preview, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
 import { Optional } from '../../validation/index.ts';
@@ -68,6 +68,6 @@ export class PreviewController {
     if (!proposalFor(tables, viewer, proposal)) notFound('proposal', proposal);
     const now = this.clock.now();
     const since = instantOf(now - days * DAY);
-    return answer(position, await this.inquiries.answer(preview, { proposal, since, until: instantOf(now), ...(option === undefined ? {} : { option }) }, { by: viewer.person, asOf: position }));
+    return timedAnswer(position, await this.inquiries.answer(preview, { proposal, since, until: instantOf(now), ...(option === undefined ? {} : { option }) }, { by: viewer.person, asOf: position }));
   }
 }

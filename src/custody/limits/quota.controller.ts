@@ -2,7 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { communityView, type Binding, type Viewer } from '../../community/index.ts';
 import { protocolStatus } from '../../governance/index.ts';
-import { Answers, Describes, ForLinkedPersons, LogReader, objectOf, Reading, ServiceClock, timeOfPosition, Viewing, Views, answer } from '../../http/index.ts';
+import { Answers, Describes, ForLinkedPersons, LogReader, objectOf, Reading, ServiceClock, timeOfPosition, Viewing, Views, timedAnswer } from '../../http/index.ts';
 import { instantOf } from '../../kernel/index.ts';
 import { quotasShown, sharesShown, type QuotaShown, type ShareShown } from './accounts.queries.ts';
 import { accounts } from './accounts.view.ts';
@@ -43,7 +43,7 @@ export class QuotaController {
   async quotas(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.inForce(at);
     const { tables: community } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    return answer(position, { rows: quotasShown(tables, community, protocols, viewer, now) });
+    return timedAnswer(position, { rows: quotasShown(tables, community, protocols, viewer, now) });
   }
 
   @Get('shares')
@@ -52,7 +52,7 @@ export class QuotaController {
   @Answers(share, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.inForce(at);
-    return answer(position, { rows: sharesShown(tables, protocols, viewer, now) });
+    return timedAnswer(position, { rows: sharesShown(tables, protocols, viewer, now) });
   }
 
   private async inForce(at: Reading) {

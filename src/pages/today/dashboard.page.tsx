@@ -6,6 +6,7 @@ import { turningPoint } from '../kit/turning.ts';
 import { NoLetters } from '../kit/no-letters.tsx';
 import { Unconfirmed } from '../kit/unconfirmed.tsx';
 import type { Visit } from '../visit.ts';
+import { LastBackup, type BackupShown } from './backup.page.tsx';
 import { pathOf, type Runs } from './clocks.ts';
 import type { DashboardShown } from './dashboard.ts';
 import { GateSection } from './gate.page.tsx';
@@ -128,8 +129,16 @@ export function News({ visit, news: { since, decided }, isWall = false }: { read
   );
 }
 
-/** @param noLetters whether to tell that letters reach nobody @param unconfirmed the reader's address that is to be confirmed */
-export function Dashboard({ visit, shown, isWall, noLetters = false, unconfirmed }: Of & { readonly shown: DashboardShown; readonly noLetters?: boolean; readonly unconfirmed?: string | undefined }) {
+interface DashboardProps extends Of {
+  readonly shown: DashboardShown;
+  /** Whether to say that letters reach nobody. */
+  readonly noLetters?: boolean;
+  /** The reader's address, if it has yet to be confirmed. */
+  readonly unconfirmed?: string | undefined;
+  readonly backup?: BackupShown | undefined;
+}
+
+export function Dashboard({ visit, shown, isWall, noLetters = false, unconfirmed, backup }: DashboardProps) {
   return (
     <>
       <Heading visit={visit} shown={shown} isWall={isWall} />
@@ -144,6 +153,7 @@ export function Dashboard({ visit, shown, isWall, noLetters = false, unconfirmed
       <GateSection visit={visit} gate={shown.gate} rules={shown.rules} isWall={isWall} />
       {!isWall && <StockSection visit={visit} {...shown.stock} />}
       {noLetters && <NoLetters visit={visit} />}
+      {backup && <LastBackup visit={visit} {...backup} />}
     </>
   );
 }

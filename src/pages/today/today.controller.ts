@@ -5,7 +5,7 @@ import { actsView, maySee } from '../../community/index.ts';
 import { accounts, materialCustody } from '../../custody/index.ts';
 import { defenceLog } from '../../defence/index.ts';
 import { amendmentsView, commentsView, delegationsView, disputesView, mandatesView, pollingView, protocolStatus, sessionsView, trusteesView } from '../../governance/index.ts';
-import { ExampleCast, Post, type Html } from '../../http/index.ts';
+import { Backups, ExampleCast, Post, type Html } from '../../http/index.ts';
 import { waitingFor } from '../../my-page/index.ts';
 import { contactOf, noticesView, reachNobody } from '../../notices/index.ts';
 import { ruleNamed } from '../kit/rules.ts';
@@ -28,6 +28,7 @@ export class TodayPages {
     private readonly lookups: Lookups,
     private readonly post: Post,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
+    @Optional() @Inject(Backups) private readonly backups?: Backups,
   ) {}
 
   @Page('')
@@ -48,7 +49,10 @@ export class TodayPages {
     const shown = await dashboard(visit, tables, this.lookups, isWall);
     const noLetters = this.example === undefined && !visit.isPast && !isWall && reachNobody(this.post.means, visit.viewer);
     const unconfirmed = visit.isPast || isWall ? undefined : await this.unconfirmed(visit);
-    return this.pages.show(visit, { title: visit.words.today.title, section: 'today', marks: marksOf(visit, tables.governance, tables.defence), wall: isWall, main: Dashboard({ visit, shown, isWall, noLetters, unconfirmed }) });
+    const seesBackup = !visit.isPast && !isWall && visit.viewer.roles.includes('steward');
+    const backup = seesBackup && this.backups ? { last: await this.backups.last() } : undefined;
+    const main = Dashboard({ visit, shown, isWall, noLetters, unconfirmed, backup });
+    return this.pages.show(visit, { title: visit.words.today.title, section: 'today', marks: marksOf(visit, tables.governance, tables.defence), wall: isWall, main });
   }
 
   /** The reader's address that waits to be confirmed, where letters arrive at all. */

@@ -115,6 +115,13 @@ export const today: Words['today'] = {
   noVotesYet: 'Hier steht, worüber abgestimmt wird, und wie es steht. Vorschlagen können alle Mitglieder etwas.',
   propose: 'Etwas vorschlagen',
   clocks: 'Was als Nächstes endet',
+  backup: {
+    recent: (when) => `Letzte vollständige Sicherung: ${when}.`,
+    old: (days) => `Die letzte vollständige Sicherung ist ${days} Tage alt`,
+    none: 'Bisher ist keine vollständige Sicherung verzeichnet',
+    ask: 'Fällt der Server aus, geht alles verloren, was nicht gesichert ist. Wer ihn betreibt, sollte jede Nacht diesen Befehl laufen lassen:',
+    command: 'biolithic backup --all ORDNER',
+  },
   noClocks: 'Gerade läuft nichts ab. Hier stehen Abstimmungen, Protokolle und Angebote, die von selbst enden.',
   news: (since) => (since === undefined ? 'Diese Woche entschieden' : `Neu seit dem ${since}`),
   noNews: 'Noch ist nichts entschieden. Hier steht, worüber abgestimmt wurde, mit dem Ergebnis.',

@@ -125,6 +125,13 @@ export const today = {
   noVotesYet: 'A vote that is open stands here, with its count. Any member can propose something.',
   propose: 'Propose something',
   clocks: 'What runs out next',
+  backup: {
+    recent: (when: string) => `Last full backup: ${when}.`,
+    old: (days: number) => `The last full backup is ${days} days old`,
+    none: 'No full backup is on record',
+    ask: 'If the server fails, anything that is not backed up is lost. Ask the person who runs it to schedule this command every night:',
+    command: 'biolithic backup --all DIRECTORY',
+  },
   noClocks: 'Nothing runs out. Votes, protocols and offers stand here when they end by themselves.',
   news: (since?: string) => (since === undefined ? 'Decided this week' : `New since ${since}`),
   noNews: 'Nothing has been decided yet. What members vote on stands here with its result.',

@@ -1,0 +1,100 @@
+// One command backs up everything beside a running service, one restores it, and stewards see how long ago that was.
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { instantOf } from '../../src/kernel/index.ts';
+import { lastBackup, recordBackup } from '../../src/last-backup.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { temporaryDirectory } from '../support/temporary.ts';
+import { Town } from '../support/town.ts';
+import { biolithic } from './biolithic.ts';
+
+const KEY = 'secrets/service/issuer.key';
+
+let files: ReturnType<typeof temporaryDirectory>;
+let service: ServiceHere;
+let town: Town;
+let backup: string;
+let photo: string;
+
+const at = (...path: string[]): string => join(files.path, ...path);
+const backUp = (target: string, ...flags: string[]) => biolithic('backup', '--all', target, '--data', service.data, ...flags);
+const failure = (code: number, text: string) => ({ code, stderr: expect.stringContaining(text) });
+const page = async (url: string, { token } = town.zara): Promise<string> =>
+  (await fetch(url, { headers: { accept: 'text/html', authorization: `Bearer ${token}` } })).text();
+
+function copyOfBackup(name: string): string {
+  cpSync(backup, at(name), { recursive: true });
+  return at(name);
+}
+
+beforeAll(async () => {
+  files = temporaryDirectory();
+  service = await startTestService();
+  town = await Town.found(service);
+  const { hash } = await service.service.stores.blobs.put(Readable.from(['a cut fence']), 100);
+  photo = join('evidence', hash.slice(0, 2), hash);
+  writeFileSync(join(service.data, 'evidence/incoming/half'), 'a cut');
+  backup = (await backUp(at('nightly'))).stdout.split(': ')[0] as string;
+});
+afterAll(async () => {
+  await service?.close();
+  files.remove();
+});
+
+test('a restored town has its names, tokens and evidence', async () => {
+  expect(await biolithic('restore', backup, '--data', at('new'), '--secrets', at('keys'))).toMatchObject({ code: 0 });
+  expect(readFileSync(at('new', photo), 'utf8')).toBe('a cut fence');
+  const restored = await startTestService({ data: at('new'), argv: ['--secrets', at('keys')] });
+  expect(await page(`${restored.url}/members`).finally(() => restored.close())).toContain('Zara');
+});
+
+test('a backup is private, and leaves out uploads under way', () => {
+  expect([statSync(backup).mode & 0o777, statSync(join(backup, KEY)).mode & 0o777]).toEqual([0o700, 0o600]);
+  expect(existsSync(join(backup, 'evidence/incoming'))).toBe(false);
+});
+
+test('only stewards are warned of a missing or old backup, until the same command has run again', async () => {
+  rmSync(join(service.data, 'last-backup'));
+  expect(await page(service.url)).toContain('No full backup is on record');
+  expect(await page(service.url, await town.member('Mara'))).not.toContain('full backup');
+  expect(await page(`${service.url}/?wall`)).not.toContain('full backup');
+  await recordBackup(service.data, instantOf(Date.now() - 5 * 86_400_000));
+  expect(await page(service.url)).toMatch(/The last full backup is [456] days old/);
+  expect(await backUp(at('nightly'))).toMatchObject({ code: 0 });
+  expect(readdirSync(at('nightly'))).toHaveLength(2);
+  expect(await page(service.url)).toContain('Last full backup: ');
+});
+
+test('a backup that would be incomplete, or contain itself, is refused and not recorded', async () => {
+  const before = await lastBackup(service.data);
+  expect(await backUp(at('never'), '--secrets', at('nowhere'))).toMatchObject(failure(3, 'SecretsMissing'));
+  expect(await backUp(at('never'), '--evidence', at('nowhere'))).toMatchObject(failure(3, 'NoEvidence'));
+  expect(await backUp(join(service.data, 'evidence'))).toMatchObject(failure(2, 'TargetInsideSource'));
+  expect([existsSync(at('never')), await lastBackup(service.data)]).toEqual([false, before]);
+});
+
+test('damaged evidence is named, and the rest is saved', async () => {
+  writeFileSync(join(copyOfBackup('rotten'), photo), 'noise');
+  expect(await backUp(at('rest'), '--evidence', at('rotten/evidence'))).toMatchObject(failure(1, at('rotten', photo)));
+  expect(readdirSync(at('rest'))).toEqual([expect.stringMatching(/Z$/)]);
+});
+
+test('nothing is restored from a backup with a damaged key, from a directory of backups, or over a log', async () => {
+  writeFileSync(join(copyOfBackup('damaged'), KEY), 'noise');
+  expect(await biolithic('restore', at('damaged'), '--data', at('never'))).toMatchObject(failure(1, KEY));
+  expect(await biolithic('restore', at('nightly'), '--data', at('never'))).toMatchObject(failure(3, 'NoBackup'));
+  expect(await biolithic('restore', backup, '--data', service.data)).toMatchObject(failure(3, 'TargetExists'));
+  expect(existsSync(at('never'))).toBe(false);
+});
+
+test('a restore fills in what was lost, but never overwrites a key', async () => {
+  const data = copyOfBackup('survived');
+  rmSync(join(data, 'log.sqlite'));
+  writeFileSync(join(data, KEY), 'another key');
+  expect(await biolithic('restore', backup, '--data', data)).toMatchObject(failure(3, `${KEY} differs`));
+  rmSync(join(data, KEY));
+  expect(await biolithic('restore', backup, '--data', data)).toMatchObject({ code: 0 });
+  expect(readFileSync(join(data, KEY))).toEqual(readFileSync(join(service.data, KEY)));
+});
