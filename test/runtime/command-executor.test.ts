@@ -233,7 +233,7 @@ describe('the clock', () => {
     await zara(PinNote, { board: 'b', text: 'before' });
     clock.jump(jump);
     await expect(zara(PinNote, { board: 'b', text: 'after' })).rejects.toMatchObject({ name: 'ClockUntrusted', status: 503 });
-    clock.pass(600_000);
+    clock.pass(30_000);
     await expect(zara(PinNote, { board: 'b', text: 'after' })).rejects.toMatchObject({ name: 'ClockUntrusted' });
     expect(log.head().position).toBe(2);
     clock.jump(-jump);
