@@ -78,3 +78,18 @@ test('a member with a letter is not said to have lost a device', async () => {
   await zara.send('/register/letters', { contact: 'Town hall' });
   expect((await zara.open(`/members/${numbered('7')}`)).html.includes('href="/relinkings"')).toBe(false);
 });
+
+test('somebody who was struck off and is on the register again is named, and not counted as a member', async () => {
+  await entered(['8,Tor Moe', '9,Siv Rud']);
+  await entered(['8,Tor Moe']);
+  await commons.place.passes({ days: 31 });
+  const sent = async (body: string): Promise<Record<string, unknown>> => {
+    const headers = { authorization: `Bearer ${commons.zara.token}`, 'content-type': 'text/csv', 'idempotency-key': randomUUID() };
+    return (await fetch(`${commons.zara.url}/register/imports`, { method: 'POST', headers, body })).json() as Promise<Record<string, unknown>>;
+  };
+  const told = { known: 1, former: [{ person: numbered('9'), name: 'Siv Rud', line: 3 }] };
+  expect(await sent('number,name\n8,Tor Moe\n9,Siv Rud')).toMatchObject({ name: 'NobodyNew', details: told });
+  const proposed = await sent('number,name\n8,Tor Moe\n9,Siv Rud\n10,Alf Nes');
+  await commons.zara.posts(`/register/imports/${String(proposed['import'])}/rejection`, { reason: 'Only a trial.' });
+  expect(proposed).toMatchObject({ persons: 1, ...told });
+});

@@ -10,7 +10,7 @@ import { communityRejections } from '../rejections.ts';
 import type { Somebody, Viewer } from '../viewer.ts';
 import { effectOf, importUnderWay, type Changed } from './import.queries.ts';
 import { Namesakes } from './namesakes.ts';
-import { changesIn, countOf, isNoticed, type Change, type ChangeKind } from './register-changes.ts';
+import { changesIn, countOf, formerMembersIn, isNoticed, type Change, type ChangeKind } from './register-changes.ts';
 import { BeginImport, ProposeImport, StageRows } from './register.commands.ts';
 import { FAULTS_TOLD, readRegister, type Answers, type RegisterRow, type RowFault } from './register-file.ts';
 import { MOST_NAMED, type Brought, type Concerned } from './register.schemas.ts';
@@ -27,6 +27,8 @@ export interface RegisterBrought {
   /** By line: who is who, where the file leaves it open. */
   readonly answers?: Answers;
 }
+
+type Comparison = Pick<Brought, 'known' | 'former'> & { readonly changes: readonly Change[] };
 
 /** By a steward, or by nobody. */
 function assertSteward(viewer: Viewer): asserts viewer is Somebody {
@@ -52,11 +54,11 @@ export class RegisterImports {
     const { position, tables } = await this.views.read(communityView);
     const barred = mayBegin(tables);
     if (barred) throw barred;
-    const changes = await this.changesIn(rows, tables, isWhole);
+    const { changes, known, former } = await this.compare(rows, tables, isWhole);
     const changed = countsOf(changes);
     const of = (kind: ChangeKind): readonly Change[] => changes.filter((one) => one.kind === kind).slice(0, MOST_NAMED);
     const names = { new: of('new').map(({ name }) => name), renamed: of('renamed').map(({ before = '', name }) => ({ from: before, to: name })), missing: of('missing').map(({ name }) => name) };
-    return { import: null, known: rows.length - changed.persons, position, ...changed, ...effectOf(tables, changed), names };
+    return { import: null, known, former, position, ...changed, ...effectOf(tables, changed), names };
   }
 
   /** Proposed, for other stewards to confirm. Sent again, it goes on where it was. */
@@ -72,7 +74,7 @@ export class RegisterImports {
     const { import: id } = begun.dataOf<Extract<ImportEvent, { type: 'ImportBegun' }>>('ImportBegun');
     // As of the beginning, so that whoever sends it again means the same persons.
     const { tables } = await this.views.read(communityView, { asOf: begun.position, waitFor: begun.position });
-    const changes = await this.changesIn(rows, tables, isWhole);
+    const { changes, known, former } = await this.compare(rows, tables, isWhole);
     const parts = Math.ceil(changes.length / PART);
     const staging: Promise<void>[] = [];
     for (let part = 0; part < parts; part += 1) {
@@ -89,7 +91,7 @@ export class RegisterImports {
     if (faults.length > 0) throw registerRejections.InvalidRegister({ faults: faults.slice(0, FAULTS_TOLD), total: faults.length });
     const changed = countsOf(changes);
     const proposed = await this.commands.run(Object.assign(new ProposeImport(), { import: id, parts, ...changed }), proposing);
-    return { import: id, known: rows.length - changed.persons, position: proposed.position, ...changed, ...effectOf(tables, changed), names: null };
+    return { import: id, known, former, position: proposed.position, ...changed, ...effectOf(tables, changed), names: null };
   }
 
   /** Whom an import concerns, part by part. Who reads it is put on record. */
@@ -110,10 +112,12 @@ export class RegisterImports {
   private readonly open = (sealed: string): string | undefined => this.secrets.open(sealed);
 
   /** @throws Rejection NobodyNew */
-  private async changesIn(rows: readonly RegisterRow[], tables: CommunityTables, isWhole: boolean): Promise<readonly Change[]> {
+  private async compare(rows: readonly RegisterRow[], tables: CommunityTables, isWhole: boolean): Promise<Comparison> {
     const changes = await inTurns(changesIn(rows, tables, this.open, isWhole));
-    if (!changes.some(isNoticed)) throw registerRejections.NobodyNew({ known: rows.length });
-    return changes;
+    const former = await inTurns(formerMembersIn(rows, tables));
+    const found = { known: rows.length - countOf(changes, 'new') - former.length, former: former.slice(0, MOST_NAMED) };
+    if (!changes.some(isNoticed)) throw registerRejections.NobodyNew(former.length > 0 ? found : { known: found.known });
+    return { changes, ...found };
   }
 
   /** Lines that leave open who is who, as of now. */

@@ -26,3 +26,13 @@ export function plainNumber(number: string): string {
   const joined = number.normalize('NFKC').toUpperCase().replace(/^(\d+)[.,]0+$/, '$1').replace(/[\s\p{Pd}\u00AD\u200B]/gu, '');
   return /^\d+$/.test(joined) ? joined.replace(/^0+(?=\d)/, '') : joined;
 }
+
+/** Registers pad their numbers with zeros to at most this many digits. */
+const WIDEST = 20;
+
+/** The forms under which a number may be stored, the likeliest first. Early imports kept only the written form, zeros included. */
+export function storedForms(number: string): readonly string[] {
+  const plain = plainNumber(number);
+  const padded = /^\d+$/.test(plain) ? Array.from({ length: WIDEST }, (_, n) => plain.padStart(n + 1, '0')) : [];
+  return [...new Set([number.trim(), plain, ...padded])];
+}

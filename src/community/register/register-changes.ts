@@ -24,6 +24,8 @@ export interface Change {
 /** Stewards read an import a thousand people at a time, so the gravest changes come first. */
 const RANK: Readonly<Record<ChangeKind, number>> = { missing: 0, renamed: 1, new: 2, number: 2, plain: 3 };
 
+const ENDED = ['left', 'expelled'];
+
 /** Rows looked at between two steps. */
 const STEP = 200;
 
@@ -67,6 +69,24 @@ function* missingIn(here: ReadonlySet<string>, tables: CommunityTables, open: Op
     if (here.has(person) || endsAt !== null || !(isRegistered(row) || found.has(person))) continue;
     changes.push({ kind: 'missing', person, name: open(tables.person.get(person)?.name ?? '') ?? '' });
   }
+}
+
+/** Somebody on a register whose membership has ended. A register does not readmit them. */
+export interface FormerMember {
+  readonly person: string;
+  readonly name: string;
+  readonly line: number;
+}
+
+export function* formerMembersIn(rows: readonly RegisterRow[], tables: CommunityTables): Generator<undefined, readonly FormerMember[]> {
+  const former: FormerMember[] = [];
+  if (ENDED.every((status) => tables.member.count({ status }) === 0)) return former;
+  for (const [at, row] of rows.entries()) {
+    if (at % STEP === STEP - 1) yield;
+    const person = saidOn(row) ?? memberOnLine(tables, row);
+    if (person !== undefined && ENDED.includes(tables.member.get(person)?.status ?? '')) former.push({ person, name: row.name, line: row.line });
+  }
+  return former;
 }
 
 /** Whether anybody would notice. */

@@ -11,9 +11,9 @@ import { communityView } from '../community.view.ts';
 import { communityRejections } from '../rejections.ts';
 import type { Viewer } from '../viewer.ts';
 import { RegisterImports } from './bringing.controller.ts';
-import { plainNumber } from './card-number.ts';
+import { storedForms } from './card-number.ts';
 import { importUnderWay } from './import.queries.ts';
-import { memberOnLine } from './namesakes.ts';
+import { memberNumbered } from './namesakes.ts';
 import { ConfirmImport, RejectImport } from './register.commands.ts';
 import { MOST_PERSONS } from './register-file.ts';
 import { BROUGHT, CONCERNED, IMPORT, ON_REGISTER, type Brought } from './register.schemas.ts';
@@ -112,8 +112,9 @@ export class RegisterController {
   @Rejects('NotFound')
   async person(@Reading() at: Reading, @Listing(NumberAsked) { number }: NumberAsked, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
-    const [written, plain] = [number.trim(), plainNumber(number)].map((one) => personNumbered(this.secrets.key(REGISTER_KEY), one)) as [string, string];
-    const member = memberShown(tables, viewer, (sealed) => this.secrets.open(sealed), memberOnLine(tables, { person: written, plain }) ?? written);
+    const key = this.secrets.key(REGISTER_KEY);
+    const [person] = storedForms(number).flatMap((form) => memberNumbered(tables, personNumbered(key, form)) ?? []);
+    const member = person === undefined ? undefined : memberShown(tables, viewer, (sealed) => this.secrets.open(sealed), person);
     if (!member) return notFound('number', number);
     return answer(position, { person: member.person, name: member.name });
   }

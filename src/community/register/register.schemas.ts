@@ -1,7 +1,7 @@
 // What answers about registers look like.
 import { objectOf } from '../../http/index.ts';
 import type { Changed, Effect, ImportShown, Outlook } from './import.queries.ts';
-import type { ChangeKind } from './register-changes.ts';
+import type { ChangeKind, FormerMember } from './register-changes.ts';
 
 /** What would change, by name; of each kind the first ones. */
 export interface Named {
@@ -17,6 +17,7 @@ export interface Brought extends Changed, Effect {
   /** null: it was only tried. */
   readonly import: string | null;
   readonly known: number;
+  readonly former: readonly FormerMember[];
   readonly position: number;
   /** Of what was only tried; else the import has them. */
   readonly names: Named | null;
@@ -52,6 +53,14 @@ export const BROUGHT = objectOf<Brought>({
   ...CHANGED,
   import: { type: ['string', 'null'], format: 'uuid', description: 'ImportId: what other stewards confirm; null for a dry run.' },
   known: { ...count, description: 'Who is on the register and is a member already.' },
+  former: {
+    ...named(objectOf<FormerMember>({
+      person: { ...uuid, description: 'PersonId.' },
+      name: { ...text, description: 'As the file has it.' },
+      line: { ...count, description: 'Line of the file.' },
+    })),
+    description: 'People in the file who were struck off, resigned or were expelled; the first thousand. The import does not readmit them.',
+  },
   position: { type: 'integer', minimum: 1 },
   names: {
     anyOf: [objectOf<Named>({ new: named(text), renamed: named(objectOf({ from: text, to: text })), missing: named(text) }), { type: 'null' }],

@@ -91,7 +91,7 @@ export const registerRejections = defineRejections({
   EmptyRegister: [422, 'the register has nobody on it', 'Below the head line there is a line for each person. A file that is sent without its line breaks is all head line: `curl` keeps them with `--data-binary`, and not with `-d`.'],
   RegisterTooLarge: [413, 'the register is too large', 'A register has at most 64 MiB and half a million persons.'],
   RegisterIncomplete: [400, 'the file ended before it was whole', 'A register is taken in whole or not at all.'],
-  NobodyNew: [409, 'the register changes nothing: everybody on it is a member, under the same name', 'An import brings persons who are not members yet, new names, or numbers of members that are not known.'],
+  NobodyNew: [409, 'the register changes nothing: everybody on it is or was a member, under the same name', 'An import brings persons who are not members yet, new names, or numbers of members that are not known. It does not readmit former members.'],
   ImportUnderWay: [409, 'another import is proposed or being entered', 'Imports are decided on one after the other.'],
   NoSuchImport: [409, 'there is no such import that waits for this', 'An import is proposed by one steward, and confirmed or rejected until it is entered.'],
   OwnImport: [403, 'an import is confirmed by another steward', 'Who has brought a register in, or confirmed it, counts once.'],
