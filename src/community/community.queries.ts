@@ -128,6 +128,14 @@ export function nameOf(tables: CommunityTables, person: string, viewer: Viewer, 
   return sealed === undefined ? null : (open(sealed) ?? null);
 }
 
+/** The name of a party, a person or the community itself, if the viewer may know it. */
+export function nameOfAnybody(tables: CommunityTables, id: string, viewer: Viewer, open: Open): string | undefined {
+  const name = tables.party.get(id)?.name ?? nameOf(tables, id, viewer, open);
+  if (name !== null) return name;
+  const self = tables.community.get(SELF);
+  return self?.community === id ? self.name : undefined;
+}
+
 /** The admissions on which somebody's place on rolls rests; none of who has left, or never was a member. */
 export const admissionsOf = (tables: Pick<CommunityTables, 'member'>, person: string): readonly Admission[] => (tables.member.get(person)?.admissions ?? []) as readonly Admission[];
 

@@ -7,6 +7,7 @@ import { custodyHandlings } from './custody.handlings.ts';
 import { GrandfatheredController } from './enforcement/grandfathered.controller.ts';
 import { grandfathered } from './enforcement/grandfathered.view.ts';
 import { lapsingForbidden, reviewingEnactments } from './enforcement/grandfathering.process.ts';
+import { FlowController } from './lots/flow.controller.ts';
 import { lapsingOffers } from './lots/lapse.process.ts';
 import { BalanceController, LotController } from './lots/lot.controller.ts';
 import { materialCustody } from './material-custody.view.ts';
@@ -24,7 +25,7 @@ import { trustProcesses } from './lots/trust.process.ts';
 
 @Module(
   domainRoom({
-    controllers: [MaterialController, LotController, TransferController, RequestController, BalanceController, PreviewController, GrandfatheredController, RefusalController, QuotaController, ReportController],
+    controllers: [MaterialController, LotController, TransferController, RequestController, BalanceController, FlowController, PreviewController, GrandfatheredController, RefusalController, QuotaController, ReportController],
     handlings: custodyHandlings,
     views: [materialCustody, grandfathered, accounts],
     processes: [lapsingOffers, reviewingEnactments, lapsingForbidden, settlingTakings, judgingStays, notingOverdue, askingReports, enteringYields, notingAttempts, ...trustProcesses],

@@ -164,6 +164,12 @@ function known({ stock, holding }: Pick<CustodyTables, 'stock' | 'holding'>, vie
   return balancesIn(rows.map(({ material: of, amount, unit, lots: n }) => ({ material: of, quantity: { amount, unit: unit as Unit }, lots: n })));
 }
 
+/** How many lots fit a filter, where the sums of the stock say so. */
+export function lotCount(tables: Pick<CustodyTables, 'stock' | 'holding'>, viewer: Viewer, asked: LotsAsked): number | undefined {
+  const sums = known(tables, viewer, asked);
+  return sums && [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
+}
+
 /**
  * What a holder or owner has, or the whole stock, as far as the viewer may see it. Where no sum is kept up it reads every lot, in steps between
  * which others may have their turn: the past that is read stays as it is.

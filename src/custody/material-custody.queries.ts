@@ -44,6 +44,15 @@ export function transfers({ transfer }: CustodyTables, viewer: Viewer, { lot, to
   });
 }
 
+/** Counts the lists that stay short as the log grows: one lot's transfers, and one party's open offers. */
+export function transferCount({ transfer }: CustodyTables, viewer: Viewer, { lot, to, from, state }: TransferFilter): number | undefined {
+  if ([lot, to, from].filter((id) => id !== undefined).length !== 1) return undefined;
+  if (!maySee(viewer, ['community', ...among(to ?? from ?? null)])) return undefined;
+  if (lot !== undefined) return state === undefined ? transfer.count({ lot }) : undefined;
+  if ((state ?? 'offered') !== 'offered') return undefined;
+  return transfer.count(to === undefined ? { from: from as string, state: 'offered' } : { to, state: 'offered' });
+}
+
 export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
   const row = transfer.get(id);
   return row && maySee(viewer, ofTransfer(row)) ? row : undefined;
@@ -75,6 +84,13 @@ export function requests({ request }: CustodyTables, viewer: Viewer, { party, lo
     const wanted = rows.filter((row) => (lot ?? row.lot) === row.lot && (holder ?? row.holder) === row.holder && (state ?? row.state) === row.state);
     return { ...rest, rows: wanted };
   });
+}
+
+/** Counts the lists that stay short as the log grows: one lot's requests, and those that wait for one holder. */
+export function requestCount({ request }: CustodyTables, viewer: Viewer, { party, lot, holder, state }: RequestFilter): number | undefined {
+  if (party !== undefined || !maySee(viewer, ['community', ...among(holder ?? null)])) return undefined;
+  if (lot !== undefined) return holder === undefined && state === undefined ? request.count({ lot }) : undefined;
+  return holder !== undefined && (state ?? 'open') === 'open' ? request.count({ holder, state: 'open' }) : undefined;
 }
 
 export function requestById({ request }: CustodyTables, viewer: Viewer, id: string): RequestRow | undefined {

@@ -37,6 +37,16 @@ export function refusedRequests(
   return eachShown(visible, (row) => ({ ...row, called: CALLED }));
 }
 
+/** How many refused requests the viewer can see, from the count that is kept for each party. */
+export function refusedRequestCount(
+  { attempt, attempts }: DefenceTables,
+  viewer: Viewer,
+  { party, lot }: { readonly party?: string | undefined; readonly lot?: string | undefined },
+): number {
+  const seen = [...attempts.scan()].filter(({ key }) => (party ?? key) === key && maySee(viewer, ['community', { party: key }]));
+  return seen.reduce((count, { key, all }) => count + (lot === undefined ? all : attempt.count({ party: key, lot })), 0);
+}
+
 export function refusedRequest({ attempt }: DefenceTables, viewer: Viewer, id: string): RefusedRequest | undefined {
   const row = attempt.get(id);
   return row && maySee(viewer, ofAttempt(row)) ? { ...row, called: CALLED } : undefined;

@@ -15,6 +15,7 @@ import {
   ForLinkedPersons,
   Listing,
   LogReader,
+  Names,
   Paging,
   PathId,
   Reading,
@@ -24,12 +25,15 @@ import {
   Viewing,
   Views,
   answer,
+  namesOf,
   notFound,
   rowOf,
+  withProperties,
+  withTotal,
 } from '../http/index.ts';
 import { Rejection, UNITS } from '../kernel/index.ts';
 import type { DecidingBarrier, DecidingClause } from './attempt.ts';
-import { CALLED, deniedOffers, evidenceOnFile, refusedRequest, refusedRequests, sabotageReport, sabotageReports } from './defence-log.queries.ts';
+import { CALLED, deniedOffers, evidenceOnFile, refusedRequest, refusedRequestCount, refusedRequests, sabotageReport, sabotageReports } from './defence-log.queries.ts';
 import { defenceLog } from './defence-log.view.ts';
 import { FileEvidence } from './evidence.commands.ts';
 import { downloadOf } from './evidence-types.ts';
@@ -62,6 +66,8 @@ const refusedRow = rowOf(
   { ...REFUSED, kind: { enum: ['automatic'] }, act: { enum: ['request', 'acceptance'] } },
   { called: { const: CALLED, description: 'What it is called until it is upheld.' } },
 );
+const NAMED = ['party', 'actor'] as const;
+const namedRefusal = withProperties(refusedRow, { names: namesOf(NAMED) });
 const deniedRow = rowOf(shapes.deniedOffer, REFUSED);
 const reportRow = rowOf(shapes.sabotage, REPORT, OPENED);
 const reportPage = rowOf(shapes.sabotage, REPORT, { ...OPENED, corroborators: pageOf(rowOf(shapes.corroboration, {}, OPENED)) });
@@ -215,24 +221,28 @@ export class SabotageController {
 
 @Controller('refused-requests')
 export class RefusedRequestController {
-  constructor(private readonly views: Views) {}
+  constructor(
+    private readonly views: Views,
+    private readonly names: Names,
+  ) {}
 
   @Get()
   @ForLinkedPersons()
   @Describes('Refused requests, newest first', 'A party’s own requests and acceptances that a protocol denied. Members see all; a party sees its own.')
-  @Answers(refusedRow, 'page')
+  @Answers(namedRefusal, 'counted page')
   async list(@Reading() at: Reading, @Listing(AttemptListing) { cursor, ...filter }: AttemptListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
-    return answer(position, refusedRequests(tables, viewer, { ...filter, after: cursor }));
+    const page = refusedRequests(tables, viewer, { ...filter, after: cursor });
+    return this.names.answerPage(position, viewer, NAMED, withTotal(page, cursor, () => refusedRequestCount(tables, viewer, filter)));
   }
 
   @Get(':attempt')
   @ForLinkedPersons()
   @Describes('One refused request, with the clauses that decided')
-  @Answers(refusedRow)
+  @Answers(namedRefusal)
   async one(@PathId('attempt') attempt: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
-    return answer(position, refusedRequest(tables, viewer, attempt) ?? notFound('refused request', attempt));
+    return this.names.answerRow(position, viewer, NAMED, refusedRequest(tables, viewer, attempt) ?? notFound('refused request', attempt));
   }
 }
 

@@ -10,7 +10,8 @@ export const Describes =
     describeRoute(target, name, { summary, ...(description === undefined ? {} : { description }) });
 
 /**
- * Shape of the 2xx answer. 'page' = `{ rows, next? }`, 'list' = an array. Commands need none where they answer a plain Acknowledgement.
+ * Shape of the 2xx answer. 'page' = `{ rows, next? }`, 'counted page' adds `total?`, 'list' = an array.
+ * Commands need none where they answer a plain Acknowledgement.
  */
 export const Answers =
   (
@@ -77,6 +78,13 @@ export function rowOf<C extends Columns>(
   Object.assign(properties, more);
   return { type: 'object', properties, required: Object.keys(properties) };
 }
+
+/** An object's schema with more properties, all of them required. */
+export const withProperties = (schema: Words, more: Words): Record<string, unknown> => ({
+  ...schema,
+  properties: { ...(schema['properties'] as Words), ...more },
+  required: [...(schema['required'] as readonly string[]), ...Object.keys(more)],
+});
 
 /** JSON schema of an object with the properties of `T`, all of them required but those in `O`. */
 export const objectOf = <T, O extends keyof T = never>(properties: Readonly<Record<Exclude<keyof T, O>, object>>, optional?: Readonly<Record<O, object>>) =>

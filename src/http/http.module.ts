@@ -17,6 +17,7 @@ import { FeedReaders } from './feed-readers.ts';
 import { AccessGuard } from './guard.ts';
 import { HourlyLimits } from './hourly-limits.ts';
 import { LocalIssuer } from './local-issuer.ts';
+import { Names } from './names.ts';
 import { Metrics } from './metrics.ts';
 import { OpenIdIssuer } from './openid-issuer.ts';
 import { Backups, Blobs, EvidenceLimit, ExampleCast, Inquiries, LogReader, Obligations, Post, PublicUrl, Secrets, ServiceClock, Views } from './ports.ts';
@@ -96,9 +97,9 @@ export class HttpModule {
       global: true,
       imports: [CqrsModule.forRoot()],
       controllers: [EventsController, StatusController, ...(parts.viewKeeping ? [ViewsController] : []), ...(parts.dial ? [ClockController] : [])],
-      providers: [...ports, Commands, Disclosures, HourlyLimits, SubmissionHandler, { provide: APP_GUARD, useClass: AccessGuard }],
+      providers: [...ports, Commands, Disclosures, HourlyLimits, Names, SubmissionHandler, { provide: APP_GUARD, useClass: AccessGuard }],
       exports: [
-        BrowserSessions, Commands, Disclosures, Errands, HourlyLimits, Views, Inquiries, Obligations, Secrets, Blobs, LogReader, ServiceClock, LocalIssuer, EvidenceLimit, Post, PublicUrl, Standing,
+        BrowserSessions, Commands, Disclosures, Errands, HourlyLimits, Names, Views, Inquiries, Obligations, Secrets, Blobs, LogReader, ServiceClock, LocalIssuer, EvidenceLimit, Post, PublicUrl, Standing,
         ...(parts.backups ? [Backups] : []), ...(parts.example ? [ExampleCast] : []), ...(parts.openIdIssuer ? [OpenIdIssuer] : []),
       ],
     };

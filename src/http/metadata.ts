@@ -25,7 +25,7 @@ export interface RouteMetadata {
 export interface ResponseShape {
   /** A class with class-validator decorators, a JSON schema, or a media type's plain description. */
   readonly of: (new () => object) | Readonly<Record<string, unknown>>;
-  readonly as: 'one' | 'page' | 'list';
+  readonly as: 'one' | 'page' | 'counted page' | 'list';
   readonly status?: number;
   readonly mediaType?: string;
 }

@@ -9,6 +9,7 @@ import { DRY_RUN_TYPE, DryRun } from './dry-run.ts';
 import type { ResponseShape, RouteMetadata } from './metadata.ts';
 import { Paging } from './reading.ts';
 import { problemResponses, type ProblemSources } from './api-problems.ts';
+import { TOTAL } from './totals.ts';
 
 /** Bodies by media type. */
 export type Content = Readonly<Record<string, { readonly schema: Schema }>>;
@@ -175,7 +176,11 @@ function shapeOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schema {
   if (as === 'one') return one;
   return {
     type: 'object',
-    properties: { rows: { type: 'array', items: one }, next: { type: 'string', description: 'Cursor of the next page; absent on the last.' } },
+    properties: {
+      rows: { type: 'array', items: one },
+      next: { type: 'string', description: 'Cursor of the next page; absent on the last.' },
+      ...(as === 'counted page' ? { total: TOTAL } : {}),
+    },
     required: ['rows'],
   };
 }

@@ -1,6 +1,6 @@
 // A visit: who looks at a page, at which moment, in which language. All that a page shows is as of one position of the log.
 import type { FastifyRequest } from 'fastify';
-import { communityShown, languageOf, nameOf, type CommunityShown, type CommunityTables, type Viewer } from '../community/index.ts';
+import { communityShown, languageOf, nameOfAnybody, type CommunityShown, type CommunityTables, type Viewer } from '../community/index.ts';
 import { instantOf, msOf, type Instant, type Quantity, type Rejection } from '../kernel/index.ts';
 import type { ReaderOf, Tables, View } from '../runtime/index.ts';
 import { Speech } from './speech.ts';
@@ -90,18 +90,13 @@ export class Visit {
 
   /** Name of a party or a person, as far as the reader may know it. */
   nameOf(id: string): string | undefined {
-    if (!this.names.has(id)) this.names.set(id, this.find(id));
+    if (!this.names.has(id)) this.names.set(id, nameOfAnybody(this.people, id, this.viewer, this.open));
     return this.names.get(id);
   }
 
   /** The same, with a word for who is not named. */
   name(id: string): string {
     return this.nameOf(id) ?? this.words.people.member;
-  }
-
-  private find(id: string): string | undefined {
-    if (id === this.community?.community) return this.community.name;
-    return this.people.party.get(id)?.name ?? nameOf(this.people, id, this.viewer, this.open) ?? undefined;
   }
 
   /** `4.3 tonnes`. */

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Viewer } from '../../src/community/index.ts';
 import { OfferCustody } from '../../src/custody/lots/lot.commands.ts';
 import { RequestMaterial } from '../../src/custody/lots/request.commands.ts';
-import { attemptsCounted, attemptsSince, defenceLog, deniedOffers, evidenceOnFile, refusedRequests, sabotageReport, sabotageReports, type DefenceTables } from '../../src/defence/index.ts';
+import { attemptsCounted, attemptsSince, defenceLog, deniedOffers, evidenceOnFile, refusedRequestCount, refusedRequests, sabotageReport, sabotageReports, type DefenceTables } from '../../src/defence/index.ts';
 import { FileEvidence } from '../../src/defence/evidence.commands.ts';
 import { CorroborateSabotage, ReportSabotage } from '../../src/defence/sabotage.commands.ts';
 import type { Page } from '../../src/runtime/index.ts';
@@ -103,6 +103,16 @@ describe('refused requests', () => {
     const wanted = attemptKeys((one) => one.party === party && one.lot === lot);
     expect(wanted).toHaveLength(12);
     expectPaged(pages((after) => refusedRequests(tables, member, { party, lot, after, limit })), limit, wanted);
+  });
+
+  test('are counted as far as the viewer can see them', () => {
+    const party = idOf('meridian');
+    const outsider = { ...member, member: false, roles: [], parties: [party] };
+    for (const viewer of [member, outsider]) {
+      for (const filter of [{}, { party }, { lot: lots[2] }, { party, lot: lots[2] }]) {
+        expect(refusedRequestCount(tables, viewer, filter)).toBe(refusedRequests(tables, viewer, { ...filter, limit: 500 }).rows.length);
+      }
+    }
   });
 
   test('of a party that never asked, or for a lot that nobody asked for, are none', () => {

@@ -338,7 +338,7 @@ describe('a community in force', () => {
     });
     const passed = await does(buyer, 'POST', `/lots/${third}/offers/${id(answering)}/acceptance`, {});
     await seesAll(zara, ['/materials', '/materials/pet-flakes', '/lots?material=pet-flakes', `/lots/${third}`, '/transfers?limit=1'], passed);
-    await seesAll(zara, ['/requests?limit=2', `/requests/${id(met)}`, '/balances', `/balances?owner=${oren.person}`], passed);
+    await seesAll(zara, ['/requests?limit=2', `/requests/${id(met)}`, '/flows', '/deadlines', '/balances', `/balances?owner=${oren.person}`], passed);
     await sees(member, `/transfers?from=${member.person}&state=accepted`);
     await sees(buyer, `/requests?party=${party}`);
     expect(told()).toEqual([]);

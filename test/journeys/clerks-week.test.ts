@@ -46,7 +46,7 @@ describe('on Monday, the board', () => {
 
   test('shows nobody else that there is a draft: not by its words, nor by a page that ends early', async () => {
     const { body } = await commons.place.anybody.reads('/proposals?search=ferry&limit=1');
-    expect(body).toEqual({ rows: [expect.objectContaining({ title: 'night-ferry' })] });
+    expect(body).toEqual({ rows: [expect.objectContaining({ title: 'night-ferry' })], total: 1 });
     expect(await titles(commons.place.anybody, 'search=winter')).toEqual([]);
   });
 

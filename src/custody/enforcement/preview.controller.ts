@@ -4,15 +4,18 @@ import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import type { Conflict, Somebody } from '../../community/index.ts';
 import { proposalFor, membersOnly, protocolStatus } from '../../governance/index.ts';
-import { Answers, Describes, ForLinkedPersons, Inquiries, Listing, PathId, Reading, Rejects, ServiceClock, Viewing, Views, timedAnswer, notFound, objectOf } from '../../http/index.ts';
-import { instantOf } from '../../kernel/index.ts';
+import {
+  Answers, Describes, ForLinkedPersons, Inquiries, Listing, LogReader, PathId, Reading, Rejects, ServiceClock, Viewing, Views,
+  momentOf, notFound, objectOf, timedAnswer,
+} from '../../http/index.ts';
+import { instantOf, msOf } from '../../kernel/index.ts';
 import { preview, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
 import { Optional } from '../../validation/index.ts';
 
 const DAY = 86_400_000;
 
 class PreviewListing {
-  /** How many days back from now; 30 unless said otherwise. */
+  /** How many days back from now, or from the last event up to `asOf`; 30 unless said otherwise. */
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -54,6 +57,7 @@ export class PreviewController {
   constructor(
     private readonly views: Views,
     private readonly inquiries: Inquiries,
+    private readonly log: LogReader,
     private readonly clock: ServiceClock,
   ) {}
 
@@ -66,7 +70,7 @@ export class PreviewController {
     membersOnly(viewer);
     const { position, tables } = await this.views.read(protocolStatus, at);
     if (!proposalFor(tables, viewer, proposal)) notFound('proposal', proposal);
-    const now = this.clock.now();
+    const now = msOf(momentOf(at, this.log, this.clock));
     const since = instantOf(now - days * DAY);
     return timedAnswer(position, await this.inquiries.answer(preview, { proposal, since, until: instantOf(now), ...(option === undefined ? {} : { option }) }, { by: viewer.person, asOf: position }));
   }

@@ -2,7 +2,8 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { OmitType } from '@nestjs/mapped-types';
 import { IsUUID, Matches } from 'class-validator';
-import type { Viewer } from '../../community/index.ts';
+import { communityView, type Viewer } from '../../community/index.ts';
+import { protocolStatus } from '../../governance/index.ts';
 import {
   Acting,
   Answers,
@@ -11,23 +12,33 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
+  LogReader,
+  Names,
   Paging,
   PathId,
   Reading,
   Rejects,
+  ServiceClock,
   Viewing,
   Views,
   answer,
   inTurns,
+  momentOf,
+  namesOf,
   notFound,
   rowOf,
+  timedAnswer,
+  withProperties,
+  withTotal,
 } from '../../http/index.ts';
 import { UNITS } from '../../kernel/index.ts';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody, RegisterLot, WithdrawOffer } from './lot.commands.ts';
 import { CUSTODY_MODELS, METHODS, OVERDUE } from './lot.events.ts';
-import { lotById, lots, lotsFound, overdueLots, summing } from '../lots.queries.ts';
+import { lotById, lotCount, lots, lotsFound, overdueLots, summing } from '../lots.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
+import { mayWith } from '../may.queries.ts';
+import { LOT_MAY } from './may.schemas.ts';
 import { GiveUpOwnership } from './trust.commands.ts';
 import { IsText, Optional } from '../../validation/index.ts';
 
@@ -59,6 +70,7 @@ class StockFilter extends OmitType(LotListing, ['cursor', 'limit'] as const) {}
 
 const id = { type: 'string', format: 'uuid' };
 const MOST_OVERDUE = 500;
+const NAMED = ['owner', 'custodian', 'inTrustFor', 'offeredTo'] as const;
 const lotRow = rowOf(shapes.lot, {
   key: { ...id, description: 'LotId.' },
   number: { description: 'What people call it, as on its label: the first eight digits of its id.' },
@@ -68,7 +80,7 @@ const lotRow = rowOf(shapes.lot, {
   requests: { type: 'array', items: id, description: 'Ids of requests that wait for an answer.' },
   leaveBy: { description: 'When a clause in force forbids it to be there any longer.' },
   overdue: OVERDUE,
-});
+}, { names: namesOf(NAMED) });
 
 const balance = {
   type: 'object',
@@ -85,6 +97,9 @@ export class LotController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly names: Names,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
   ) {}
 
   @Post()
@@ -150,10 +165,11 @@ export class LotController {
   @Get()
   @ForLinkedPersons()
   @Describes('Lots: what, how much, who owns, who holds, where', 'Members see all; others those that they own, hold or are offered. In the order of their intake; what is searched for, the last one first.')
-  @Answers(lotRow, 'page')
+  @Answers(lotRow, 'counted page')
   async list(@Reading() at: Reading, @Listing(LotListing) { cursor, ...filter }: LotListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, (filter.search === undefined ? lots : lotsFound)(tables, viewer, { ...filter, after: cursor }));
+    const page = (filter.search === undefined ? lots : lotsFound)(tables, viewer, { ...filter, after: cursor });
+    return this.names.answerPage(position, viewer, NAMED, withTotal(page, cursor, () => lotCount(tables, viewer, filter)));
   }
 
   @Get('overdue')
@@ -162,16 +178,22 @@ export class LotController {
   @Answers(lotRow, 'page')
   async overdue(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, { rows: overdueLots(tables, viewer, MOST_OVERDUE) });
+    return this.names.answerPage(position, viewer, NAMED, { rows: overdueLots(tables, viewer, MOST_OVERDUE) });
   }
 
   @Get(':lot')
   @ForLinkedPersons()
   @Describes('One lot')
-  @Answers(lotRow)
+  @Answers(withProperties(lotRow, { may: LOT_MAY }))
   async one(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, lotById(tables, viewer, lot) ?? notFound('lot', lot));
+    const row = lotById(tables, viewer, lot) ?? notFound('lot', lot);
+    const same = { asOf: position, waitFor: position };
+    const [{ tables: people }, { tables: governance }, named] = await Promise.all([
+      this.views.read(communityView, same), this.views.read(protocolStatus, same), this.names.adding(position, viewer, NAMED),
+    ]);
+    const may = mayWith(tables, { viewer, people, governance, now: momentOf(at, this.log, this.clock) }, lot);
+    return timedAnswer(position, { ...named(row), may });
   }
 }
 

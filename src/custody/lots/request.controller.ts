@@ -10,24 +10,31 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
+  Names,
   Paging,
   PathId,
   Reading,
   Rejects,
   Viewing,
   Views,
-  answer,
+  namesOf,
   notFound,
   rowOf,
+  withTotal,
 } from '../../http/index.ts';
 import { BECAUSE } from '../enforcement/grandfathering.ts';
-import { requestById, requests, REQUEST_STATES, type RequestState } from '../material-custody.queries.ts';
+import { requestById, requestCount, requests, REQUEST_STATES, type RequestState } from '../material-custody.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { Optional } from '../../validation/index.ts';
 
 const { tables: shapes } = materialCustody;
-const requestRow = rowOf(shapes.request, { because: BECAUSE, key: { format: 'uuid', description: 'RequestId.' }, state: { enum: REQUEST_STATES } });
+const NAMED = ['party', 'holder', 'requestedBy'] as const;
+const requestRow = rowOf(
+  shapes.request,
+  { because: BECAUSE, key: { format: 'uuid', description: 'RequestId.' }, state: { enum: REQUEST_STATES } },
+  { names: namesOf(NAMED) },
+);
 
 class RequestListing extends Paging {
   /** PartyId of who asks. */
@@ -55,6 +62,7 @@ export class RequestController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly names: Names,
   ) {}
 
   @Post()
@@ -84,10 +92,11 @@ export class RequestController {
   @Get()
   @ForLinkedPersons()
   @Describes('Requests and what became of them, newest first', 'Members see all; others their own, and those for lots that they hold.')
-  @Answers(requestRow, 'page')
+  @Answers(requestRow, 'counted page')
   async list(@Reading() at: Reading, @Listing(RequestListing) { cursor, ...filter }: RequestListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, requests(tables, viewer, { ...filter, after: cursor }));
+    const page = requests(tables, viewer, { ...filter, after: cursor });
+    return this.names.answerPage(position, viewer, NAMED, withTotal(page, cursor, () => requestCount(tables, viewer, filter)));
   }
 
   @Get(':request')
@@ -96,6 +105,6 @@ export class RequestController {
   @Answers(requestRow)
   async one(@PathId('request') request: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, requestById(tables, viewer, request) ?? notFound('request', request));
+    return this.names.answerRow(position, viewer, NAMED, requestById(tables, viewer, request) ?? notFound('request', request));
   }
 }

@@ -2,19 +2,22 @@
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import type { Viewer } from '../../community/index.ts';
-import { Answers, Describes, ForLinkedPersons, Listing, Paging, PathId, Reading, Viewing, Views, answer, notFound, rowOf } from '../../http/index.ts';
+import {
+  Answers, Describes, ForLinkedPersons, Listing, Names, Paging, PathId, Reading, Viewing, Views, namesOf, notFound, rowOf, withTotal,
+} from '../../http/index.ts';
 import { BECAUSE } from '../enforcement/grandfathering.ts';
 import { PASSES } from './lot.events.ts';
-import { transferById, transfers, TRANSFER_STATES, type TransferState } from '../material-custody.queries.ts';
+import { transferById, transferCount, transfers, TRANSFER_STATES, type TransferState } from '../material-custody.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
 import { Optional } from '../../validation/index.ts';
 
 const { tables: shapes } = materialCustody;
+const NAMED = ['from', 'to', 'owner', 'offeredBy', 'settledBy'] as const;
 const transferRow = rowOf(shapes.transfer, {
   key: { format: 'uuid', description: 'TransferId.' }, passes: { enum: PASSES }, state: { enum: TRANSFER_STATES },
   because: BECAUSE,
   confirmedBy: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'PersonIds of second persons.' },
-});
+}, { names: namesOf(NAMED) });
 
 class TransferListing extends Paging {
   @Optional()
@@ -39,15 +42,19 @@ class TransferListing extends Paging {
 
 @Controller('transfers')
 export class TransferController {
-  constructor(private readonly views: Views) {}
+  constructor(
+    private readonly views: Views,
+    private readonly names: Names,
+  ) {}
 
   @Get()
   @ForLinkedPersons()
   @Describes('Offers and what became of them, newest first', 'Members see all; others those that they are an end of.')
-  @Answers(transferRow, 'page')
+  @Answers(transferRow, 'counted page')
   async list(@Reading() at: Reading, @Listing(TransferListing) { cursor, ...filter }: TransferListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, transfers(tables, viewer, { ...filter, after: cursor }));
+    const page = transfers(tables, viewer, { ...filter, after: cursor });
+    return this.names.answerPage(position, viewer, NAMED, withTotal(page, cursor, () => transferCount(tables, viewer, filter)));
   }
 
   @Get(':transfer')
@@ -56,6 +63,6 @@ export class TransferController {
   @Answers(transferRow)
   async one(@PathId('transfer') transfer: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, transferById(tables, viewer, transfer) ?? notFound('transfer', transfer));
+    return this.names.answerRow(position, viewer, NAMED, transferById(tables, viewer, transfer) ?? notFound('transfer', transfer));
   }
 }

@@ -1,7 +1,7 @@
 // Routes of proposals, from the draft to the freeze, and the board of all of them.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { listing, PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type Viewer, type VoteClass } from '../../community/index.ts';
+import { admissionsOf, communityView, listing, PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type Viewer, type VoteClass } from '../../community/index.ts';
 import {
   Acting,
   Answers,
@@ -10,17 +10,25 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
+  LogReader,
+  Names,
   Paging,
   PathId,
   Public,
   Reading,
   Rejects,
+  ServiceClock,
   Viewing,
   Views,
   answer,
+  momentOf,
+  namesOf,
   notFound,
   objectOf,
   rowOf,
+  timedAnswer,
+  withProperties,
+  withTotal,
 } from '../../http/index.ts';
 import type { Aftermath } from '../aftermath/aftermath.ts';
 import { certificate, count, duration, extended, markedCounts, outcome, plainCounts, root, rule, unreadCounts } from '../voting/result.schemas.ts';
@@ -36,7 +44,9 @@ import { MEASURE_KINDS, type Measure } from './measure.ts';
 import { protocolStatus, type VetoShown } from './protocol-status.view.ts';
 import type { FrozenDelegation, FrozenEmergency } from './proposal.events.ts';
 import { PROPOSAL_STATES, type ProposalState } from './proposal.ts';
-import { proposalFor, proposalsFor, shownTo } from './queries.ts';
+import { PROPOSAL_MAY } from './possible.schemas.ts';
+import { possibleWithProposal } from './possible.ts';
+import { proposalCount, proposalFor, proposalsFor, shownTo } from './queries.ts';
 import { StatedFraction } from '../../community/stated/index.ts';
 import { IsText, Optional } from '../../validation/index.ts';
 
@@ -85,6 +95,7 @@ const aftermathShown = {
   description: 'What stands between the certificate and enactment, as of the freeze.',
 };
 const veto = objectOf<VetoShown>({ guardian: { type: 'string', format: 'uuid' }, ground, reasons: { type: 'string' }, at: { type: 'string', format: 'date-time' } });
+const NAMED = ['proposer'] as const;
 const proposalPage = rowOf(
   shapes.proposal,
   {
@@ -133,6 +144,7 @@ const proposalPage = rowOf(
     vetoedCertificate: { ...certificate, description: 'Of the vote that guardians stopped.' },
   },
   {
+    names: namesOf(NAMED),
     counts: {
       oneOf: [plainCounts, markedCounts, unreadCounts, { type: 'null' }],
       description: 'Ballots on record, and once the vote is certified what the certificate counts; null before the vote opens, and to who is no member until it is certified.',
@@ -146,6 +158,9 @@ export class ProposalController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly names: Names,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
   ) {}
 
   @Post()
@@ -202,18 +217,26 @@ export class ProposalController {
   @Get()
   @Public()
   @Describes('The proposal board: proposals in motion and decided', 'Newest first, also as of any past position. Every filter that is given must fit. Who is no member finds those that were admitted.')
-  @Answers(proposalPage, 'page')
+  @Answers(proposalPage, 'counted page')
   async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatus, at);
-    return answer(position, proposalsFor(tables, viewer, listing(filter)));
+    const asked = listing(filter);
+    const page = withTotal(proposalsFor(tables, viewer, asked), filter.cursor, () => proposalCount(tables, viewer, asked));
+    return this.names.answerPage(position, viewer, NAMED, page);
   }
 
   @Get(':proposal')
   @Public()
   @Describes('One proposal with its counts and, once certified, its certificate')
-  @Answers(proposalPage)
+  @Answers(withProperties(proposalPage, { may: PROPOSAL_MAY }))
   async one(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatus, at);
-    return answer(position, shownTo(viewer, proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal)));
+    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
+    const { ballot: _ballot, ...may } = possibleWithProposal(tables, viewer, row, admissions, momentOf(at, this.log, this.clock));
+    const named = await this.names.adding(position, viewer, NAMED);
+    // Visitors can do nothing, whatever the time.
+    return (viewer.person === undefined ? answer : timedAnswer)(position, { ...named(shownTo(viewer, row)), may });
   }
 }

@@ -214,6 +214,13 @@ export function proposalsFor(tables: Tables, viewer: Viewer, { after, limit, sea
   return eachShown(page, (row) => shownTo(viewer, withCounts(tables, viewer, row)));
 }
 
+/** How many proposals the viewer can see, in all or in one state. Other filters would mean reading them. */
+export function proposalCount({ proposal }: Tables, viewer: Viewer, asked: ProposalsAsked): number | undefined {
+  const { after: _after, limit: _limit, state, ...others } = asked;
+  if (Object.values(others).some((value) => value !== undefined)) return undefined;
+  return proposal.count({ ...(maySee(viewer, ['community']) ? {} : { shown: 'public' }), ...(state === undefined ? {} : { state }) });
+}
+
 /** A vote that waits for somebody's ballot. */
 export interface AwaitedBallot {
   readonly proposal: string;

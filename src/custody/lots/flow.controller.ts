@@ -1,0 +1,62 @@
+// The route that says where the stock came from and who holds it.
+import { Controller, Get } from '@nestjs/common';
+import { communityShown, communityView, type Viewer } from '../../community/index.ts';
+import { membersOnly } from '../../governance/index.ts';
+import { answer, Answers, Describes, ForLinkedPersons, Names, namesOf, objectOf, Reading, Rejects, Viewing, Views } from '../../http/index.ts';
+import { UNITS } from '../../kernel/index.ts';
+import { materialCustody } from '../material-custody.view.ts';
+import { flows } from '../stock.queries.ts';
+
+const NAMED = ['holder'] as const;
+
+const quantity = objectOf({
+  amount: { type: 'string', description: 'An exact decimal.' },
+  unit: { enum: UNITS, description: 'UN/CEFACT code of the unit.' },
+});
+const sums = (description: string, by: Readonly<Record<string, object>> = {}): object => ({
+  type: 'array',
+  description,
+  items: objectOf({
+    material: { type: 'string', description: 'Code in the catalogue.' },
+    quantity: { ...quantity, description: 'The sum of the lots.' },
+    ...by,
+  }),
+});
+const FLOWS = objectOf({
+  sources: sums('Kilograms of each material by source.', {
+    source: { type: ['string', 'null'], description: 'The provenance of the lots; null for the rest, after the first 500 sums.' },
+  }),
+  holders: sums('Kilograms of each material by holder.', {
+    holder: { type: ['string', 'null'], format: 'uuid', description: 'PartyId; null for everything that individual people hold.' },
+    names: namesOf(NAMED),
+  }),
+  unweighed: sums('Stock that is not measured by mass. It is never converted.'),
+});
+
+@Controller('flows')
+export class FlowController {
+  constructor(
+    private readonly views: Views,
+    private readonly names: Names,
+  ) {}
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Where the stock came from, and who holds it', 'For members. For the change over a period, compare two answers with `asOf`.')
+  @Answers(FLOWS)
+  @Rejects('MembersOnly')
+  async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    membersOnly(viewer);
+    const { position, tables } = await this.views.read(materialCustody, at);
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const community = communityShown(people)?.community;
+    const parties = [...people.party.scan()].map(({ key }) => key);
+    const { sources, holders, unweighed } = flows(tables, community === undefined ? [] : [community, ...parties]);
+    const named = await this.names.adding(position, viewer, NAMED);
+    return answer(position, {
+      sources: sources.map(({ end, ...sum }) => ({ source: end, ...sum })),
+      holders: holders.map(({ end, ...sum }) => named({ holder: end, ...sum })),
+      unweighed,
+    });
+  }
+}

@@ -1,0 +1,29 @@
+// What an answer says about the things that the caller may do with a lot.
+import { objectOf } from '../../http/index.ts';
+import type { LotMay } from '../may.queries.ts';
+
+const party = { type: 'string', format: 'uuid', description: 'PartyId that the caller would act for.' };
+const refused = objectOf({
+  may: { const: false, description: 'The caller cannot do this.' },
+  why: { type: 'string', description: 'The reason: the name of a refusal, or `AskedAlready`.' },
+});
+const act = (description: string, details: Readonly<Record<string, object>> = {}): object => ({
+  description,
+  oneOf: [objectOf({ may: { const: true, description: 'The caller can do this.' }, ...details }), refused],
+});
+
+export const LOT_MAY = {
+  ...objectOf<LotMay>({
+    offer: act('Offer the lot.', { as: party, owned: { type: 'boolean', description: 'Whether the caller can pass ownership too.' } }),
+    answer: act('Accept or decline the open offer.', {
+      as: party,
+      missing: { type: 'array', items: { type: 'string' }, description: 'Roles that must confirm the offer before it can be accepted.' },
+    }),
+    withdraw: act('Take the open offer back.', { as: party }),
+    confirm: act('Confirm the open offer, where a clause requires a second person.'),
+    ask: act('Request the lot.', { as: { type: 'array', items: party, description: 'The parties that the caller can request it for.' } }),
+    reply: act('Answer requests for the lot.', { as: party }),
+    giveUp: act('Give up ownership to the community.'),
+  }),
+  description: 'What the caller can do with the lot, and why not. A protocol may still refuse the act: a dry run tells.',
+};
