@@ -126,6 +126,7 @@ export const decisions: Words['decisions'] = {
     withdrawn: (day) => `Am ${day} zurückgenommen.`, lapsed: 'Überholt: Der Text ist inzwischen ein anderer, oder es wird nicht mehr darüber gesprochen.',
     yours: 'Ihre Antwort fehlt', accept: 'Übernehmen', acceptHint: 'Es wird zum Text Ihres Vorschlags. Andere Änderungsvorschläge sind dann überholt.', decline: 'Ablehnen', reason: 'Warum nicht?', reasonHint: 'Das können alle lesen.',
     takeBack: 'Zurücknehmen', changes: 'Was sich ändern würde', does: 'Was es bewirkt', more: 'Auch wie darüber abgestimmt wird, würde sich ändern.', lost: 'Fällt weg', gained: 'Neu',
+    topic: 'Thema', privacy: { open: 'Offene Abstimmung', secret: 'Geheime Abstimmung', sealed: 'Versiegelte Abstimmung' },
   },
   delegating: {
     title: 'Wer für Sie abstimmt',

@@ -35,6 +35,7 @@ export const defence: Words['defence'] = {
   thisWeek: (n, times, isOwn) =>
     ['In den letzten sieben Tagen ', `${count(n, 'wurde', 'wurden')} `, strong(`${n === 1 ? 'eine' : times} ${isOwn ? 'Ihrer ' : ''}${isOwn ? 'Anfragen' : count(n, 'Anfrage', 'Anfragen')}`), ' abgewiesen.'],
   noneThisWeek: ['In den letzten sieben Tagen wurde nichts abgewiesen.'],
+  noneOfYours: ['In den letzten sieben Tagen wurde keine Ihrer Anfragen abgewiesen.'],
   confirmedState: 'Bestätigt',
 
   refusedTitle: 'Eine abgewiesene Anfrage',

@@ -132,6 +132,7 @@ export const decisions = {
     withdrawn: (day: string) => `It was taken back on ${day}.`, lapsed: 'It is out of date: the text has changed since, or is not talked about any more.',
     yours: 'Your answer is missing', accept: 'Accept the change', acceptHint: 'If you accept it, it becomes your proposal’s text. Other suggestions are then out of date.', decline: 'Decline it', reason: 'Why not?', reasonHint: 'Everybody can read this.',
     takeBack: 'Take it back', changes: 'What would change', does: 'What it does', more: 'It would also change how this is voted on.', lost: 'Taken out', gained: 'New',
+    topic: 'Topic', privacy: { open: 'Open ballot', secret: 'Secret ballot', sealed: 'Sealed ballot' },
   },
   delegating: {
     title: 'Who votes for you',

@@ -35,6 +35,7 @@ export const defence = {
   thisWeek: (n: number, times: string, isOwn: boolean): Sentence =>
     ['In the last seven days ', strong(isOwn ? `${times} of your requests` : `${times} ${count(n, 'request', 'requests')}`), ` ${count(n, 'was', 'were')} refused.`],
   noneThisWeek: ['Nothing was refused in the last seven days.'] as Sentence,
+  noneOfYours: ['None of your requests were refused in the last seven days.'] as Sentence,
   confirmedState: 'Confirmed',
 
   refusedTitle: 'A refused request',
