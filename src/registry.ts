@@ -11,7 +11,7 @@ import {
 import { attemptEvents, defenceLog, evidenceEvents, sabotageEvents } from './defence/index.ts';
 import {
   admittingSponsored, aftermathProcesses, ballotEvents, count, delegates, delegationEvents, delegationsView, deliberationEvents, deliberationViews, growth, proposalEvents, protocolStatus, recount, votingProcesses,
-  availabilityEvents, departureProcesses, disputeEvents, disputesView, sessionProcesses, sessionViews, settledEvents, suspensionsEnding, undertakingsEvents,
+  availabilityEvents, departureProcesses, disputeEvents, disputesView, sessionProcesses, sessionViews, undertakingEvents, suspensionsEnding, undertakingsEvents,
   rollSeal, rollTree,
   pollingProcesses, pollingViews, sealingEvents, sealingInquiries, sealingProcesses, sealingViews, votingOnPaperEvents,
   councilEvents, minutes,
@@ -41,7 +41,7 @@ export const catalogue = new EventCatalogue([
   ...sealingEvents,
   delegationEvents,
   undertakingsEvents,
-  settledEvents,
+  undertakingEvents,
   ...councilEvents,
   materialEvents,
   lotEvents,

@@ -8,7 +8,7 @@ import { ObjectionController } from './polling/objection.controller.ts';
 import { objectionHandlings } from './polling/objection.handlings.ts';
 import { PollingController } from './polling/polling.controller.ts';
 import { pollingHandlings } from './polling/polling.handlings.ts';
-import { pollingProcesses, pollingViews } from './polling/polling.parts.ts';
+import { pollingProcesses, pollingViews } from './polling/polling.registry.ts';
 import { AftermathController } from './aftermath/aftermath.controller.ts';
 import { aftermathProcesses } from './aftermath/aftermath.process.ts';
 import { CheckingController } from './voting/checking.controller.ts';
@@ -17,11 +17,11 @@ import { CarriedController, DelegateController, DelegationController } from './d
 import { delegationsView } from './delegation/delegation.view.ts';
 import { departureHandlings } from './departure/undertakings.handlings.ts';
 import { departureProcesses } from './departure/undertakings.process.ts';
-import { deliberationViews } from './deliberation/deliberation.parts.ts';
+import { deliberationViews } from './deliberation/deliberation.registry.ts';
 import { deliberationHandlings } from './deliberation/deliberation.handlings.ts';
 import { PrivacyController } from './privacy/privacy.controller.ts';
 import { privacyHandlings } from './privacy/privacy.handlings.ts';
-import { sealingProcesses, sealingViews } from './privacy/privacy.parts.ts';
+import { sealingProcesses, sealingViews } from './privacy/privacy.registry.ts';
 import { ProposalController } from './proposal/proposal.controller.ts';
 import { ProtocolController, ResolutionController } from './proposal/protocol.controller.ts';
 import { BallotController } from './voting/ballot.controller.ts';
@@ -42,7 +42,7 @@ import { suspensionsEnding } from './aftermath/suspension.ts';
 import { BarrierController, EmergencyController, RallyController } from './session/mandates.controller.ts';
 import { SessionController } from './session/session.controller.ts';
 import { sessionHandlings } from './session/session.handlings.ts';
-import { sessionProcesses, sessionViews } from './session/session.parts.ts';
+import { sessionProcesses, sessionViews } from './session/session.registry.ts';
 import { votingProcesses } from './voting/voting.process.ts';
 
 @Module(

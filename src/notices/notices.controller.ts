@@ -2,7 +2,7 @@
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { BINDING_NOTICES, listing, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody, type Viewer } from '../community/index.ts';
-import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '../community/stated/index.ts';
+import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '../community/shared-commands/index.ts';
 import {
   Acting, Answers, Command, Commands, Describes, Disclosures, ForOperator, ForLinkedPersons, ForRoles, Listing, LogReader, Paging, Reading, Rejects, Secrets, Viewing, Views, answer, notFound, objectOf, rowOf,
 } from '../http/index.ts';

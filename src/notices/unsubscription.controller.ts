@@ -1,7 +1,7 @@
 // The routes by which letters are ended without a token.
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import { communityShown, communityView, CONTACT_KEY, languageOf, OPTIONAL_NOTICES, type NoticeLanguage } from '../community/index.ts';
-import { ChooseNotices } from '../community/stated/index.ts';
+import { ChooseNotices } from '../community/shared-commands/index.ts';
 import { Answers, answer, Commands, Describes, FileContent, IgnoresBody, LogReader, notFound, PathId, Public, Secrets, Views, type Acting } from '../http/index.ts';
 import { commandIdOfRequest } from '../kernel/index.ts';
 import { noticesView } from './notices.view.ts';

@@ -5,7 +5,7 @@ import {
 } from '../../src/community/index.ts';
 import { custodyHandlings } from '../../src/custody/custody.handlings.ts';
 import { accountEvents, grandfatheringEvents, holdingsEvents, lotEvents, materialEvents, reportEvents, requestEvents, yieldEvents } from '../../src/custody/index.ts';
-import { delegationEvents, proposalEvents, settledEvents, undertakingsEvents } from '../../src/governance/index.ts';
+import { delegationEvents, proposalEvents, undertakingEvents, undertakingsEvents } from '../../src/governance/index.ts';
 import { RegisterLot } from '../../src/custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '../../src/custody/lots/material.commands.ts';
 import { defenceHandlings } from '../../src/defence/defence.handlings.ts';
@@ -23,7 +23,7 @@ import { tablesAfter } from '../support/memory-tables.ts';
 export const MIDSUMMER = '2147-06-21T12:00:00.000Z';
 
 export const catalogue = new EventCatalogue([
-  charterEvents, personEvents, membershipEvents, partyEvents, proposalEvents, delegationEvents, undertakingsEvents, settledEvents, materialEvents, lotEvents, requestEvents, grandfatheringEvents, holdingsEvents, accountEvents, reportEvents, yieldEvents, attemptEvents, evidenceEvents, sabotageEvents,
+  charterEvents, personEvents, membershipEvents, partyEvents, proposalEvents, delegationEvents, undertakingsEvents, undertakingEvents, materialEvents, lotEvents, requestEvents, grandfatheringEvents, holdingsEvents, accountEvents, reportEvents, yieldEvents, attemptEvents, evidenceEvents, sabotageEvents,
 ]);
 
 /** Seals so that a test can see who sealed what. */

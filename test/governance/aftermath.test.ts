@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { changed, charter, FOUNDING_RULES, faultOfRules, membership, sameRules, type DecisionRule, type Rules, type VetoRule } from '../../src/community/index.ts';
 import {
   aftermath, aftermathFor, ballot, contestEnding, deliberation, enacting, isClose, pollsClosing, proposal, protocolStatus, timelockEnding, voting,
-  type Aftermath, type BallotEvent, type Judgement, type Measure, type ProposalEvent, type SettledEvent, type Tally, type TimelockReason,
+  type Aftermath, type BallotEvent, type Judgement, type Measure, type ProposalEvent, type UndertakingEvent, type Tally, type TimelockReason,
 } from '../../src/governance/index.ts';
 import { after } from '../../src/kernel/index.ts';
 import { at, folded, given, NOON, type Past } from '../support/given.ts';
@@ -194,7 +194,7 @@ test('what failed can be disputed anew, once, where the service was away when th
   given(aftermath, past, undisputed).when('EndContest', { proposal: P }, { now: back }).then(again);
   given(contestEnding, past, again).thenOwed();
   expect(folded(proposal, ...past, again)).toMatchObject({ status: 'failed', contestableUntil: after(back, { days: 2 }) });
-  const inTime: SettledEvent = { type: 'UndertakingSettled', data: { undertaking: `contest ${P}` } };
+  const inTime: UndertakingEvent = { type: 'UndertakingSettled', data: { undertaking: `contest ${P}` } };
   given(aftermath, past, undisputed).when('EndContest', { proposal: P }, { now: ends }).thenRefused('WrongPhase').leaving(inTime);
   given(contestEnding, past, inTime).thenOwed();
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { memberStream, type MembershipEvent, type Office, type OfficeEvent } from '../../src/community/index.ts';
 import {
   abandonedWithdrawing, abandoning, arbitersReplacing, delegationsEnding, delegationsLeftBy, delegationStream, delegationsView, departureProcesses, disputesView, endingDelegation, hearingsListed, hearingsListing, hearingsOf, proposalsLeftBy, protocolStatus, undertakings, undertakingsListing,
-  type DelegationEvent, type DelegationScope, type DisputeEvent, type ProposalEvent, type SettledEvent, type Undertakings, type UndertakingsEvent,
+  type DelegationEvent, type DelegationScope, type DisputeEvent, type ProposalEvent, type UndertakingEvent, type Undertakings, type UndertakingsEvent,
 } from '../../src/governance/index.ts';
 import { SYSTEM_ACTOR } from '../../src/kernel/index.ts';
 import { Commons, idOf } from '../custody/commons.ts';
@@ -19,7 +19,7 @@ const left: MembershipEvent = { type: 'MemberLeft', data: { person: ILMARI, role
 const listed = (more: object = {}): UndertakingsEvent => ({
   type: 'UndertakingsListed', data: { person: ILMARI, endedAt: 7, left: true, proposals: [P], delegations: [{ person: NOOR, scope: 'all', to: ILMARI, keeps: true }], ...more },
 });
-const otherwise = (undertaking: string): SettledEvent => ({ type: 'UndertakingSettled', data: { undertaking } });
+const otherwise = (undertaking: string): UndertakingEvent => ({ type: 'UndertakingSettled', data: { undertaking } });
 
 describe('when a membership ends', () => {
   test('what the person had begun is listed once, in parts where it is much', () => {

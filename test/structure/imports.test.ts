@@ -101,6 +101,19 @@ describe('the rooms', () => {
   });
 });
 
+test('no import cycle spans more than three files, type-only imports included', () => {
+  const importsByFile = Map.groupBy(inside, ({ from }) => from);
+  const reachableFrom = (start: string): Set<string> => {
+    const seen = new Set([start]);
+    for (const file of seen) for (const { to } of importsByFile.get(file) ?? []) seen.add(to);
+    return seen;
+  };
+  const reach = new Map(files.map((file) => [file, reachableFrom(file)]));
+  const cycles = [...reach].map(([file, reached]) => [...reached].filter((other) => reach.get(other)?.has(file)));
+  const tooLarge = cycles.filter((cycle) => cycle.length > 3).map((cycle) => cycle.toSorted().join(', '));
+  expect([...new Set(tooLarge)]).toEqual([]);
+});
+
 describe('from outside', () => {
   const only = (library: RegExp, allowed: (file: string) => boolean) =>
     told(outside.filter(({ from, to }) => library.test(to) && !allowed(from)));

@@ -9,7 +9,7 @@ import type { AccountEvent, GrandfatheringEvent, HoldingsEvent, LotEvent, Materi
 import type { AttemptEvent, EvidenceEvent, SabotageEvent } from '../../src/defence/index.ts';
 import type {
   ClaimEvent, ObjectionEvent, ProvisionalEvent,
-  AmendmentEvent, BallotEvent, CommentEvent, DelegationEvent, DisputeEvent, MarkEvent, PollingEvent, ProposalEvent, SettledEvent, SponsorEvent, TrusteeEvent, UndertakingsEvent, UnsealingEvent,
+  AmendmentEvent, BallotEvent, CommentEvent, DelegationEvent, DisputeEvent, MarkEvent, PollingEvent, ProposalEvent, UndertakingEvent, SponsorEvent, TrusteeEvent, UndertakingsEvent, UnsealingEvent,
   AvailabilityEvent, ContributionEvent, PresenceEvent, SessionEvent,
 } from '../../src/governance/index.ts';
 import type { CalendarAddressEvent } from '../../src/my-page/index.ts';
@@ -41,7 +41,7 @@ const batch = { proposal, round: 1, station: 's', batch: 'b', counted: [{ choice
 const EVENTS: readonly (
   | ImportEvent | RegisterEvent | ProvisionalEvent | ClaimEvent | ObjectionEvent
   | CharterEvent | InvitationEvent | PersonEvent | MembershipEvent | OfficeEvent | PartyEvent | ProposalEvent | SponsorEvent | CommentEvent | AmendmentEvent
-  | BallotEvent | TrusteeEvent | UnsealingEvent | DelegationEvent | UndertakingsEvent | SettledEvent | MaterialEvent | LotEvent | RequestEvent | GrandfatheringEvent | HoldingsEvent | AccountEvent | ReportEvent | YieldEvent | DisputeEvent | PollingEvent | MarkEvent
+  | BallotEvent | TrusteeEvent | UnsealingEvent | DelegationEvent | UndertakingsEvent | UndertakingEvent | MaterialEvent | LotEvent | RequestEvent | GrandfatheringEvent | HoldingsEvent | AccountEvent | ReportEvent | YieldEvent | DisputeEvent | PollingEvent | MarkEvent
   | AvailabilityEvent | SessionEvent | PresenceEvent
   | ContributionEvent
   | AttemptEvent | EvidenceEvent | SabotageEvent

@@ -1,7 +1,7 @@
 // Commands by which a community is founded.
 import { IsBoolean, IsInt, IsLocale, IsTimeZone, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '../../runtime/index.ts';
-import { StatedRules } from '../stated/index.ts';
+import { StatedRules } from '../shared-commands/index.ts';
 import { IsText, Nested, Optional } from '../../validation/index.ts';
 
 export class FoundCommunity {

@@ -8,16 +8,16 @@ import {
   Obligations, Public, Reading, Rejects, rowOf, Secrets, Views,
 } from '../../http/index.ts';
 import type { CharterEvent } from './charter.events.ts';
-import { linkingPersons } from '../membership/becoming.process.ts';
+import { linkingPersons } from '../membership/joining.process.ts';
 import { communityShown } from '../community.queries.ts';
 import { communityView } from '../community.view.ts';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
-import { StatedRules } from '../stated/index.ts';
+import { StatedRules } from '../shared-commands/index.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { issued, type IssuedInvitation } from '../people/issued.ts';
 import { communityRejections } from '../rejections.ts';
 import { FOUNDING_RULES } from './rules.ts';
-import { listOf, shown } from '../shown.ts';
+import { listOf, shown } from '../row-schema.ts';
 import { firstToken, LinkedAnswer } from '../people/token.controller.ts';
 
 type Founded = Extract<CharterEvent, { type: 'CommunityFounded' }>;

@@ -19,7 +19,7 @@ import { DeclareAffiliate, RegisterParty, RemoveRepresentative, StrikeOffAffilia
 import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../parties/party.ts';
 import { Namesakes } from '../register/namesakes.ts';
 import { communityRejections } from '../rejections.ts';
-import { listOf, shown } from '../shown.ts';
+import { listOf, shown } from '../row-schema.ts';
 import { RefuseApplication } from './standing.commands.ts';
 import type { Viewer } from '../viewer.ts';
 import { Optional } from '../../validation/index.ts';

@@ -7,7 +7,7 @@ import { communityView } from '../community.view.ts';
 import { listing } from '../listing.ts';
 import { OFFICES, type Office } from './membership.ts';
 import { LayDownRole } from './office.commands.ts';
-import { shown } from '../shown.ts';
+import { shown } from '../row-schema.ts';
 import type { Viewer } from '../viewer.ts';
 import { Optional } from '../../validation/index.ts';
 

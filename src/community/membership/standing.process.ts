@@ -4,29 +4,29 @@ import type { MembershipEvent } from './membership.ts';
 import { identityReplacing, registeredAdmission } from '../people/relinking.ts';
 import { membersStriking, missingStriking } from './striking.ts';
 import type { DrawJudges, SettleSuspension } from './standing.commands.ts';
-import { its, type OfPerson } from './of-person.ts';
+import { personIdOf, type AboutPerson } from './person-id.ts';
 
 export const judgesDrawing = process<MembershipEvent>()({
   name: 'judges-drawing',
   version: 1,
-  opens: { SuspensionAppealed: (event) => ({ key: its(event) }) },
-  discharges: { JudgesDrawn: its, MemberReinstated: its, MemberLeft: its, MemberExpelled: its },
+  opens: { SuspensionAppealed: (event) => ({ key: personIdOf(event) }) },
+  discharges: { JudgesDrawn: personIdOf, MemberReinstated: personIdOf, MemberLeft: personIdOf, MemberExpelled: personIdOf },
   run: ({ key }) => owes<DrawJudges>('DrawJudges', { person: key }),
 });
 
 const TIMES = ['term', 'appeal', 'ruling'] as const;
-const keyOf = (time: (typeof TIMES)[number], event: OfPerson): string => `${time} ${its(event)}`;
-const all = (event: OfPerson): string[] => TIMES.map((time) => keyOf(time, event));
+const keyOf = (time: (typeof TIMES)[number], event: AboutPerson): string => `${time} ${personIdOf(event)}`;
+const all = (event: AboutPerson): string[] => TIMES.map((time) => keyOf(time, event));
 
 export const suspensionTimes = process<MembershipEvent>()({
   name: 'suspension-times',
   version: 1,
   opens: {
     MemberSuspended: (event) => [
-      { key: keyOf('term', event), due: event.data.until, data: { person: its(event) } },
-      { key: keyOf('appeal', event), due: event.data.appealUntil, data: { person: its(event) } },
+      { key: keyOf('term', event), due: event.data.until, data: { person: personIdOf(event) } },
+      { key: keyOf('appeal', event), due: event.data.appealUntil, data: { person: personIdOf(event) } },
     ],
-    SuspensionAppealed: (event) => ({ key: keyOf('ruling', event), due: event.data.rulingUntil, data: { person: its(event) } }),
+    SuspensionAppealed: (event) => ({ key: keyOf('ruling', event), due: event.data.rulingUntil, data: { person: personIdOf(event) } }),
   },
   discharges: {
     SuspensionAppealed: (event) => keyOf('appeal', event),

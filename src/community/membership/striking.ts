@@ -5,7 +5,7 @@ import { belongs, holdsRole, isMember, membership, type Membership, type Members
 import { communityRejections as rejections } from '../rejections.ts';
 import type { Entered } from '../people/relinking.events.ts';
 import type { ConfirmStriking, MoveStriking, StopStriking, StrikeMember, StrikeMissing } from './standing.commands.ts';
-import { its } from './of-person.ts';
+import { personIdOf } from './person-id.ts';
 import type { RegisterEvent } from '../register/register.ts';
 
 const TO_STOP = { days: 14 };
@@ -63,8 +63,8 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
 export const membersStriking = process<MembershipEvent>()({
   name: 'members-striking',
   version: 2,
-  opens: { StrikingConfirmed: (event) => ({ key: its(event), due: event.data.effectiveAt }) },
-  discharges: { StrikingStopped: its, MemberAdmitted: its, MemberLeft: its, MemberExpelled: its },
+  opens: { StrikingConfirmed: (event) => ({ key: personIdOf(event), due: event.data.effectiveAt }) },
+  discharges: { StrikingStopped: personIdOf, MemberAdmitted: personIdOf, MemberLeft: personIdOf, MemberExpelled: personIdOf },
   run: ({ key }) => owes<StrikeMember>('StrikeMember', { person: key }),
 });
 
@@ -73,6 +73,6 @@ export const missingStriking = process<MembershipEvent | RegisterEvent>()({
   name: 'missing-striking',
   version: 1,
   opens: { MembersEntered: ({ data }) => (data.missing ?? []).map((person) => ({ key: person })) },
-  discharges: { StrikingConfirmed: its, MemberLeft: its, MemberExpelled: its },
+  discharges: { StrikingConfirmed: personIdOf, MemberLeft: personIdOf, MemberExpelled: personIdOf },
   run: ({ key }) => owes<StrikeMissing>('StrikeMissing', { person: key }),
 });

@@ -7,7 +7,7 @@ import {
   NOBODY, Rejects, rowOf, Secrets, Viewing, Views,
 } from '../../http/index.ts';
 import { personIdOf } from '../../kernel/index.ts';
-import { linkingPersons } from '../membership/becoming.process.ts';
+import { linkingPersons } from '../membership/joining.process.ts';
 import { invitationRead, invitationsShown, type InvitationRead } from '../community.queries.ts';
 import { communityView } from '../community.view.ts';
 import { acceptanceOf, AcceptInvitation, InviteMember, ReadInvitation, RevokeInvitation } from './invitation.commands.ts';
@@ -16,7 +16,7 @@ import { listing } from '../listing.ts';
 import { issued, type IssuedInvitation } from './issued.ts';
 import { PURPOSES } from './person.ts';
 import { communityRejections } from '../rejections.ts';
-import { shown } from '../shown.ts';
+import { shown } from '../row-schema.ts';
 import { firstToken, LinkedAnswer } from './token.controller.ts';
 import { isSameCode } from './sign-in.ts';
 import type { Viewer } from '../viewer.ts';

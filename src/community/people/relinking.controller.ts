@@ -10,7 +10,7 @@ import { issued } from './issued.ts';
 import { listing } from '../listing.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from './relinking.commands.ts';
 import type { RelinkingEvent } from './relinking.events.ts';
-import { shown } from '../shown.ts';
+import { shown } from '../row-schema.ts';
 import { relinkingsShown } from '../membership/standing.queries.ts';
 import { firstToken, LinkedAnswer } from './token.controller.ts';
 import type { Viewer } from '../viewer.ts';

@@ -10,7 +10,7 @@ import { isIdentityOf, isLinked, person, type Person, type PersonEvent, type Per
 import { communityRejections as rejections } from '../rejections.ts';
 import type { Entered } from './relinking.events.ts';
 import type { ClaimPerson, ConfirmRelinking, MoveRelinking, ReplaceIdentity, StopRelinking } from './relinking.commands.ts';
-import { its } from '../membership/of-person.ts';
+import { personIdOf } from '../membership/person-id.ts';
 
 /** To find the person, and for a second steward to recognise it. */
 const TO_CONFIRM = { days: 7 };
@@ -92,8 +92,8 @@ export const relinking = decider<PersonEvent, Person>()({
 export const identityReplacing = process<PersonEvent>()({
   name: 'identity-replacing',
   version: 1,
-  opens: { RelinkingConfirmed: (event) => ({ key: its(event), due: event.data.effectiveAt }) },
-  discharges: { RelinkingStopped: its, IdentityReplaced: its },
+  opens: { RelinkingConfirmed: (event) => ({ key: personIdOf(event), due: event.data.effectiveAt }) },
+  discharges: { RelinkingStopped: personIdOf, IdentityReplaced: personIdOf },
   run: ({ key }) => owes<ReplaceIdentity>('ReplaceIdentity', { person: key }),
 });
 
@@ -102,6 +102,6 @@ export const registeredAdmission = process<PersonEvent | MembershipEvent>()({
   name: 'registered-admission',
   version: 1,
   opens: { IdentityReplaced: ({ data: { person: of, entered } }) => (entered ? { key: of, data: { person: of, entered } } : undefined) },
-  discharges: { MemberAdmitted: its },
+  discharges: { MemberAdmitted: personIdOf },
   run: ({ data }) => owes<AdmitRegistered>('AdmitRegistered', data as AdmitRegistered),
 });

@@ -10,7 +10,7 @@ import { memberShown } from '../community.queries.ts';
 import { communityView } from '../community.view.ts';
 import { communityRejections } from '../rejections.ts';
 import type { Viewer } from '../viewer.ts';
-import { RegisterImports } from './bringing.controller.ts';
+import { RegisterImports } from './import.controller.ts';
 import { storedForms } from './card-number.ts';
 import { importUnderWay } from './import.queries.ts';
 import { memberNumbered } from './namesakes.ts';

@@ -1,5 +1,5 @@
 // What the service owes to an enactment; no route takes these.
-import type { Because } from './grandfathering.ts';
+import type { Because } from '../lots/lot.events.ts';
 
 export class ReviewEnactment {
   readonly protocol!: string;

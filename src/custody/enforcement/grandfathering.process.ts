@@ -2,8 +2,8 @@
 import type { CharterEvent } from '../../community/index.ts';
 import { owes, process } from '../../runtime/index.ts';
 import type { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './grandfathering.commands.ts';
-import { isReviewed, type Because, type GrandfatheringEvent } from './grandfathering.ts';
-import type { LotEvent } from '../lots/lot.events.ts';
+import { isReviewed, type GrandfatheringEvent } from './grandfathering.ts';
+import type { LotEvent, Because } from '../lots/lot.events.ts';
 import type { RequestEvent } from '../lots/request.events.ts';
 
 const keyOf = ({ protocol, charterRevision }: { readonly protocol: string; readonly charterRevision: number }): string => `${charterRevision} ${protocol}`;

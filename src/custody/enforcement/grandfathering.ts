@@ -10,19 +10,10 @@ import {
 } from '../../kernel/index.ts';
 import { takingsUnder } from '../limits/account.ts';
 import type { ReviewEnactment } from './grandfathering.commands.ts';
-import type { LotId, Passes, RequestId, TransferId } from '../lots/lot.events.ts';
+import type { LotId, Passes, RequestId, TransferId, Because } from '../lots/lot.events.ts';
 import { dayOf, sharingsOf } from '../limits/yield.ts';
 import { reportsAsked } from '../limits/report.ts';
 import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
-
-/** The clauses that something came to stand against. */
-export interface Because {
-  readonly protocol: string;
-  /** Of the charter with that text in it. */
-  readonly charterRevision: number;
-  /** Ids of the clauses. */
-  readonly clauses: readonly string[];
-}
 
 /** As rows show it, where something lapsed for such a reason. */
 export const BECAUSE = {

@@ -1,6 +1,5 @@
 // What happens to a lot: events, and the fold that knows who owns it, who holds it and what is offered.
 import type { Denial, PartyId } from '../../community/index.ts';
-import type { Because } from '../enforcement/grandfathering.ts';
 import { describeEvents, instantOf, type Audience, type Event, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
 
 export type LotId = string;
@@ -238,4 +237,13 @@ export function evolveLot(lot: Lot, event: Recorded<LotEvent>): Lot {
     default:
       return lot;
   }
+}
+
+/** The clauses that something came to stand against. */
+export interface Because {
+  readonly protocol: string;
+  /** Of the charter with that text in it. */
+  readonly charterRevision: number;
+  /** Ids of the clauses. */
+  readonly clauses: readonly string[];
 }

@@ -1,8 +1,7 @@
 // A party's request for a lot: events, and the fold that knows whether it still waits.
 import type { PartyId } from '../../community/index.ts';
 import { describeEvents, type Audience, type Event, type Fold, type Recorded } from '../../kernel/index.ts';
-import type { Because } from '../enforcement/grandfathering.ts';
-import type { LotId, RequestId } from './lot.events.ts';
+import type { LotId, RequestId, Because } from './lot.events.ts';
 
 export const requestStream = (request: RequestId): string => `request-${request}`;
 

@@ -6,17 +6,17 @@ import { contestOwed } from './aftermath.ts';
 import { disputeProcesses } from './dispute.process.ts';
 import type { DisputeEvent } from './dispute.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { its, type OfProposal } from '../proposal/of-proposal.ts';
-import { otherwise, type SettledEvent } from '../proposal/settled.ts';
+import { proposalIdOf, type AboutProposal } from '../proposal/proposal-id.ts';
+import { undertakingKeyOf, type UndertakingEvent } from '../proposal/undertaking.events.ts';
 import { annulledUndoing } from './undoing.ts';
 
-const itsContest = (event: OfProposal): string => contestOwed(its(event));
-const contest = (event: OfProposal, due: Instant) => ({ key: itsContest(event), due, data: { proposal: its(event) } });
+const itsContest = (event: AboutProposal): string => contestOwed(proposalIdOf(event));
+const contest = (event: AboutProposal, due: Instant) => ({ key: itsContest(event), due, data: { proposal: proposalIdOf(event) } });
 
 /** A dispute stays what passed; when none does any more, the contest goes on to its end. */
-const resumed = (event: OfProposal & { readonly data: { readonly resumes?: Instant } }) => (event.data.resumes === undefined ? undefined : contest(event, event.data.resumes));
+const resumed = (event: AboutProposal & { readonly data: { readonly resumes?: Instant } }) => (event.data.resumes === undefined ? undefined : contest(event, event.data.resumes));
 
-export const contestEnding = process<ProposalEvent | DisputeEvent | SettledEvent>()({
+export const contestEnding = process<ProposalEvent | DisputeEvent | UndertakingEvent>()({
   name: 'contest-ending',
   version: 4,
   opens: {
@@ -24,7 +24,7 @@ export const contestEnding = process<ProposalEvent | DisputeEvent | SettledEvent
     DisputeRuled: resumed, DisputeLapsed: resumed, VoteRecounted: resumed,
   },
   discharges: {
-    ProposalContestable: itsContest, ProposalTimelocked: itsContest, ProposalReleased: itsContest, ProposalAnnulled: itsContest, DisputeOpened: itsContest, UndertakingSettled: otherwise,
+    ProposalContestable: itsContest, ProposalTimelocked: itsContest, ProposalReleased: itsContest, ProposalAnnulled: itsContest, DisputeOpened: itsContest, UndertakingSettled: undertakingKeyOf,
   },
   run: ({ data }) => owes<EndContest>('EndContest', data as EndContest),
 });
@@ -32,8 +32,8 @@ export const contestEnding = process<ProposalEvent | DisputeEvent | SettledEvent
 export const timelockEnding = process<ProposalEvent>()({
   name: 'timelock-ending',
   version: 1,
-  opens: { ProposalTimelocked: (event) => ({ key: its(event), due: event.data.until }) },
-  discharges: { ProposalReleased: its, ProposalVetoed: its },
+  opens: { ProposalTimelocked: (event) => ({ key: proposalIdOf(event), due: event.data.until }) },
+  discharges: { ProposalReleased: proposalIdOf, ProposalVetoed: proposalIdOf },
   run: ({ key }) => owes<EndTimelock>('EndTimelock', { proposal: key }),
 });
 

@@ -1,14 +1,16 @@
 // Between a certificate and its enactment: the contest, the timelock, and the guardians' veto with the vote that may override it.
 import { accept, after, decider, defineRejections, msOfDuration, refuse, type Act, type Decision, type Duration, type Instant } from '../../kernel/index.ts';
-import { holdsRole, type DecisionClass, type DecisionRule, type DisputeRule, type Membership, type Rules, type VetoGround } from '../../community/index.ts';
+import { holdsRole, type DecisionClass, type Membership, type Rules } from '../../community/index.ts';
 import type { EndContest, EndTimelock, VetoProposal } from './aftermath.commands.ts';
 import { staying, type Disputes } from './dispute.ts';
 import { isClose } from './margin.ts';
 import { decidedIn, saidFor, type Measure, type SingleMeasure } from '../proposal/measure.ts';
-import type { Certificate, Frozen, ProposalEvent, TimelockReason } from '../proposal/proposal.events.ts';
-import { comesAnew, electedIn, isConcerned, proposal, watchedAs, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
+import type { ProposalEvent, TimelockReason } from '../proposal/proposal.events.ts';
+import { electedIn, isConcerned, proposal, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { inPhase, proposalRejections } from '../proposal/rejections.ts';
-import { settled } from '../proposal/settled.ts';
+import { undertakingSettled } from '../proposal/undertaking.events.ts';
+import type { Certificate, Frozen, Aftermath } from '../voting/certificate.ts';
+import { comesAnew, watchedAs } from '../voting/vote.ts';
 
 export const vetoRejections = defineRejections({
   NoVeto: [409, 'this proposal cannot be vetoed', 'Where the charter has no veto there is none, and none on what a vote has carried over a veto.'],
@@ -16,23 +18,6 @@ export const vetoRejections = defineRejections({
   VetoedAlready: [409, 'this guardian has vetoed the proposal already', 'Each guardian counts once.'],
   VetoWindowOver: [409, 'the time for a veto is over', 'A veto is time-boxed: the charter says how long guardians have.'],
 });
-
-/** As fixed at the freeze. */
-export interface Aftermath {
-  readonly contest?: Duration;
-  /** The contest after a close vote, where that is longer. */
-  readonly close?: Duration;
-  readonly timelock?: Duration;
-  readonly veto?: {
-    readonly guardians: number;
-    readonly grounds: readonly VetoGround[];
-    readonly window: Duration;
-    /** The rule by which it is overridden, and how long that vote is open. */
-    readonly override: DecisionRule;
-    readonly voting: Duration;
-  };
-  readonly disputes?: DisputeRule;
-}
 
 const longer = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);
 
@@ -134,7 +119,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
           return accept({ type: 'ProposalContestable', data: { proposal: present.proposal, until: after(now, contestOf(present, counted)), outcome: counted.outcome, again: true } });
         }
         // Nothing waits for the end of it where it failed.
-        if (status !== 'contestable') return refuse(proposalRejections.WrongPhase({ phase: status }), settled(contestOwed(present.proposal)));
+        if (status !== 'contestable') return refuse(proposalRejections.WrongPhase({ phase: status }), undertakingSettled(contestOwed(present.proposal)));
         return accept(waiting(present, present.rollRound === undefined ? 'ContestOver' : 'VetoOverridden', now) ?? { type: 'ProposalReleased', data: { proposal: present.proposal, reason: 'ContestOver' } });
       });
     },

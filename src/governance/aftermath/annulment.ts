@@ -4,9 +4,10 @@ import { accept, decider, refuse, type Act, type Decision } from '../../kernel/i
 import type { AnnulVote } from './dispute.commands.ts';
 import { overrideVote } from './aftermath.ts';
 import { disputeRejections, type Disputes } from './dispute.ts';
-import type { Frozen, ProposalEvent } from '../proposal/proposal.events.ts';
+import type { ProposalEvent } from '../proposal/proposal.events.ts';
 import { proposal, type Proposal } from '../proposal/proposal.ts';
 import { inPhase } from '../proposal/rejections.ts';
+import type { Frozen } from '../voting/certificate.ts';
 
 export const annulment = decider<ProposalEvent, Proposal>()({
   ...proposal,

@@ -6,7 +6,7 @@ import { AnnulVote, CorrectDispute, DrawArbiters, GiveOpinion, LapseDispute, Ope
 import { disputes, disputesStream, disputing, type Bench, type Disputes, type RecountOnRecord } from './dispute.ts';
 import { ruling } from './ruling.ts';
 import { sealedAgain } from '../privacy/privacy.handlings.ts';
-import { secretOf } from './lot.ts';
+import { secretOf } from './draw-secrets.ts';
 import { voteKey } from '../proposal/ballots-on-record.ts';
 import { claims, claimsStream, judgesIn } from '../polling/claim.ts';
 import { objections, objectionsStream } from '../polling/objections.ts';

@@ -9,14 +9,14 @@ import { hasVote } from '../voting/on-roll.ts';
 import type { Sealed } from '../../runtime/index.ts';
 import type { CorrectDispute, OpenDispute, RecountVote } from './dispute.commands.ts';
 import { doneBy } from '../voting/election.ts';
-import { MOST_ON_A_VOTE } from './lot.ts';
+import { MOST_ON_A_VOTE } from './draw-secrets.ts';
 import { couldChange, leastAffected } from './margin.ts';
 import type { Provisional } from '../polling/provisional.ts';
-import { ofNobody, partOf, withPart, type OfPersons } from '../proposal/of-persons.ts';
+import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal/person-buckets.ts';
 import { certifiedVote, isConcerned, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import type { Certificate } from '../proposal/proposal.events.ts';
 import type { RecountedVote } from '../voting/recount.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
+import type { Certificate } from '../voting/certificate.ts';
 
 export const disputesStream = (proposal: string): string => `disputes-${proposal}`;
 
@@ -114,13 +114,13 @@ export const disputeRejections = defineRejections({
 export const BENCHES = ['arbiter', 'steward'] as const satisfies readonly Office[];
 export type Bench = (typeof BENCHES)[number];
 
-type Persons = OfPersons<readonly string[]>;
-const NOBODY: Persons = ofNobody([]);
-const withPerson = (persons: Persons, person: string): Persons => withPart(persons, person, [...partOf(persons, person), person]);
+type Persons = PersonBuckets<readonly string[]>;
+const NOBODY: Persons = emptyBuckets([]);
+const withPerson = (persons: Persons, person: string): Persons => withBucket(persons, person, [...bucketOf(persons, person), person]);
 
 /** PersonIds of who claims it, by claim. */
-type Claims = OfPersons<Readonly<Record<string, string>>>;
-const withClaim = (claims: Claims, claim: string, by: string): Claims => withPart(claims, claim, { ...partOf(claims, claim), [claim]: by });
+type Claims = PersonBuckets<Readonly<Record<string, string>>>;
+const withClaim = (claims: Claims, claim: string, by: string): Claims => withBucket(claims, claim, { ...bucketOf(claims, claim), [claim]: by });
 
 export interface Dispute {
   readonly dispute: string;
@@ -152,14 +152,14 @@ export interface Dispute {
 export type Disputes = readonly Dispute[];
 
 /** Whether somebody opened the dispute, or joined it. */
-export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boolean => partOf(by, person).includes(person);
+export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boolean => bucketOf(by, person).includes(person);
 
 /** Whether arbiters can still find on a dispute: not on a vote that was annulled, or held anew since. */
 export const isHeard = ({ status, until, round }: Dispute, vote: PresentProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
 /** Who has claimed something in a dispute; undefined where that is no claim of it. */
-export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined => partOf(claims, claim)[claim];
+export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined => bucketOf(claims, claim)[claim];
 
 /** Each arbiter's last one. */
 export const withOpinion = (opinions: Dispute['opinions'], given: Dispute['opinions'][number]): Dispute['opinions'] => [...opinions.filter(({ arbiter }) => arbiter !== given.arbiter), given];
@@ -169,7 +169,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
   switch (event.type) {
     case 'DisputeOpened': {
       const { dispute, round, by, irregularity, remedy, until, arbiters } = event.data;
-      return [...state, { dispute, round, by: withPerson(NOBODY, by), claims: withClaim(ofNobody({}), dispute, by), irregularity, remedy, until, panel: arbiters, opinions: [], status: 'open', opened: { position: event.position } }];
+      return [...state, { dispute, round, by: withPerson(NOBODY, by), claims: withClaim(emptyBuckets({}), dispute, by), irregularity, remedy, until, panel: arbiters, opinions: [], status: 'open', opened: { position: event.position } }];
     }
     case 'DisputeJoined': {
       const { claim, by, until } = event.data;

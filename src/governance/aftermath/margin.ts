@@ -2,7 +2,7 @@
 import { approvalBy, hasQuorum, outcomeOf, type Counts } from '../../community/index.ts';
 import { STATUS_QUO } from '../voting/choice.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
-import type { Certified, Counted, ElectionCounts } from '../proposal/proposal.events.ts';
+import type { Certified, Counted, ElectionCounts } from '../voting/certificate.ts';
 
 /** A count and what it was judged by. */
 export type Judgement = Pick<Certified, 'roll' | 'rule' | 'outcome' | 'delegation'> & Counted;

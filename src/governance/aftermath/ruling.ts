@@ -1,12 +1,13 @@
 // How a dispute is ruled on: arbiters drawn by lot, what a majority of them finds, and what holds where they find nothing in time.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '../../kernel/index.ts';
 import { holdsRole, lotOf, type Membership } from '../../community/index.ts';
-import { comesAnew, isConcerned, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
+import { isConcerned, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
-import { settled } from '../proposal/settled.ts';
+import { undertakingSettled } from '../proposal/undertaking.events.ts';
 import type { DrawArbiters, GiveOpinion, LapseDispute, ReplaceArbiter } from './dispute.commands.ts';
 import { BENCHES, claimantOf, disputeRejections, disputes, isDisputedBy, isHeard, resuming, withOpinion, type Bench, type Dispute, type DisputeEvent, type Disputes, type Finding } from './dispute.ts';
-import { seedOf } from './lot.ts';
+import { seedOf } from './draw-secrets.ts';
+import { comesAnew } from '../voting/vote.ts';
 
 interface Context {
   readonly proposal: Proposal;
@@ -87,7 +88,7 @@ export const ruling = decider<DisputeEvent, Disputes>()({
     ReplaceArbiter({ proposal: of, dispute: id, arbiter }: ReplaceArbiter, state, { holds, now }: Context & Act): Decision<DisputeEvent> {
       const dispute = state.find((one) => one.dispute === id);
       const successor = dispute && successorOf(arbiter, dispute, holds, now);
-      if (successor === undefined) return refuse(disputeRejections.DisputeSettled(), settled(replacementOf({ dispute: id, arbiter })));
+      if (successor === undefined) return refuse(disputeRejections.DisputeSettled(), undertakingSettled(replacementOf({ dispute: id, arbiter })));
       return accept({ type: 'ArbiterReplaced', data: { proposal: of, dispute: id, before: arbiter, arbiter: successor } });
     },
 

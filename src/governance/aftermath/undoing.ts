@@ -3,7 +3,7 @@
 import { accept, decider, refuse, type Act, type Decision } from '../../kernel/index.ts';
 import { charter, inForceAs, isInForce, standing, type Charter, type CharterEvent, type CharterInForce } from '../../community/index.ts';
 import { owes, process } from '../../runtime/index.ts';
-import { its } from '../proposal/of-proposal.ts';
+import { proposalIdOf } from '../proposal/proposal-id.ts';
 import type { UndoDecision } from '../proposal/proposal.commands.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
 import { enactmentRejections } from './enactment.ts';
@@ -47,7 +47,7 @@ export const undoing = decider<CharterEvent, Charter>()({
 export const annulledUndoing = process<ProposalEvent | CharterEvent>()({
   name: 'annulled-undoing',
   version: 1,
-  opens: { ProposalAnnulled: (event) => (event.data.enacted ? { key: its(event) } : undefined) },
-  discharges: { EmergencyAnnulled: its },
+  opens: { ProposalAnnulled: (event) => (event.data.enacted ? { key: proposalIdOf(event) } : undefined) },
+  discharges: { EmergencyAnnulled: proposalIdOf },
   run: ({ key }) => owes<UndoDecision>('UndoDecision', { proposal: key }),
 });

@@ -9,11 +9,11 @@ import { Optional } from '../../validation/index.ts';
 import { protocolStatus } from '../proposal/protocol-status.view.ts';
 import { membersOnly, proposalFor } from '../proposal/queries.ts';
 import { recountRejections } from '../voting/recount.ts';
-import type { FrozenDelegation } from '../proposal/proposal.events.ts';
 import { delegates, type Load } from './delegates.ts';
 import { GiveDelegation, IsScope, RevokeDelegation } from './delegation.commands.ts';
 import { beginningOfWeek, delegatesShown, delegationsOf, namedDelegations, ownChain, type DelegateShown, type DelegationShown, type OwnChain } from './delegation.queries.ts';
 import { delegationsView, STEP_TOLD } from './delegation.view.ts';
+import type { FrozenDelegation } from '../voting/certificate.ts';
 
 class DelegateFilter extends Paging {
   /** `all`, `topic.<code>` or `proposal.<ProposalId>`. */

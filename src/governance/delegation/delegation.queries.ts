@@ -6,10 +6,10 @@ import { ballotKey } from '../proposal/ballots-on-record.ts';
 import type { protocolStatus } from '../proposal/protocol-status.view.ts';
 import { isOnItsRoll, presentVote, type ProposalRow } from '../proposal/queries.ts';
 import { votesOnScreen } from '../voting/on-roll.ts';
-import type { FrozenDelegation } from '../proposal/proposal.events.ts';
 import { chainOf } from './carrying.ts';
 import { scopesOf } from './delegation.ts';
 import { delegationKey, STEP_TOLD, type delegationsView } from './delegation.view.ts';
+import type { FrozenDelegation } from '../voting/certificate.ts';
 
 type Tables = ReaderOf<(typeof delegationsView)['tables']>;
 export type DelegationTables = Tables;

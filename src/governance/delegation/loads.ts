@@ -3,22 +3,11 @@ import { createHash } from 'node:crypto';
 import type { MembershipEvent } from '../../community/index.ts';
 import { msOf } from '../../kernel/index.ts';
 import type { WholeLog } from '../../runtime/index.ts';
-import type { Ballots, Cast } from '../voting/counting.ts';
-import type { FrozenDelegation } from '../proposal/proposal.events.ts';
 import { rollAt } from '../voting/roll.ts';
 import { carriedBy } from './carrying.ts';
 import { scopesOf, type DelegationEvent } from './delegation.ts';
-
-/** What a certificate says of delegation. */
-export interface DelegatedVotes {
-  /** How many delegates carried votes, and how many votes, beside their own. */
-  readonly delegates: number;
-  readonly carried: number;
-  /** The most that one of them carried. */
-  readonly largest: number;
-  /** SHA-256 over a line `delegate number` for each, in the order of PersonIds. */
-  readonly hash: string;
-}
+import type { FrozenDelegation, DelegatedVotes } from '../voting/certificate.ts';
+import type { Ballots, Cast } from '../voting/ballots.ts';
 
 interface At {
   readonly cast: Cast;

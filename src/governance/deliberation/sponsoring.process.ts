@@ -3,13 +3,13 @@ import { owes, process } from '../../runtime/index.ts';
 import type { AdmitSponsored } from '../proposal/proposal.commands.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
 import type { SponsorEvent } from './sponsoring.ts';
-import { its } from '../proposal/of-proposal.ts';
+import { proposalIdOf } from '../proposal/proposal-id.ts';
 
 export const admittingSponsored = process<SponsorEvent | ProposalEvent>()({
   name: 'admitting-sponsored',
   version: 1,
-  opens: { SponsorsReached: (event) => ({ key: its(event) }) },
+  opens: { SponsorsReached: (event) => ({ key: proposalIdOf(event) }) },
   // Another text asks for sponsors anew.
-  discharges: { ProposalAdmitted: its, ProposalWithdrawn: its, ProposalRevised: its },
+  discharges: { ProposalAdmitted: proposalIdOf, ProposalWithdrawn: proposalIdOf, ProposalRevised: proposalIdOf },
   run: ({ key }) => owes<AdmitSponsored>('AdmitSponsored', { proposal: key }),
 });

@@ -3,8 +3,9 @@
 import { accept, decider, defineRejections, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '../../kernel/index.ts';
 import { communityRejections, isInForce, isMember, sponsorsAsked, type Charter, type Membership } from '../../community/index.ts';
 import type { SponsorProposal, WithdrawSponsorship } from '../proposal/proposal.commands.ts';
-import type { PresentProposal, Proposal, ProposalState } from '../proposal/proposal.ts';
+import type { PresentProposal, Proposal } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
+import type { ProposalState } from '../proposal/machine.ts';
 
 export const sponsorsStream = (proposal: string): string => `sponsors-${proposal}`;
 

@@ -8,8 +8,8 @@ import type { DelegationEvent } from '../delegation/delegation.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
 import type { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import { delegationOwed, type UndertakingsEvent } from './undertakings.ts';
-import { its } from '../proposal/of-proposal.ts';
-import { otherwise, type SettledEvent } from '../proposal/settled.ts';
+import { proposalIdOf } from '../proposal/proposal-id.ts';
+import { undertakingKeyOf, type UndertakingEvent } from '../proposal/undertaking.events.ts';
 
 const keyOf = (person: string, endedAt: number): string => `${person} ${endedAt}`;
 
@@ -32,20 +32,20 @@ export const undertakingsListing = process<MembershipEvent | UndertakingsEvent>(
 const itsScope = ({ data }: { readonly data: { readonly person: string; readonly scope: string } }): string => delegationOwed(data);
 
 /** Another delegation in its place ends it, too. */
-export const delegationsEnding = process<UndertakingsEvent | DelegationEvent | SettledEvent>()({
+export const delegationsEnding = process<UndertakingsEvent | DelegationEvent | UndertakingEvent>()({
   name: 'delegations-ending',
   version: 1,
   opens: { UndertakingsListed: ({ data }) => data.delegations.map((one) => ({ key: delegationOwed(one), data: one })) },
-  discharges: { DelegationGiven: itsScope, DelegationRevoked: itsScope, UndertakingSettled: otherwise },
+  discharges: { DelegationGiven: itsScope, DelegationRevoked: itsScope, UndertakingSettled: undertakingKeyOf },
   run: ({ data }) => owes<EndDelegation>('EndDelegation', data as EndDelegation),
 });
 
 /** What has got before everybody meanwhile is everybody's. */
-export const abandonedWithdrawing = process<UndertakingsEvent | ProposalEvent | SettledEvent>()({
+export const abandonedWithdrawing = process<UndertakingsEvent | ProposalEvent | UndertakingEvent>()({
   name: 'abandoned-withdrawing',
   version: 1,
   opens: { UndertakingsListed: ({ data }) => data.proposals.map((key) => ({ key })) },
-  discharges: { ProposalWithdrawn: its, ProposalAdmitted: its, ProposalRebased: its, ProposalLapsed: its, UndertakingSettled: otherwise },
+  discharges: { ProposalWithdrawn: proposalIdOf, ProposalAdmitted: proposalIdOf, ProposalRebased: proposalIdOf, ProposalLapsed: proposalIdOf, UndertakingSettled: undertakingKeyOf },
   run: ({ key }) => owes<WithdrawAbandoned>('WithdrawAbandoned', { proposal: key }),
 });
 
@@ -59,11 +59,11 @@ export const hearingsListing = process<OfficeEvent | UndertakingsEvent>()({
   run: ({ data }) => owes<ListHearings>('ListHearings', data as ListHearings),
 });
 
-export const arbitersReplacing = process<UndertakingsEvent | DisputeEvent | SettledEvent>()({
+export const arbitersReplacing = process<UndertakingsEvent | DisputeEvent | UndertakingEvent>()({
   name: 'arbiters-replacing',
   version: 1,
   opens: { HearingsListed: ({ data: { person: arbiter, hearings } }) => hearings.map((one) => ({ key: replacementOf({ ...one, arbiter }), data: { ...one, arbiter } })) },
-  discharges: { ArbiterReplaced: ({ data: { dispute, before } }) => replacementOf({ dispute, arbiter: before }), UndertakingSettled: otherwise },
+  discharges: { ArbiterReplaced: ({ data: { dispute, before } }) => replacementOf({ dispute, arbiter: before }), UndertakingSettled: undertakingKeyOf },
   run: ({ data }) => owes<ReplaceArbiter>('ReplaceArbiter', data as ReplaceArbiter),
 });
 

@@ -4,11 +4,12 @@ import type { ReaderOf } from '../../runtime/index.ts';
 import { delegation, delegationRejections, type DelegationEvent, type Delegations, type DelegationScope } from '../delegation/delegation.ts';
 import type { delegationsView } from '../delegation/delegation.view.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposal, type Proposal, type ProposalState } from '../proposal/proposal.ts';
+import { proposal, type Proposal } from '../proposal/proposal.ts';
 import type { GovernanceTables } from '../proposal/queries.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
-import { settled } from '../proposal/settled.ts';
+import { undertakingSettled } from '../proposal/undertaking.events.ts';
 import type { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
+import type { ProposalState } from '../proposal/machine.ts';
 
 export const undertakingsStream = (person: string): string => `undertakings-${person}`;
 
@@ -124,7 +125,7 @@ export const endingDelegation = decider<DelegationEvent, Delegations>()({
     EndDelegation({ person, scope, to, keeps }: EndDelegation, state: Delegations, { actor }: Act): Decision<DelegationEvent> {
       const before = state[scope];
       if (actor !== SYSTEM_ACTOR) return refuse(delegationRejections.NoDelegation({ scope }));
-      if (before?.to !== to) return refuse(delegationRejections.NoDelegation({ scope }), settled(delegationOwed({ person, scope })));
+      if (before?.to !== to) return refuse(delegationRejections.NoDelegation({ scope }), undertakingSettled(delegationOwed({ person, scope })));
       return accept({ type: 'DelegationRevoked', data: { person, ...before, scope: scope as DelegationScope, because: 'membership-ended', ...(keeps ? { keeps } : {}) } });
     },
   },
@@ -136,7 +137,7 @@ export const abandoning = decider<ProposalEvent, Proposal>()({
     WithdrawAbandoned(_: WithdrawAbandoned, state: Proposal, { actor }: Act): Decision<ProposalEvent> {
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       if (actor !== SYSTEM_ACTOR) return refuse(proposalRejections.NoLongerWithdrawable({ phase: state.status }));
-      if (!ABANDONED.includes(state.status)) return refuse(proposalRejections.NoLongerWithdrawable({ phase: state.status }), settled(state.proposal));
+      if (!ABANDONED.includes(state.status)) return refuse(proposalRejections.NoLongerWithdrawable({ phase: state.status }), undertakingSettled(state.proposal));
       return accept({ type: 'ProposalWithdrawn', data: { proposal: state.proposal, admitted: state.admitted, because: 'proposer-gone' } });
     },
   },

@@ -2,11 +2,12 @@
 import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '../../kernel/index.ts';
 import { holdsRole, type Membership } from '../../community/index.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { comesAnew, isConcerned, proposal, type Proposal } from '../proposal/proposal.ts';
+import { isConcerned, proposal, type Proposal } from '../proposal/proposal.ts';
 import { inPhase, proposalRejections } from '../proposal/rejections.ts';
-import type { PaperDifference } from './papers.ts';
 import type { CloseCanvass } from './polling.commands.ts';
 import { isOfficer, pendingCorrections, pollingRejections, type Polling } from './polling.ts';
+import type { PaperDifference } from '../voting/certificate.ts';
+import { comesAnew } from '../voting/vote.ts';
 
 export const canvassRejections = defineRejections({
   CanvassIncomplete: [409, 'something is still to be counted or decided', 'A canvass ends before its time only when all is counted: as many papers as marks at every polling station, no correction that waits for a second officer, and every claim decided.'],

@@ -2,13 +2,14 @@
 import { accept, decider, defineRejections, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '../../kernel/index.ts';
 import { communityRejections, holdsRole, type Membership } from '../../community/index.ts';
 import type { Sealed } from '../../runtime/index.ts';
-import { ofNobody, partOf, withPart, type OfPersons } from '../proposal/of-persons.ts';
-import { isConcerned, VOTING_STATES, type Proposal, type ProposalState } from '../proposal/proposal.ts';
+import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal/person-buckets.ts';
+import { isConcerned, VOTING_STATES, type Proposal } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import type { FindOnClaim } from './claim.commands.ts';
 import { pollingRejections } from './polling.ts';
-import { alsoFound } from './two.ts';
+import { otherWhoAgrees } from './second-opinion.ts';
 import type { Provisional } from './provisional.ts';
+import type { ProposalState } from '../proposal/machine.ts';
 
 export const claimsStream = (proposal: string): string => `claims-${proposal}`;
 
@@ -47,11 +48,11 @@ export interface Claims {
   /** Stewards who have found anything. */
   readonly judges: readonly string[];
   /** Findings by steward, of each voter; what was found, when it is decided. */
-  readonly findings: OfPersons<Readonly<Record<string, Judged | ClaimFinding>>>;
+  readonly findings: PersonBuckets<Readonly<Record<string, Judged | ClaimFinding>>>;
 }
 
 /** undefined where nobody has found anything. */
-const judgedIn = ({ round, findings }: Claims, present: number, voter: string): Judged | ClaimFinding | undefined => (round === present ? partOf(findings, voter)[voter] : undefined);
+const judgedIn = ({ round, findings }: Claims, present: number, voter: string): Judged | ClaimFinding | undefined => (round === present ? bucketOf(findings, voter)[voter] : undefined);
 
 /** What became of somebody's claim in a round; undefined where it is not decided. */
 export function findingOn(state: Claims, present: number, voter: string): ClaimFinding | undefined {
@@ -59,7 +60,7 @@ export function findingOn(state: Claims, present: number, voter: string): ClaimF
   return typeof judged === 'string' ? judged : undefined;
 }
 
-const NONE: Claims = { round: 0, settled: 0, judges: [], findings: ofNobody({}) };
+const NONE: Claims = { round: 0, settled: 0, judges: [], findings: emptyBuckets({}) };
 
 function evolve(before: Claims, event: Recorded<ClaimEvent>): Claims {
   const { round, voter } = event.data;
@@ -67,7 +68,7 @@ function evolve(before: Claims, event: Recorded<ClaimEvent>): Claims {
   const isSettled = event.type === 'ClaimSettled';
   const judged = isSettled ? event.data.finding : { ...(judgedIn(state, round, voter) as Judged | undefined), [event.data.steward]: event.data.finding };
   const judges = isSettled || state.judges.includes(event.data.steward) ? state.judges : [...state.judges, event.data.steward];
-  return { round, settled: state.settled + (isSettled ? 1 : 0), judges, findings: withPart(state.findings, voter, { ...partOf(state.findings, voter), [voter]: judged }) };
+  return { round, settled: state.settled + (isSettled ? 1 : 0), judges, findings: withBucket(state.findings, voter, { ...bucketOf(state.findings, voter), [voter]: judged }) };
 }
 
 export const claims = { name: 'claims', initial: NONE, evolve };
@@ -105,7 +106,7 @@ export const judgingClaims = decider<ClaimEvent, Claims>()({
       if (typeof judged === 'string' || judged?.[actor] === finding) return refuse(claimRejections.ClaimIsSettled());
       const of = { proposal: proposal.proposal, round, voter, finding };
       const found: ClaimEvent = { type: 'ClaimJudged', data: { ...of, steward: actor, reason } };
-      const other = alsoFound(judged ?? {}, finding, actor);
+      const other = otherWhoAgrees(judged ?? {}, finding, actor);
       if (other === undefined) return accept(found);
       // Who only tries it out does not learn what the ballot says, to decide by that.
       const counts = finding === 'upheld' ? { choice: rehearsed ? provisional.choice : reveal(provisional.choice) } : {};

@@ -5,7 +5,7 @@ import type { Sealed } from '../../runtime/index.ts';
 import { isConcerned, isOnesToFreeze, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
-import { alsoFound } from './two.ts';
+import { otherWhoAgrees } from './second-opinion.ts';
 import type { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 
 export const objectionsStream = (proposal: string): string => `objections-${proposal}`;
@@ -155,7 +155,7 @@ export const objecting = decider<ObjectionEvent, Objections>()({
         if (one.settled !== undefined || one.findings[actor] === finding) return refuse(objectionRejections.ObjectionIsSettled());
         const of = { proposal: present.proposal, objection: id };
         const judged: ObjectionEvent = { type: 'ObjectionJudged', data: { ...of, steward: actor, finding, reasons: reason } };
-        const other = alsoFound(one.findings, finding, actor);
+        const other = otherWhoAgrees(one.findings, finding, actor);
         if (other === undefined) return accept(judged);
         return accept<ObjectionEvent>(judged, { type: 'ObjectionSettled', data: { ...of, person: one.person, says: one.says, finding, stewards: [other, actor] } });
       });

@@ -2,30 +2,7 @@
 import { contentHash } from '../../kernel/index.ts';
 import type { WholeLog } from '../../runtime/index.ts';
 import { papersIn, type Batch, type PollingEvent } from './polling.ts';
-
-/** A polling station where there are not as many papers as marks. */
-export interface PaperDifference {
-  readonly station: string;
-  /** Persons marked as having voted there. */
-  readonly marked: number;
-  /** Papers found, counted or invalid. */
-  readonly papers: number;
-  /** Papers beyond the number of marks, drawn by lot and not counted. */
-  readonly drawn: number;
-}
-
-/** What a certificate says of votes on paper. */
-export interface PaperVotes {
-  readonly stations: number;
-  readonly marked: number;
-  /** Counted; the invalid ones are not among them. */
-  readonly papers: number;
-  readonly invalid: number;
-  /** In the order of the stations' codes; none where marks and papers are reconciled. */
-  readonly differences: readonly PaperDifference[];
-  /** Content hash of the batches that two officers have agreed on, in the order in which they did, as everybody may see them: what they say is `null` where the vote is secret. */
-  readonly hash: string;
-}
+import type { PaperVotes } from '../voting/certificate.ts';
 
 export interface Papers {
   readonly votes: PaperVotes;

@@ -14,10 +14,11 @@ import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { claimsOn, markedAt } from './on-record.ts';
 import { claims, claimsStream, findingOn, judgingClaims, settledIn } from './claim.ts';
 import { mark, markedIn, marking } from './marking.ts';
-import { differs, type PaperDifference } from './papers.ts';
+import { differs } from './papers.ts';
 import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './polling.commands.ts';
 import { officersOf, polling, pollingOnPaper, pollingStream } from './polling.ts';
 import { claiming, provisional } from './provisional.ts';
+import type { PaperDifference } from '../voting/certificate.ts';
 
 /** Whether somebody was on the roll of a vote when it was fixed. */
 async function wasOnItsRoll(voted: Proposal, person: string, load: Load): Promise<boolean> {

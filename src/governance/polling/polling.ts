@@ -3,10 +3,11 @@ import { accept, contentHash, decider, defineRejections, describeEvents, refuse,
 import { belongs, communityRejections, holdsRole, isMember, type Membership } from '../../community/index.ts';
 import { evidenceRejections } from '../../defence/index.ts';
 import { canonicalChoice } from '../voting/choice.ts';
-import { electionIn, isConcerned, VOTING_STATES, type PresentProposal, type Proposal, type ProposalState } from '../proposal/proposal.ts';
+import { electionIn, isConcerned, VOTING_STATES, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import type { CorrectBatch, EnterBatch, OpenStation } from './polling.commands.ts';
-import { alsoFound } from './two.ts';
+import { otherWhoAgrees } from './second-opinion.ts';
+import type { ProposalState } from '../proposal/machine.ts';
 
 export const pollingStream = (proposal: string): string => `polling-${proposal}`;
 
@@ -272,7 +273,7 @@ export const pollingOnPaper = decider<PollingEvent, Polling>()({
       const proposed = state.round === round ? (own(state.proposed, station) ?? {}) : {};
       const of = { proposal: proposal.proposal, round, station, name, officers: named };
       // A last steward waits for nobody: else who votes on paper alone could not even elect another.
-      if (alsoFound(proposed, naming, actor) !== undefined || stewards < 2) return accept({ type: 'StationOpened', data: of });
+      if (otherWhoAgrees(proposed, naming, actor) !== undefined || stewards < 2) return accept({ type: 'StationOpened', data: of });
       return proposed[actor] === naming ? refuse(communityRejections.AnotherSteward()) : accept({ type: 'StationProposed', data: { ...of, steward: actor } });
     },
 

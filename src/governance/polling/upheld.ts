@@ -2,15 +2,7 @@
 import type { WholeLog } from '../../runtime/index.ts';
 import type { ClaimEvent } from './claim.ts';
 import type { ProvisionalEvent } from './provisional.ts';
-
-/** What a certificate says of provisional ballots. */
-export interface ProvisionalVotes {
-  /** Persons who claimed a place on the roll. */
-  readonly claimed: number;
-  /** Whose ballots count. */
-  readonly upheld: number;
-  readonly rejected: number;
-}
+import type { ProvisionalVotes } from '../voting/certificate.ts';
 
 type ClaimSettled = Extract<ClaimEvent, { type: 'ClaimSettled' }>;
 

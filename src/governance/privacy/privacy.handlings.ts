@@ -1,16 +1,15 @@
 // How commands on sealed votes meet their deciders: the stream that each is decided on, and what it is decided with.
 import { membership, memberStream } from '../../community/index.ts';
 import { handles, type Handling, type Load } from '../../runtime/index.ts';
-import type { Frozen } from '../proposal/proposal.events.ts';
 import { proposal, proposalStream, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { voteKey } from '../proposal/ballots-on-record.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey, UnsealBallots } from './privacy.commands.ts';
 import { privacyRejections } from './privacy.ts';
-import { publicKeyOf, servicePrivateKey } from './sealing.ts';
+import { publicKeyOf, servicePrivateKey, SERVICE } from './sealing.ts';
 import { BALLOTS_KEY, longestChoice } from './secrecy.ts';
 import { trusteeKey, trusteeKeyStream } from './trustee.ts';
-import { SERVICE } from './trustees.ts';
 import { unseal, unsealing, unsealingStream } from './unsealing.ts';
+import type { Frozen } from '../voting/certificate.ts';
 
 /** The service's public key for a vote. */
 export const serviceKeyFor = (id: string, round: number, load: Load): string => publicKeyOf(servicePrivateKey(load.key(BALLOTS_KEY), voteKey(id, round)));

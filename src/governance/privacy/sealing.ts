@@ -181,3 +181,9 @@ export function isUsableKey(key: string): boolean {
     return false;
   }
 }
+
+/** Who is called so opens ballots alone, and could do it early. */
+export const SERVICE = 'service';
+
+/** Whether ballots wait for people to open them. */
+export const isForTrustees = ({ trustees }: Pick<Sealing, 'trustees'>): boolean => trustees.some(({ trustee }) => trustee !== SERVICE);

@@ -2,21 +2,16 @@
 import { MOST_OPENING, USUAL_PRIVACY, type Rules } from '../../community/index.ts';
 import { defineRejections, Rejection } from '../../kernel/index.ts';
 import type { FreezeProposal } from '../proposal/proposal.commands.ts';
-import type { Frozen } from '../proposal/proposal.events.ts';
 import type { PresentProposal } from '../proposal/proposal.ts';
 import { isElection } from '../proposal/measure.ts';
 import { longestChoice } from './secrecy.ts';
 import type { TrusteeKey } from './trustee.ts';
+import type { Frozen } from '../voting/certificate.ts';
+import { SERVICE } from './sealing.ts';
 
 export const trusteesRejections = defineRejections({
   InvalidTrustees: [422, 'a vote cannot be frozen with these trustees', 'A sealed vote has trustees who brought keys for it, each one, and so many of them open it together as the charter asks for at the least. One more is named than it takes, or several: nobody alone keeps it closed.'],
 });
-
-/** Who is called so opens ballots alone, and could do it early. */
-export const SERVICE = 'service';
-
-/** Whether ballots wait for people to open them. */
-export const isForTrustees = ({ trustees }: Pick<NonNullable<Frozen['sealing']>, 'trustees'>): boolean => trustees.some(({ trustee }) => trustee !== SERVICE);
 
 export interface Sealers {
   /** By public key, those that the freeze names, of members. */

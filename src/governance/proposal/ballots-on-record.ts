@@ -3,7 +3,7 @@ import { instantOf, msOf } from '../../kernel/index.ts';
 import { temporal, type RowsOf } from '../../runtime/index.ts';
 import { isConcealed } from '../privacy/secrecy.ts';
 import { CHOICES, type Choice } from '../voting/choice.ts';
-import type { Tally } from '../voting/voting.ts';
+import type { Tally } from '../voting/result.ts';
 
 export const ballotTables = {
   /** Ballots on record, by `ballotKey`; `vote` is the `voteKey` of its round. What a ballot says is not here while it is sealed, nor ever where it is secret or spoiled. */

@@ -2,7 +2,7 @@
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, Equals, IsArray, IsBoolean, IsIn, IsInt, IsUUID, Matches, Max, Min, registerDecorator, ValidateBy } from 'class-validator';
 import { JSONSchema } from 'class-validator-jsonschema';
 import { ROLES, type Allocation, type BarrierResponse, type CertifiedKeeper, type ClauseKind, type Dwell, type Mandate, type Quota, type Reporting, type Role, type TwoPerson, type Untouchable } from '../../community/index.ts';
-import { StatedDuration, StatedFraction } from '../../community/stated/index.ts';
+import { StatedDuration, StatedFraction } from '../../community/shared-commands/index.ts';
 import { AMOUNT, isUuid, msOfDuration, type Duration, type Quantity } from '../../kernel/index.ts';
 import { IsText, ListOf, Nested, Optional } from '../../validation/index.ts';
 

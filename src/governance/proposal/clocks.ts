@@ -4,8 +4,8 @@ import type { Instant } from '../../kernel/index.ts';
 import type { ReaderOf } from '../../runtime/index.ts';
 import type { mandatesView } from '../session/mandates.view.ts';
 import type { Measure } from './measure.ts';
-import type { ProposalState } from './proposal.ts';
 import type { GovernanceTables, ProposalRow } from './queries.ts';
+import type { ProposalState } from './machine.ts';
 
 type MandateTables = ReaderOf<typeof mandatesView.tables>;
 

@@ -2,9 +2,11 @@
 import { maySee, type Admission, type Viewer } from '../../community/index.ts';
 import { instantOf, msOf, type Instant } from '../../kernel/index.ts';
 import type { Deadline } from './deadline.words.ts';
-import type { Extended } from './proposal.events.ts';
-import { PROPOSAL_STATES, VOTING_STATES, wasExtended, type ProposalState } from './proposal.ts';
+import { VOTING_STATES } from './proposal.ts';
 import { ballotsAwaited, presentVote, type GovernanceTables, type ProposalRow } from './queries.ts';
+import type { Extended } from '../voting/certificate.ts';
+import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
+import { wasExtended } from '../voting/vote.ts';
 
 /** Protocols that are looked at, and proposals of each state: the newest. */
 const MOST = 200;

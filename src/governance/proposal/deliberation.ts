@@ -11,13 +11,16 @@ import { faultOnParty, faultOnPerson } from '../aftermath/carrying-out.ts';
 import { faultInBasis, faultInSilence } from './basis.ts';
 import { concerns, decisionClassOf, isElection, matterOf, movedSince, ruleFor, waysOf, type Measure, type ProposedText, type SingleMeasure } from './measure.ts';
 import type { AdmitProposal, DraftProposal, FreezeProposal, RebaseProposal, StatedOption, StatedText, SubmitProposal, WithdrawProposal } from './proposal.commands.ts';
-import type { Frozen, FrozenDelegation, ProposalEvent } from './proposal.events.ts';
-import { isOnesToFreeze, proposal, type Proposal, type ProposalState } from './proposal.ts';
+import type { ProposalEvent } from './proposal.events.ts';
+import { isOnesToFreeze, proposal, type Proposal } from './proposal.ts';
 import { inPhase, proposalRejections } from './rejections.ts';
 import { faultInRequirements, type Required } from './requirements.ts';
 import { notAllowed, privacyOf } from '../privacy/privacy.ts';
 import { sessionRejections } from '../session/session.rejections.ts';
-import { isForTrustees, sealingFor, trusteesOf, type Sealers } from '../privacy/trustees.ts';
+import { sealingFor, trusteesOf, type Sealers } from '../privacy/trustees.ts';
+import type { Frozen, FrozenDelegation } from '../voting/certificate.ts';
+import type { ProposalState } from './machine.ts';
+import { isForTrustees } from '../privacy/sealing.ts';
 
 /** How much later a vote may open than the rules ask for, and how much longer it may last: nobody buries a text by freezing it for years. */
 const LEEWAY = { days: 30 };

@@ -1,6 +1,5 @@
 // The machine: every state of a proposal, and where each event leads from it. The fold moves by this table and by nothing else.
 import type { ProposalEvent } from './proposal.events.ts';
-import type { ProposalState } from './proposal.ts';
 
 type Moves = { readonly [Type in ProposalEvent['type']]?: ProposalState | readonly ProposalState[] };
 
@@ -43,3 +42,10 @@ export const MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
 
 /** States that an event of this type can lead to from a state; none where the machine has no such move. */
 export const movesFrom = (state: 'absent' | ProposalState, type: ProposalEvent['type']): readonly ProposalState[] => [MACHINE[state][type] ?? []].flat();
+
+export const PROPOSAL_STATES = [
+  'draft', 'submitted', 'deliberation', 'frozen', 'voting', 'polls-closed', 'voting-closed', 'passed', 'failed', 'lapsed', 'withdrawn', 'enacted',
+  'needs-rebase', 'contestable', 'timelocked', 'vetoed', 'override-voting', 'veto-upheld', 'inadmissible', 'enactment-failed', 'annulled', 'expired', 'superseded', 'canvass', 'unsealing',
+] as const;
+
+export type ProposalState = (typeof PROPOSAL_STATES)[number];

@@ -1,7 +1,7 @@
 // What a proposal would do, as commands state it: a class for each kind of measure.
 import { Equals, IsIn, IsUUID, Matches } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '../../community/index.ts';
-import { StatedRules } from '../../community/stated/index.ts';
+import { StatedRules } from '../../community/shared-commands/index.ts';
 import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from '../session/mandate.commands.ts';
 import { IsInstant, IsText, ListOfKinds, Nested, Optional } from '../../validation/index.ts';
 import { CLAUSES, CODE } from './clause.commands.ts';

@@ -1,7 +1,7 @@
 // What somebody can do with a proposal as it stands: which forms make sense for them. Whether it is done, the decisions alone say.
 import { maySee, type Admission, type Viewer } from '../../community/index.ts';
 import { msOf, type Instant } from '../../kernel/index.ts';
-import { isOvertaken } from './moved-parts.ts';
+import { isOvertaken } from './charter-changes.rows.ts';
 import { awaitsBallot, isAbout, isOpen, ownBallot, type GovernanceTables, type OwnBallot, type ProposalRow } from './queries.ts';
 import { ownFreezeFrom } from './proposal.ts';
 import { REVISABLE } from './revising.ts';

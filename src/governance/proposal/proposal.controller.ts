@@ -30,7 +30,6 @@ import {
   withProperties,
   withTotal,
 } from '../../http/index.ts';
-import type { Aftermath } from '../aftermath/aftermath.ts';
 import { certificate, count, duration, extended, markedCounts, outcome, plainCounts, root, rule, unreadCounts } from '../voting/result.schemas.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import { sealing } from '../privacy/privacy.controller.ts';
@@ -42,13 +41,13 @@ import { TEXT_FAULTS } from './deliberation.ts';
 import { SINGLE_MEASURES } from './measure.commands.ts';
 import { MEASURE_KINDS, type Measure } from './measure.ts';
 import { protocolStatus, type VetoShown } from './protocol-status.view.ts';
-import type { FrozenDelegation, FrozenEmergency } from './proposal.events.ts';
-import { PROPOSAL_STATES, type ProposalState } from './proposal.ts';
 import { PROPOSAL_MAY } from './possible.schemas.ts';
 import { possibleWithProposal } from './possible.ts';
 import { proposalCount, proposalFor, proposalsFor, shownTo } from './queries.ts';
-import { StatedFraction } from '../../community/stated/index.ts';
+import { StatedFraction } from '../../community/shared-commands/index.ts';
 import { IsText, Optional } from '../../validation/index.ts';
+import type { FrozenDelegation, FrozenEmergency, Aftermath } from '../voting/certificate.ts';
+import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
 
 class ProposalFilter extends Paging {
   /** Phase that the proposals are in. */

@@ -1,18 +1,14 @@
 // A proposal: the state that its events fold to.
-import { after, instantOf, msOf, type Fold, type Instant, type Recorded } from '../../kernel/index.ts';
+import { after, instantOf, type Fold, type Instant, type Recorded } from '../../kernel/index.ts';
 import type { FreezePoint } from '../../community/index.ts';
-import { movesFrom } from './machine.ts';
+import { movesFrom, type ProposalState } from './machine.ts';
 import { concerns, isElection, textIn, type ChooseOne, type ProposedText } from './measure.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
-import type { Certificate, Extended, Extension, Frozen, ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
+import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
+import type { Certificate, Extended, Frozen } from '../voting/certificate.ts';
+import { swingBefore, extendedBy } from '../voting/vote.ts';
 
 export const proposalStream = (proposal: string): string => `proposal-${proposal}`;
-
-export const PROPOSAL_STATES = [
-  'draft', 'submitted', 'deliberation', 'frozen', 'voting', 'polls-closed', 'voting-closed', 'passed', 'failed', 'lapsed', 'withdrawn', 'enacted',
-  'needs-rebase', 'contestable', 'timelocked', 'vetoed', 'override-voting', 'veto-upheld', 'inadmissible', 'enactment-failed', 'annulled', 'expired', 'superseded', 'canvass', 'unsealing',
-] as const;
-export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
 /** An admitted one needs somebody in these who can write it anew. */
 export const TENDED: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
@@ -110,29 +106,6 @@ export function electedIn({ certificate, lastVote }: PresentProposal): string | 
   const decided = certificate?.override ? lastVote?.certificate : certificate;
   return decided && 'election' in decided ? decided.election.elected : undefined;
 }
-
-/** The time in which a swing is late, before another close than the one that it was fixed for. */
-export function swingBefore(closesAt: Instant, { lateSwing }: Pick<Frozen, 'lateSwing'>): Pick<Frozen, 'lateSwing'> {
-  if (!lateSwing) return {};
-  const window = (msOf(lateSwing.until) - msOf(lateSwing.from)) / 2;
-  return { lateSwing: { from: instantOf(msOf(closesAt) - window), until: instantOf(msOf(closesAt) + window) } };
-}
-
-/** What the opening of a vote says where an outage would extend it. */
-export const watchedAs = ({ frozen }: Pick<PresentProposal, 'frozen'>): { readonly watched?: true } => (frozen?.outage ? { watched: true } : {});
-
-/**
- * Whether people have a time that is over once more, in full: the service comes back to it later than the vote bears, so that nobody can tell how much of it
- * they could use. No time comes a third time.
- */
-export const comesAnew = ({ frozen, again = false }: Pick<PresentProposal, 'frozen' | 'again'>, until: Instant, now: Instant): boolean =>
-  !again && frozen?.outage !== undefined && now > after(until, frozen.outage);
-
-/** Whether a vote was extended for this already: each extends it once. */
-export const wasExtended = (extended: Extended | null | undefined, by: Extension): boolean => extended === by || extended === 'Both';
-
-/** Why a vote was extended, with one more reason. */
-export const extendedBy = (before: Extended | null | undefined, reason: Extension): Extended => (before && before !== reason ? 'Both' : reason);
 
 /** Another vote on the same roll. */
 type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];

@@ -6,16 +6,18 @@ import type { MarkEvent } from '../polling/marking.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../aftermath/dispute.ts';
 import { ballotKey, ballotTables, record, voteKey } from './ballots-on-record.ts';
-import { movedTables, partEnded, partMoved } from './moved-parts.ts';
+import { movedTables, partEnded, partMoved } from './charter-changes.rows.ts';
 import { decisionClassOf, type Measure, type ProposedText } from './measure.ts';
 import { leavesQueue, queuesUp, queueTables } from './queue.ts';
 import type { SponsorEvent } from '../deliberation/sponsoring.ts';
-import type { Extended, ProposalEvent, Veto } from './proposal.events.ts';
+import type { ProposalEvent, Veto } from './proposal.events.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
-import { extendedBy, type ProposalState } from './proposal.ts';
 import { presenceTables, turned } from '../session/presence.rows.ts';
 import type { PresenceEvent } from '../session/present.ts';
-import type { OfProposal } from './of-proposal.ts';
+import type { AboutProposal } from './proposal-id.ts';
+import type { Extended } from '../voting/certificate.ts';
+import type { ProposalState } from './machine.ts';
+import { extendedBy } from '../voting/vote.ts';
 
 const tables = {
   /** By code. `since` of a row is the position from which the text binds. */
@@ -184,11 +186,11 @@ const suspendedIn = (rows: Rows, protocol: string) => (rows.protocol.current(pro
 const suspendedUntil = (rows: Rows, { protocol, clause, until }: { readonly protocol: string; readonly clause: string; readonly until: Instant }): void =>
   rows.protocol.change(protocol, { suspended: suspendedIn(rows, protocol).map((one) => (one.clause === clause ? { ...one, until } : one)) });
 
-const moveTo = (state: ProposalState) => (event: OfProposal, rows: Rows) =>
+const moveTo = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
   rows.proposal.change(event.data.proposal, { state });
 
 /** Over, whether it was still to be admitted or not. */
-const endsAs = (state: ProposalState) => (event: OfProposal, rows: Rows) => {
+const endsAs = (state: ProposalState) => (event: AboutProposal, rows: Rows) => {
   leavesQueue(rows, event.data.proposal);
   moveTo(state)(event, rows);
 };
@@ -197,7 +199,7 @@ const sponsored = (rows: Rows, proposal: string, more: 1 | -1) =>
   rows.proposal.change(proposal, { sponsors: (rows.proposal.current(proposal)?.sponsors ?? 0) + more });
 
 /** More or fewer disputes that wait for a ruling, or for what it asks for. */
-const disputed = (by: number) => ({ data: { proposal } }: OfProposal, rows: Rows) =>
+const disputed = (by: number) => ({ data: { proposal } }: AboutProposal, rows: Rows) =>
   rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.current(proposal)?.disputes ?? 0) + by) });
 
 export const protocolStatus = view<CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent>()({

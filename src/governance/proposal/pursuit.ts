@@ -3,9 +3,10 @@ import { accept, after, decider, instantOf, refuse, SYSTEM_ACTOR, type Act, type
 import { owes, process } from '../../runtime/index.ts';
 import type { EndUnpursued } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { proposal, type Proposal, type ProposalState } from './proposal.ts';
+import { proposal, type Proposal } from './proposal.ts';
 import { proposalRejections } from './rejections.ts';
-import { its, type OfProposal } from './of-proposal.ts';
+import { proposalIdOf, type AboutProposal } from './proposal-id.ts';
+import type { ProposalState } from './machine.ts';
 
 /** How long a draft, or what waits to be admitted, stays without a step or a new text: a year, as every vote is decided within one. */
 const UNPURSUED = { days: 365 };
@@ -31,7 +32,7 @@ export const pursuit = decider<ProposalEvent, Proposal>()({
   },
 });
 
-const within = (time: typeof UNPURSUED) => (event: Recorded & OfProposal) => ({ key: its(event), due: after(instantOf(event.time), time) });
+const within = (time: typeof UNPURSUED) => (event: Recorded & AboutProposal) => ({ key: proposalIdOf(event), due: after(instantOf(event.time), time) });
 
 export const pursuing = process<ProposalEvent>()({
   name: 'pursuing',
@@ -43,6 +44,6 @@ export const pursuing = process<ProposalEvent>()({
     ProposalFoundInadmissible: within(UNPURSUED),
     ProposalNeedsRebase: within(UNREBASED),
   },
-  discharges: { ProposalAdmitted: its, ProposalRebased: its, ProposalWithdrawn: its, ProposalExpired: its, ProposalLapsed: its },
+  discharges: { ProposalAdmitted: proposalIdOf, ProposalRebased: proposalIdOf, ProposalWithdrawn: proposalIdOf, ProposalExpired: proposalIdOf, ProposalLapsed: proposalIdOf },
   run: ({ key }) => owes<EndUnpursued>('EndUnpursued', { proposal: key }),
 });

@@ -7,18 +7,19 @@ import { concerns, isElection, partiesConcernedBy, type ChooseOne, type Measure 
 import { elect } from '../voting/election.ts';
 import { outlookOf, outstandingOf, type Outlook } from '../voting/outlook.ts';
 import { ballotKey, voteKey } from './ballots-on-record.ts';
-import { isOvertaken } from './moved-parts.ts';
+import { isOvertaken } from './charter-changes.rows.ts';
 import type { protocolStatus } from './protocol-status.view.ts';
-import type { Certificate, ElectionCounts, FrozenEmergency, PlainCounts } from './proposal.events.ts';
 import { wasThere } from '../session/presence.rows.ts';
 import { queued } from './queue.ts';
-import { ownFreezeFrom, TENDED, VOTING_STATES, type ProposalState } from './proposal.ts';
+import { ownFreezeFrom, TENDED, VOTING_STATES } from './proposal.ts';
 import type { ClaimState } from '../polling/polling.view.ts';
 import { privacyRejections } from '../privacy/privacy.ts';
 import { proposalRejections } from './rejections.ts';
 import { ruleUnder } from '../voting/rule-asked.ts';
 import type { EqualLinks } from '../voting/schulze.ts';
-import type { Count } from '../voting/voting.ts';
+import type { Certificate, ElectionCounts, FrozenEmergency, PlainCounts } from '../voting/certificate.ts';
+import type { ProposalState } from './machine.ts';
+import type { Count } from '../voting/result.ts';
 
 type Tables = ReaderOf<(typeof protocolStatus)['tables']>;
 export type GovernanceTables = Tables;

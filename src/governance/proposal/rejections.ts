@@ -1,7 +1,8 @@
 // Refusals of governance by name, each with the rule it rests on.
 import { defineRejections, refuse, type Decision } from '../../kernel/index.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import type { PresentProposal, Proposal, ProposalState } from './proposal.ts';
+import type { PresentProposal, Proposal } from './proposal.ts';
+import type { ProposalState } from './machine.ts';
 
 export const proposalRejections = defineRejections({
   MembersOnly: [403, 'only a member may do this', 'Members decide; nobody else does.'],

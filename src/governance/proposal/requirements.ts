@@ -3,7 +3,8 @@ import { after, defineRejections, type Instant, type Rejection } from '../../ker
 import type { Load } from '../../runtime/index.ts';
 import { disputes, disputesStream, staying } from '../aftermath/dispute.ts';
 import type { ProposedText } from './measure.ts';
-import { proposal, proposalStream, type Proposal, type ProposalState } from './proposal.ts';
+import { proposal, proposalStream, type Proposal } from './proposal.ts';
+import type { ProposalState } from './machine.ts';
 
 export const requirementRejections = defineRejections({
   CannotBeRequired: [422, 'there is no such proposal to wait for, or it will not be enacted', 'A proposal can require what can still be enacted, or was.'],

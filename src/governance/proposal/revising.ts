@@ -6,8 +6,9 @@ import { faultIn, textOf, type DeliberationContext } from './deliberation.ts';
 import { matterOf, movedSince, type ProposedText } from './measure.ts';
 import type { ReviseProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { proposal, type PresentProposal, type Proposal, type ProposalState } from './proposal.ts';
+import { proposal, type PresentProposal, type Proposal } from './proposal.ts';
 import { proposalRejections } from './rejections.ts';
+import type { ProposalState } from './machine.ts';
 
 /** Phases in which the text can still become another one. */
 export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];

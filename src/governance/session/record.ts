@@ -1,10 +1,10 @@
 // A session's papers as Markdown: the agenda before it, the minutes after it.
 import type { NoticeLanguage } from '../../community/index.ts';
-import type { Certificate } from '../proposal/proposal.events.ts';
 import { documentOf, inLine } from './markdown.ts';
 import type { Deed, Entry, Minutes } from './minutes.ts';
 import { PAPER_WORDS, type PaperWords } from './record.words.ts';
 import type { AgendaItem } from './session.events.ts';
+import type { Certificate } from '../voting/certificate.ts';
 
 /** What both papers say of a session, and how they say it to whoever reads them. */
 export interface Paper {

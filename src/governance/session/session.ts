@@ -2,13 +2,13 @@
 import { accept, after, contentHash, decider, instantOf, msOf, refuse, SYSTEM_ACTOR, type Act, type Decision, type Instant, type Rejection } from '../../kernel/index.ts';
 import { communityRejections, holdsRole, isInForce, type Charter, type CharterInForce, type EmergencyRule, type Membership, type Office } from '../../community/index.ts';
 import { owes, process } from '../../runtime/index.ts';
-import type { Frozen } from '../proposal/proposal.events.ts';
 import type { Proposal } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import { faultInEmergency } from './limits.ts';
 import type { CallOffSession, CloseSession, ConveneSession, EndSession, NoteItem, OpenSession, ReviseAgenda } from './session.commands.ts';
 import { sessionIn, sessions, type AgendaItem, type Session, type SessionEvent, type SessionKind, type Sessions } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
+import type { Frozen } from '../voting/certificate.ts';
 
 /** How long a session lasts at the most, and how far ahead it can be convened: who holds an emergency session cannot keep the next one away for long. */
 const LONGEST = { ordinary: { days: 7 }, emergency: { days: 1 } };

@@ -2,9 +2,10 @@
 import { accept, decider, describeEvents, instantOf, msOf, msOfDuration, refuse, type Act, type Decision, type Event, type Instant, type Recorded } from '../../kernel/index.ts';
 import { owes, process, type Process } from '../../runtime/index.ts';
 import type { PresentProposal, Proposal } from '../proposal/proposal.ts';
-import type { Missed, ProposalEvent } from '../proposal/proposal.events.ts';
+import type { ProposalEvent } from '../proposal/proposal.events.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
+import type { Missed } from './certificate.ts';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 

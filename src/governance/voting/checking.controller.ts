@@ -12,13 +12,13 @@ import { claimStateIn } from '../polling/polling.queries.ts';
 import { pollingView } from '../polling/polling.view.ts';
 import { ballotKey } from '../proposal/ballots-on-record.ts';
 import { countsTold, membersOnly, isBetweenOptions, isOpen, outlookFor, ownBallot, presentVote, proposalFor, STANDINGS, type ElectionOutlook, type OwnBallot, type VoteOutlook } from '../proposal/queries.ts';
-import type { Counted } from '../proposal/proposal.events.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import { recount, type Otherwise, type Recount, type Recounted, type RecountedVote } from './recount.ts';
 import type { RollEntry } from './roll.ts';
 import { RollEntries } from './roll-entry.ts';
 import { partsOf } from './rule-asked.ts';
 import { CountAsked, RuleAsked } from './rule-asked.commands.ts';
+import type { Counted } from './certificate.ts';
 
 const hash = { type: 'string', pattern: '^[0-9a-f]{64}$' };
 const recountedRoll = { ...count, description: 'Persons on the roll, by the admissions on record.' };

@@ -3,19 +3,16 @@ import type { DecisionRule, Outcome } from '../../community/index.ts';
 import { contentHash, defineRejections } from '../../kernel/index.ts';
 import type { Inquiry } from '../../runtime/index.ts';
 import { boxOf, openBox, putRight, tallyOf } from './counting.ts';
-import type { PaperVotes } from '../polling/papers.ts';
-import type { ProvisionalVotes } from '../polling/upheld.ts';
-import type { DelegatedVotes } from '../delegation/loads.ts';
 import type { Election } from './election.ts';
 import type { ElectionMethod } from '../proposal/measure.ts';
-import type { Certificate, Counted } from '../proposal/proposal.events.ts';
 import { certifiedVote, proposal as proposalFold, proposalStream } from '../proposal/proposal.ts';
 import { proposalRejections } from '../proposal/rejections.ts';
 import { privacyRejections } from '../privacy/privacy.ts';
 import { openedAfterAll } from '../privacy/unsealing.ts';
 import { rollAt } from './roll.ts';
 import { ruleUnder } from './rule-asked.ts';
-import { resultOf, statedAs, type Tally } from './voting.ts';
+import type { Certificate, Counted, DelegatedVotes, PaperVotes, ProvisionalVotes } from './certificate.ts';
+import { resultOf, certifiedCounts, type Tally } from './result.ts';
 
 export const recountRejections = defineRejections({
   NotCertified: [409, 'the vote has not been certified yet', 'What has been certified can be recounted, and what delegates carried in it read.'],
@@ -97,7 +94,7 @@ export const recount: Inquiry<RecountAsked, Promise<Recount>> = {
     const tally: Tally = isUnopened ? { unopened: box.ballots.size, stampedLater: [] } : tallyOf(election, box);
     const judged = { election, rule: certificate.rule, roll: rollAt(frozen, log).length + (box.provisional?.upheld ?? 0), rollRoot: certificate.rollRoot, equalLinks: frozen.equalLinks };
     const recounted = {
-      ...statedAs(judged, tally), roll: judged.roll, ballotsHash, ...(tally.delegation ? { delegation: tally.delegation } : {}), ...(tally.paper ? { paper: tally.paper } : {}),
+      ...certifiedCounts(judged, tally), roll: judged.roll, ballotsHash, ...(tally.delegation ? { delegation: tally.delegation } : {}), ...(tally.paper ? { paper: tally.paper } : {}),
       ...(tally.spoiled === undefined ? {} : { spoiled: tally.spoiled }),
       ...(tally.provisional ? { provisional: tally.provisional } : {}),
     };

@@ -1,12 +1,9 @@
 // What results of votes look like in answers: counts, elections, certificates.
 import { OUTCOMES } from '../../community/index.ts';
 import { objectOf } from '../../http/index.ts';
-import type { DelegatedVotes } from '../delegation/loads.ts';
-import { EXTENSIONS, type Certified, type ElectionCounts, type PlainCounts, type UnopenedCount } from '../proposal/proposal.events.ts';
 import type { MarkedCounts, UnreadCounts } from '../proposal/queries.ts';
-import type { ProvisionalVotes } from '../polling/upheld.ts';
 import type { Election } from './election.ts';
-import type { PaperDifference, PaperVotes } from '../polling/papers.ts';
+import { EXTENSIONS, type Certified, type ElectionCounts, type PlainCounts, type UnopenedCount, type DelegatedVotes, type PaperDifference, type PaperVotes, type ProvisionalVotes } from './certificate.ts';
 
 /** As the founding states them. */
 export const rule = { $ref: '#/components/schemas/StatedDecisionRule' };

@@ -2,11 +2,11 @@
 import { instantOf, msOf, type Instant } from '../../kernel/index.ts';
 import type { DecisionRule } from '../../community/index.ts';
 import type { ChooseOne } from '../proposal/measure.ts';
-import type { Certificate } from '../proposal/proposal.events.ts';
 import { countsCertified, countsIn, isBetweenOptions, presentVote, type BallotCounts, type GovernanceTables, type ProposalRow } from '../proposal/queries.ts';
 import { elect, type Election } from './election.ts';
 import type { EqualLinks } from './schulze.ts';
-import type { Count } from './voting.ts';
+import type { Certificate } from './certificate.ts';
+import type { Count } from './result.ts';
 
 export interface TallyPoint {
   readonly at: Instant;

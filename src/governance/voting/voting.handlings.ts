@@ -1,16 +1,16 @@
 // How commands on votes and ballots meet their deciders: the stream that each is decided on, and what it is decided with.
 import { charter, CHARTER_STREAM, communityView, membership, memberStream, rollIn } from '../../community/index.ts';
 import { handles, type Handling, type Load } from '../../runtime/index.ts';
-import { secretOf } from '../aftermath/lot.ts';
+import { secretOf } from '../aftermath/draw-secrets.ts';
 import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import { availability, AVAILABILITY_STREAM, confirming, missedIn } from './availability.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 import { mark, markedIn } from '../polling/marking.ts';
 import { polling, pollingStream, stationsIn } from '../polling/polling.ts';
 import { ballot, ballotStream } from './ballot.ts';
-import { Ballots, count, tallyOf } from './counting.ts';
+import { count, tallyOf } from './counting.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../proposal/proposal.commands.ts';
-import { electionIn, proposal, proposalStream, wasExtended, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
+import { electionIn, proposal, proposalStream, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { presence, presenceStream } from '../session/present.ts';
 import { presentIn } from '../session/presence.rows.ts';
 import { tallied, voteKey } from '../proposal/ballots-on-record.ts';
@@ -24,7 +24,10 @@ import { areKeysComplete } from '../privacy/privacy.handlings.ts';
 import { isComplete, unsealing, unsealingStream } from '../privacy/unsealing.ts';
 import { LARGE_ROLL, rollSeal } from './roll-seal.ts';
 import { sealOf } from './roll.ts';
-import { voting, type Closing, type RollSummary, type Swing, type Tally } from './voting.ts';
+import { voting, type Closing, type RollSummary, type Swing } from './voting.ts';
+import type { Tally } from './result.ts';
+import { wasExtended } from './vote.ts';
+import { Ballots } from './ballots.ts';
 
 /** The roll of a freeze: membership as of the freeze's own position, sealed. */
 async function rollOf({ proposal: id, round, frozen }: PresentProposal, load: Load): Promise<RollSummary | undefined> {

@@ -18,23 +18,23 @@ import { sunsetAnnouncing, sunsetting } from '../proposal/renewal.ts';
 import type { ProposalEvent } from '../proposal/proposal.events.ts';
 import type { TrusteeEvent } from '../privacy/trustee.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
-import { its, type OfProposal } from '../proposal/of-proposal.ts';
+import { proposalIdOf, type AboutProposal } from '../proposal/proposal-id.ts';
 
-const atOnce = (event: OfProposal) => ({ key: its(event) });
+const atOnce = (event: AboutProposal) => ({ key: proposalIdOf(event) });
 
 export const rollSealing = process<ProposalEvent>()({
   name: 'roll-sealing',
   version: 1,
   opens: { ProposalFrozen: atOnce },
-  discharges: { RollSealed: its },
+  discharges: { RollSealed: proposalIdOf },
   run: ({ key }) => owes<SealRoll>('SealRoll', { proposal: key }),
 });
 
 export const opening = process<ProposalEvent>()({
   name: 'opening',
   version: 2,
-  opens: { RollSealed: (event) => ({ key: its(event), due: event.data.opensAt }) },
-  discharges: { VotingOpened: its, ProposalLapsed: its, ProposalReturned: its, ProposalNeedsRebase: its, ProposalSuperseded: its },
+  opens: { RollSealed: (event) => ({ key: proposalIdOf(event), due: event.data.opensAt }) },
+  discharges: { VotingOpened: proposalIdOf, ProposalLapsed: proposalIdOf, ProposalReturned: proposalIdOf, ProposalNeedsRebase: proposalIdOf, ProposalSuperseded: proposalIdOf },
   run: ({ key }) => owes<OpenVoting>('OpenVoting', { proposal: key }),
 });
 
@@ -42,11 +42,11 @@ export const pollsClosing = process<ProposalEvent>()({
   name: 'polls-closing',
   version: 3,
   opens: {
-    VotingOpened: (event) => ({ key: its(event), due: event.data.closesAt }),
-    VotingExtended: (event) => ({ key: its(event), due: event.data.closesAt }),
-    OverrideVotingOpened: (event) => ({ key: its(event), due: event.data.closesAt }),
+    VotingOpened: (event) => ({ key: proposalIdOf(event), due: event.data.closesAt }),
+    VotingExtended: (event) => ({ key: proposalIdOf(event), due: event.data.closesAt }),
+    OverrideVotingOpened: (event) => ({ key: proposalIdOf(event), due: event.data.closesAt }),
   },
-  discharges: { PollsClosed: its },
+  discharges: { PollsClosed: proposalIdOf },
   run: ({ key }) => owes<ClosePolls>('ClosePolls', { proposal: key }),
 });
 
@@ -54,7 +54,7 @@ export const votingClosing = process<ProposalEvent>()({
   name: 'voting-closing',
   version: 2,
   opens: { PollsClosed: atOnce },
-  discharges: { VotingClosed: its, VotingExtended: its },
+  discharges: { VotingClosed: proposalIdOf, VotingExtended: proposalIdOf },
   run: ({ key }) => owes<CloseVoting>('CloseVoting', { proposal: key }),
 });
 
@@ -65,10 +65,10 @@ export const certification = process<ProposalEvent | TrusteeEvent | UnsealingEve
     VotingClosed: (event) => (event.data.canvassUntil === undefined ? atOnce(event) : undefined),
     CanvassClosed: atOnce,
     // Sealed ballots are opened before they are counted; where trustees do not do it, their time is awaited.
-    UnsealingBegan: (event) => (event.data.until === undefined ? undefined : { key: its(event), due: event.data.until }),
+    UnsealingBegan: (event) => (event.data.until === undefined ? undefined : { key: proposalIdOf(event), due: event.data.until }),
     BallotsUnsealed: (event) => (event.data.complete ? atOnce(event) : undefined),
   },
-  discharges: { ProposalCertified: its, UnsealingBegan: its, TrusteeKeyReleased: ({ data }) => (data.complete ? data.proposal : []) },
+  discharges: { ProposalCertified: proposalIdOf, UnsealingBegan: proposalIdOf, TrusteeKeyReleased: ({ data }) => (data.complete ? data.proposal : []) },
   run: ({ key }) => owes<CertifyProposal>('CertifyProposal', { proposal: key }),
 });
 
@@ -78,9 +78,9 @@ export const enacting = process<ProposalEvent | CharterEvent>()({
   opens: { ProposalCertified: (event) => (event.data.outcome === 'passed' ? atOnce(event) : undefined), ProposalReleased: atOnce },
   discharges: {
     // What stands between the certificate and this comes in the same append.
-    ProposalContestable: its, ProposalTimelocked: its,
-    ProtocolEnacted: its, ProtocolRepealed: its, RulesChanged: its, ResolutionAdopted: its, MeasureOrdered: its, EnactmentRefused: its,
-    BarrierRaised: its, BarrierLifted: its, RallyMandated: its, EmergencyRatified: its, SuspensionRatified: its, MeasureRefused: its,
+    ProposalContestable: proposalIdOf, ProposalTimelocked: proposalIdOf,
+    ProtocolEnacted: proposalIdOf, ProtocolRepealed: proposalIdOf, RulesChanged: proposalIdOf, ResolutionAdopted: proposalIdOf, MeasureOrdered: proposalIdOf, EnactmentRefused: proposalIdOf,
+    BarrierRaised: proposalIdOf, BarrierLifted: proposalIdOf, RallyMandated: proposalIdOf, EmergencyRatified: proposalIdOf, SuspensionRatified: proposalIdOf, MeasureRefused: proposalIdOf,
   },
   run: ({ key }) => owes<EnactMeasure>('EnactMeasure', { proposal: key }),
 });
@@ -95,7 +95,7 @@ export const carryingOut = process<ProposalEvent | CharterEvent | MembershipEven
   opens: {
     MeasureOrdered: ({ data: { proposal, order } }) => ({ key: proposal, data: { proposal, ...('person' in order ? { person: order.person } : { party: order.party }) } }),
   },
-  discharges: { RoleGranted: its, RoleRecalled: its, MemberExpelled: its, PartyRegistered: itsIfAny, PartyAllied: its, PartyExpelled: its, EnactmentFailed: its },
+  discharges: { RoleGranted: proposalIdOf, RoleRecalled: proposalIdOf, MemberExpelled: proposalIdOf, PartyRegistered: itsIfAny, PartyAllied: proposalIdOf, PartyExpelled: proposalIdOf, EnactmentFailed: proposalIdOf },
   run: ({ data }) => {
     const body = data as CarryOutOnPerson | CarryOutOnParty;
     return 'person' in body ? owes<CarryOutOnPerson>('CarryOutOnPerson', body) : owes<CarryOutOnParty>('CarryOutOnParty', body);
@@ -114,7 +114,7 @@ export const concluding = process<ProposalEvent | CharterEvent | MembershipEvent
     MeasureOrdered: atOnce, RoleGranted: atOnce, RoleRecalled: atOnce, MemberExpelled: atOnce, PartyAllied: atOnce, PartyExpelled: atOnce,
     PartyRegistered: (event) => itsIfAny(event).map((key) => ({ key })),
   },
-  discharges: { ProposalEnacted: its, ProposalNeedsRebase: its, EnactmentFailed: its, ProposalSuperseded: its, ProposalExpired: its },
+  discharges: { ProposalEnacted: proposalIdOf, ProposalNeedsRebase: proposalIdOf, EnactmentFailed: proposalIdOf, ProposalSuperseded: proposalIdOf, ProposalExpired: proposalIdOf },
   run: ({ key }) => owes<ConcludeEnactment>('ConcludeEnactment', { proposal: key }),
 });
 

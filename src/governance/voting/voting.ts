@@ -1,19 +1,18 @@
 // From freeze to certificate: the roll, the opening, the two steps of the close, and the count.
 import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '../../kernel/index.ts';
 import { afterCertified } from '../aftermath/aftermath.ts';
-import { isInForce, type Charter, isShareOf, outcomeOf, type DecisionRule, type Outcome } from '../../community/index.ts';
-import type { PaperVotes } from '../polling/papers.ts';
-import type { ProvisionalVotes } from '../polling/upheld.ts';
-import type { DelegatedVotes } from '../delegation/loads.ts';
-import { doneBy, elect, type Election, type ElectionCount } from './election.ts';
-import { isElection, type ChooseOne } from '../proposal/measure.ts';
+import { isInForce, isShareOf, type Charter } from '../../community/index.ts';
+import { doneBy } from './election.ts';
+import { isElection } from '../proposal/measure.ts';
 import { overtakenBy } from '../proposal/overtaken.ts';
 import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../proposal/proposal.commands.ts';
-import type { Certificate, Counted, Frozen, Missed, PlainCounts, ProposalEvent, UnopenedCount } from '../proposal/proposal.events.ts';
-import { comesAnew, electionIn, proposal, VOTING_STATES, wasExtended, watchedAs, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
+import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import { electionIn, proposal, VOTING_STATES, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
 import { inPhase, proposalRejections } from '../proposal/rejections.ts';
-import type { EqualLinks } from './schulze.ts';
-import { isForTrustees } from '../privacy/trustees.ts';
+import type { Certificate, Frozen, Missed } from './certificate.ts';
+import { resultOf, certifiedCounts, type Tally, type Judged } from './result.ts';
+import { comesAnew, wasExtended, watchedAs } from './vote.ts';
+import { isForTrustees } from '../privacy/sealing.ts';
 
 /** Sealed roll of a freeze: how many, and the Merkle root over the salted entries. */
 export interface RollSummary {
@@ -22,23 +21,6 @@ export interface RollSummary {
   /** Of a roll of those present: all who could vote ordinarily. */
   readonly eligible?: number;
 }
-
-/** What ballots add up to, by the method of the vote. */
-export type Count = PlainCounts | ElectionCount | UnopenedCount;
-
-/** Ballots as of the close of the polls. */
-export type Tally = Count & {
-  /** Positions of ballots that the log stamped at or after the closing time. */
-  readonly stampedLater: readonly number[];
-  /** Votes that delegates carry are in the counts; absent where none can be. */
-  readonly delegation?: DelegatedVotes;
-  /** Sealed ballots that say nothing; absent where none were sealed. */
-  readonly spoiled?: number;
-  /** Votes on paper are in the counts; absent where there was no polling station. */
-  readonly paper?: PaperVotes;
-  /** Provisional ballots: those that were upheld are in the counts; absent where there were none. */
-  readonly provisional?: ProvisionalVotes;
-};
 
 /** Ballots as of the moment from which a swing is late, and as of the close. */
 export interface Swing {
@@ -54,40 +36,12 @@ export interface Closing {
   readonly canvass?: 'open' | 'complete' | undefined;
 }
 
-/** What a vote is judged by. */
-export interface Judged {
-  /** Absent where the vote is of yes and no. */
-  readonly election?: ChooseOne | undefined;
-  readonly rule: DecisionRule;
-  /** Persons on the roll, and its root. */
-  readonly roll: number;
-  readonly rollRoot: string;
-  readonly equalLinks?: EqualLinks | undefined;
-}
-
-/** What ballots come to: the outcome, with an election's result where there are options. @throws Error a tally of another kind than the vote */
-export function resultOf({ election, ...judging }: Judged, tally: Count): { readonly outcome: Outcome; readonly election?: Election } {
-  if ('unopened' in tally) return { outcome: 'Unopened' };
-  if (election && 'method' in tally) return elect(election, tally, judging);
-  if ('method' in tally || election) throw new Error('the tally is of another kind than the vote');
-  const { yes, no, abstain } = tally;
-  return { outcome: outcomeOf(judging.rule, { yes, no, abstain, roll: judging.roll }) };
-}
-
 const judged = (state: PresentProposal): Judged => {
   const { frozen, roll } = state;
   const { size, root } = roll as RollSummary;
   const { rule, equalLinks } = frozen as Frozen;
   return { election: electionIn(state), rule, roll: size, rollRoot: root, equalLinks };
 };
-
-/** A tally and what it comes to, as a certificate states them. */
-export function statedAs(vote: Judged, count: Count): Counted & { readonly outcome: Outcome } {
-  const { outcome, election } = resultOf(vote, count);
-  if ('unopened' in count) return { unopened: count.unopened, outcome };
-  if ('method' in count) return { ballots: count.ballots, abstain: count.abstain, election: election as Election, outcome };
-  return { yes: count.yes, no: count.no, abstain: count.abstain, outcome };
-}
 
 /** Trustees have their time; the service needs none. */
 function unsealingBegins({ proposal: id, round, frozen }: PresentProposal, now: Instant, again = false): ProposalEvent {
@@ -172,7 +126,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
         const { stampedLater, delegation, paper, provisional, spoiled } = tally;
         // Whose claim was upheld should have been on the roll.
         const voters = size + (provisional?.upheld ?? 0);
-        const { outcome, ...counts } = statedAs({ ...judged(present), roll: voters }, tally);
+        const { outcome, ...counts } = certifiedCounts({ ...judged(present), roll: voters }, tally);
         const certificate: Certificate = {
           ...counts, roll: voters, rollRoot: root, rule, frozenAt: at.position, pollsClosedAt: pollsClosedAt as number, stampedLater,
           ...(extended === undefined ? {} : { extended }), ...(rollRound === undefined ? {} : { override: true as const }), ...(delegation ? { delegation } : {}),

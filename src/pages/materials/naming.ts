@@ -2,12 +2,7 @@
 import type { LotRow, MaterialRow } from '../../custody/index.ts';
 import type { Quantity, Unit } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
-
-/** Whom something is about: all of us, the reader, or somebody by name. */
-export interface Who {
-  readonly is: 'us' | 'you' | 'other';
-  readonly name: string;
-}
+import type { Who } from '../words/who.ts';
 
 export function whoIs(visit: Visit, id: string): Who {
   const { viewer, community } = visit;

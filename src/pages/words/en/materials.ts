@@ -1,7 +1,7 @@
 // Lots, offers, requests.
 import { strong, type Link, type Sentence } from '../../kit/phrase.tsx';
-import type { Who } from '../../materials/naming.ts';
 import { count, first, spelled } from './grammar.ts';
+import type { Who } from '../who.ts';
 
 /** Lots, offers, requests. */
 export const materials = {

@@ -1,7 +1,7 @@
 // Events of whatever stream that are about one person, as processes tell them apart.
-export interface OfPerson {
+export interface AboutPerson {
   readonly data: { readonly person: string };
 }
 
 /** PersonId. */
-export const its = ({ data }: OfPerson): string => data.person;
+export const personIdOf = ({ data }: AboutPerson): string => data.person;

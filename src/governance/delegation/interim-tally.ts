@@ -1,12 +1,12 @@
 // How an open vote stands with the votes that delegates carry, from views alone: what its certificate would count if the polls closed now.
 import { admissionsOf, type CommunityTables } from '../../community/index.ts';
 import { ballotKey } from '../proposal/ballots-on-record.ts';
-import type { FrozenDelegation, PlainCounts } from '../proposal/proposal.events.ts';
 import { isOnItsRoll, presentVote, type GovernanceTables, type ProposalRow } from '../proposal/queries.ts';
 import { votesOnScreen } from '../voting/on-roll.ts';
 import { carriedBy } from './carrying.ts';
 import { scopesOf } from './delegation.ts';
 import type { DelegationTables } from './delegation.queries.ts';
+import type { FrozenDelegation, PlainCounts } from '../voting/certificate.ts';
 
 /** Of more delegations only the close tells what they carry: looking at each would take too long. */
 const MOST = 500;

@@ -1,7 +1,7 @@
 // Events of whatever stream that are about one proposal, as processes and views tell them apart.
-export interface OfProposal {
+export interface AboutProposal {
   readonly data: { readonly proposal: string };
 }
 
 /** ProposalId. */
-export const its = ({ data }: OfProposal): string => data.proposal;
+export const proposalIdOf = ({ data }: AboutProposal): string => data.proposal;

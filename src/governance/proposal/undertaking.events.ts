@@ -2,14 +2,14 @@
 import { describeEvents, type Event } from '../../kernel/index.ts';
 
 /** A delegation was revoked or given to somebody else, a proposal admitted, a dispute ruled on, a contest of what failed is over. `undertaking`: the key of what was owed. */
-export type SettledEvent = Event<'UndertakingSettled', { readonly undertaking: string }>;
+export type UndertakingEvent = Event<'UndertakingSettled', { readonly undertaking: string }>;
 
-export const settledEvents = describeEvents<SettledEvent>({
+export const undertakingEvents = describeEvents<UndertakingEvent>({
   // Whose votes were delegated to whom is the owners' to know.
   UndertakingSettled: { wire: 'governance.undertaking-settled.v1', visibility: () => [] },
 });
 
-export const settled = (undertaking: string): SettledEvent => ({ type: 'UndertakingSettled', data: { undertaking } });
+export const undertakingSettled = (undertaking: string): UndertakingEvent => ({ type: 'UndertakingSettled', data: { undertaking } });
 
 /** Discharges what was owed under that key. */
-export const otherwise = ({ data }: { readonly data: SettledEvent['data'] }): string => data.undertaking;
+export const undertakingKeyOf = ({ data }: { readonly data: UndertakingEvent['data'] }): string => data.undertaking;
