@@ -10,9 +10,12 @@ export async function passTime(clock: SimulatedClock, runner: Pick<ObligationsRu
   const end = msOf(to);
   if (end < clock.now()) throw new RangeError(`${to} is in the past: it is ${instantOf(clock.now())}`);
   await runner.clockMoved();
+  let tried: Instant | undefined;
   for (let due = runner.nextDue(); due !== undefined && msOf(due) <= end; due = runner.nextDue()) {
-    if (msOf(due) <= clock.now()) break;
-    clock.advanceTo(due);
+    // The example's clock runs, so something may have fallen due just now. Only what stays due after a try is stuck.
+    if (due === tried) break;
+    if (msOf(due) > clock.now()) clock.advanceTo(due);
+    else tried = due;
     await runner.clockMoved();
   }
   clock.advanceTo(end);
