@@ -155,7 +155,7 @@ inBrowser('the example', (browser) => {
       await page.getByRole('link', { name: 'The old filter hall' }).click();
       await page.getByRole('link', { name: 'Check the count' }).click();
       await page.getByRole('heading', { name: 'We have counted again: it is right.' }).waitFor();
-      await page.getByRole('heading', { name: 'Two by two' }).waitFor();
+      await page.getByRole('heading', { name: 'Head to head' }).waitFor();
       expect(await barriers(page)).toEqual([]);
     });
 
@@ -218,11 +218,11 @@ inBrowser('the example', (browser) => {
       await page.goto(`${url}/proposals/new`);
       await page.getByLabel('Title').fill('Timber is counted');
       await page.getByLabel('What and why?').fill('Planks have gone missing.');
-      await page.getByLabel('Another rule').selectOption('Whoever has something reports');
+      await page.getByLabel('Another rule').selectOption('Holders must file reports');
       await page.getByRole('button', { name: 'Add it' }).click();
-      await page.getByRole('group', { name: 'Whoever has it reports' }).getByLabel('Sorted timber').check();
+      await page.getByRole('group', { name: 'Whoever holds it must report' }).getByLabel('Sorted timber').check();
       await page.getByLabel('What do they report?').fill('How many planks are left');
-      await page.getByLabel('Every how many days?').fill('14');
+      await page.getByLabel('How many days between reports?').fill('14');
       await page.getByLabel('Last day').fill('2148-06-30');
       await page.getByRole('button', { name: 'See what it would do' }).click();
       await page.getByText('Whoever holds or gets timber reports every 14 days: How many planks are left.').waitFor();
@@ -235,14 +235,14 @@ inBrowser('the example', (browser) => {
       await openProposal(other, 'Timber is counted');
       await other.getByRole('link', { name: 'Suggest a change' }).click();
       await other.getByText('Whoever holds or gets timber').click();
-      await other.getByLabel('Every how many days?').fill('30');
+      await other.getByLabel('How many days between reports?').fill('30');
       expect(await barriers(other)).toEqual([]);
       await other.getByRole('button', { name: 'Suggest it' }).click();
       await other.getByText('Rosa Quispe has not answered yet.').waitFor();
       expect(await barriers(other)).toEqual([]);
       await openProposal(page, 'Timber is counted');
       await page.getByRole('link', { name: 'Emre Castellanos' }).click();
-      await page.getByRole('heading', { name: 'Your answer is missing' }).waitFor();
+      await page.getByRole('heading', { name: 'Waiting for your answer' }).waitFor();
       await page.getByRole('button', { name: 'Accept the change' }).click();
       await page.getByText('Whoever holds or gets timber reports every 30 days').waitFor();
     });
@@ -253,8 +253,8 @@ inBrowser('the example', (browser) => {
       await page.getByRole('link', { name: 'Report sabotage' }).click();
       await page.getByLabel('Where?').selectOption('Bioreactor Three');
       await page.getByLabel('What happened?').fill('The valve was cut, and the floor is wet.');
-      await page.getByLabel('A photo, film, recording or document, if you have one').setInputFiles(PHOTO);
-      await page.getByText('The file is added.').waitFor();
+      await page.getByLabel('A photo, video, recording or document, if you have one').setInputFiles(PHOTO);
+      await page.getByText('The file is attached.').waitFor();
       expect(await barriers(page)).toEqual([]);
       await page.getByRole('button', { name: 'Report it' }).click();
       await page.getByText('You reported this.').waitFor();
@@ -287,7 +287,7 @@ inBrowser('the example', (browser) => {
     const page = await as('Zara Okonkwo', DESK);
     await openProposal(page, 'Bicycles on the dyke');
     await page.getByRole('button', { name: 'Let everybody read it' }).click();
-    await page.getByRole('button', { name: 'Bring it to its vote' }).click();
+    await page.getByRole('button', { name: 'Bring it to a vote' }).click();
     await page.getByText('The vote opens.').waitFor();
   });
 

@@ -48,7 +48,7 @@ inBrowser('people', (browser) => {
 
     const rana = await browser.page(PHONE);
     await rana.goto(await linkOn(zara));
-    await rana.getByText('You are to act for Meridian there.').waitFor();
+    await rana.getByText('You will represent Meridian there.').waitFor();
     await rana.getByLabel('Your name').fill('Rana');
     await rana.getByRole('button', { name: 'Join' }).click();
     await rana.getByRole('heading', { name: 'Rana, you act for Meridian.' }).waitFor();
@@ -57,7 +57,7 @@ inBrowser('people', (browser) => {
     await isSound(rana);
 
     await zara.getByRole('link', { name: 'Back to Meridian' }).click();
-    await zara.getByRole('button', { name: 'Rana is to act for it no more' }).click();
+    await zara.getByRole('button', { name: 'Rana should no longer represent it' }).click();
     await zara.getByText('Nobody does, so it can neither ask').waitFor();
   });
 

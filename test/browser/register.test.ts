@@ -34,7 +34,7 @@ inBrowser('a town’s register', (browser) => {
 
     await desk.getByLabel('The register as a file').setInputFiles(file('Nr.;Name\n1,2E+11;Pia Lind\n12;\n'));
     await desk.getByRole('button', { name: 'See what it says' }).click();
-    await heading(desk, '2 lines have to be mended');
+    await heading(desk, '2 lines have to be corrected');
     await desk.getByText('The spreadsheet has changed the number to “1,2E+11”.').waitFor();
     expect(await barriers(desk)).toEqual([]);
 
@@ -44,12 +44,12 @@ inBrowser('a town’s register', (browser) => {
     await heading(desk, 'Are these the same people?');
     expect(await barriers(desk)).toEqual([]);
     await desk.getByLabel('This is Zara, who is a member already').press('Space');
-    await desk.getByRole('button', { name: 'Go on' }).press('Enter');
+    await desk.getByRole('button', { name: 'Continue' }).press('Enter');
     await heading(desk, '2 people become members.');
     await desk.getByText('Jürgen Müller').waitFor();
     expect(await barriers(desk)).toEqual([]);
     await desk.getByRole('button', { name: 'Ask the other stewards to confirm it' }).press('Enter');
-    await heading(desk, 'This register waits to be confirmed.');
+    await heading(desk, 'This register is waiting to be confirmed.');
     await desk.getByText('Two more stewards have to confirm it.').waitFor();
     expect(await barriers(desk)).toEqual([]);
 
@@ -58,11 +58,11 @@ inBrowser('a town’s register', (browser) => {
       await phone.getByRole('link', { name: /Check it/ }).click();
       expect(await barriers(phone)).toEqual([]);
       await phone.getByRole('button', { name: 'Confirm this register' }).click();
-      await heading(phone, steward === iva ? '2 people cannot vote on a screen yet.' : 'This register waits to be confirmed.');
+      await heading(phone, steward === iva ? '2 people cannot vote online yet.' : 'This register is waiting to be confirmed.');
     }
 
     await desk.goto(`${zara.url}/register/letters`);
-    await heading(desk, '2 people cannot vote on a screen yet.');
+    await heading(desk, '2 people cannot vote online yet.');
     await desk.getByLabel('Who can people ask?').fill('Town hall, room 4, telephone 0123 456');
     expect(await barriers(desk)).toEqual([]);
     await desk.getByRole('button', { name: 'Make 2 letters' }).click();
@@ -78,11 +78,11 @@ inBrowser('a town’s register', (browser) => {
     const pia = await browser.page(PHONE, { scripts: false });
     await pia.goto(`${zara.url}/letter`);
     await pia.getByLabel('Code from the letter').fill('0000-0000-0000-0000');
-    await pia.getByRole('button', { name: 'Go on' }).click();
+    await pia.getByRole('button', { name: 'Continue' }).click();
     await pia.getByRole('alert').waitFor();
     await pia.getByLabel('Code from the letter').fill(code.toLowerCase().replaceAll('-', ' '));
-    await pia.getByRole('button', { name: 'Go on' }).click();
-    await heading(pia, 'Pia Lind, one thing is missing.');
+    await pia.getByRole('button', { name: 'Continue' }).click();
+    await heading(pia, 'Pia Lind, there is one more step.');
     const number = (await pia.locator('.check').textContent()) ?? '';
 
     // Whoever made the letter does not say whose it is.
@@ -93,11 +93,11 @@ inBrowser('a town’s register', (browser) => {
     await phone.getByText(number, { exact: true }).waitFor();
     expect(await barriers(phone)).toEqual([]);
     await phone.getByRole('button', { name: 'Yes, this is Pia Lind' }).click();
-    await heading(phone, 'Nobody waits to be let back in.');
+    await heading(phone, 'Nobody is waiting to be let back in.');
 
     await pia.getByRole('link', { name: 'Am I in?' }).click();
     await heading(pia, 'You are signed in here as Pia Lind.');
-    await pia.getByRole('link', { name: 'Add a mail address' }).click();
+    await pia.getByRole('link', { name: 'Add an email address' }).click();
     await heading(pia, 'Pia Lind, you are a member.');
     await pia.getByText('This one').waitFor();
     await pia.getByRole('button', { name: 'Sign out' }).click();
@@ -115,8 +115,8 @@ inBrowser('a town’s register', (browser) => {
     expect(await barriers(phone)).toEqual([]);
     await phone.goto(`${commons.zara.url}/letter#${code}`);
     await phone.reload();
-    await phone.getByRole('button', { name: 'Go on' }).click();
-    await heading(phone, 'Jürgen Müller, one thing is missing.');
+    await phone.getByRole('button', { name: 'Continue' }).click();
+    await heading(phone, 'Jürgen Müller, there is one more step.');
     expect(await barriers(phone)).toEqual([]);
   });
 });

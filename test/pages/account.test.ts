@@ -55,7 +55,7 @@ describe('founding', () => {
     const link = fieldsOfLink(here.service.foundingUrl());
     expect(await zara.send('/sign-in', link)).toMatchObject({ status: 303, location: '/sign-in' });
     expect((await new Browser(here.url).send('/sign-in', link)).status).toBe(410);
-    expect((await zara.open('/sign-in')).text).toContain('Then you start the community.');
+    expect((await zara.open('/sign-in')).text).toContain('Then you can start the community.');
     expect(await signsIn(zara, 'zara', { to: '/founding' })).toMatchObject({ status: 303, location: '/founding' });
     const founding = { name: 'Rivermouth', founderName: 'Zara', charterText: 'What we reclaim is ours.', 'founders:number': '3', language: 'en', timeZone: 'Europe/Lisbon' };
     expect(await zara.send('/founding', founding)).toMatchObject({ status: 303, location: '/founding' });

@@ -44,7 +44,7 @@ describe('a closed vote', () => {
     expect(genuine.text).toContain(`This receipt is genuine. Signature Our community signed it. Entry Entry ${body.position as number}, made on`);
     expect(genuine.text).not.toContain('bench');
     expect((await anybody.send('/receipts', { receipt: receipt.replace('"position":', '"position":1') })).text).toContain('This is not our receipt.');
-    expect((await anybody.send('/receipts', { receipt: 'yes' })).text).toContain('This is no receipt.');
+    expect((await anybody.send('/receipts', { receipt: 'yes' })).text).toContain('This is not a receipt.');
   });
 });
 

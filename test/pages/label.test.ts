@@ -62,7 +62,7 @@ test('lets who acts for a party ask, and shows the lot once it is offered', asyn
   expect(shown.text).not.toContain('Kaito');
   expect(await page(`/transfers/${dataOf(offered)['transfer'] as string}`, lucan)).toMatchObject({ status: 303, location: `/lots/${lot}` });
   const unknown = await page(`/transfers/${dataOf(offered)['transfer'] as string}`);
-  expect([unknown.status, unknown.text]).toEqual([403, expect.stringContaining('Sign in to go on')]);
+  expect([unknown.status, unknown.text]).toEqual([403, expect.stringContaining('Sign in to continue')]);
 });
 
 test('brings a refused form back to the lot, in words, and takes one that is right', async () => {
@@ -84,7 +84,7 @@ test('brings a refused form back to the lot, in words, and takes one that is rig
 
 test('leaves lists to those whose they are', async () => {
   expect((await page('/lots')).text).toContain('Only members see what we have');
-  expect((await page('/lots', lucan)).text).toContain('Nothing is with you');
+  expect((await page('/lots', lucan)).text).toContain('You are not holding anything');
   expect((await page('/lots', town.oren)).text).toContain('We have 377 kg in 1 lot.');
   expect((await page('/materials')).text).toContain('We reclaim one material.');
   expect((await page('/materials')).text).not.toContain('377');

@@ -59,12 +59,12 @@ describe('who signed', () => {
 
   test('is told by name to who may know it, the last handover first', () => {
     expect(said(MEMBER)).toEqual([
-      'Zara Okonkwo handed it to Hana Xu, for Carnival Ground. Hana Xu confirmed it. Since then it belongs to Carnival Ground.', 'Zara Okonkwo weighed it in, for all of us.',
+      'Zara Okonkwo handed it to Hana Xu, for Carnival Ground. Hana Xu confirmed it. Ownership passed to Carnival Ground.', 'Zara Okonkwo weighed it in, for all of us.',
     ]);
   });
 
   test('is told to others by party alone', () => {
-    expect(said(OUTSIDER)).toEqual(['Rivermouth handed it to Carnival Ground. Since then it belongs to Carnival Ground.', 'Rivermouth weighed it in.']);
+    expect(said(OUTSIDER)).toEqual(['Rivermouth handed it to Carnival Ground. Ownership passed to Carnival Ground.', 'Rivermouth weighed it in.']);
   });
 
   test('marks the moments that the lot can be read as of', () => {
@@ -114,8 +114,8 @@ describe('the stock', () => {
   const headed = (asked: Parameters<typeof stockOf>[2], of = balances, viewer = MEMBER) => plain(stockOf(as(viewer), catalogue, asked, of).heading);
 
   test('is summed in a sentence, with what nobody weighs apart', () => {
-    expect(headed({})).toBe('We have 4.73 tonnes in 3 lots, and 1 lot that nobody weighs.');
-    expect(headed({ custodian: 'ground' })).toBe('Carnival Ground holds 4.73 tonnes in 3 lots, and 1 lot that nobody weighs.');
+    expect(headed({})).toBe('We have 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.');
+    expect(headed({ custodian: 'ground' })).toBe('Carnival Ground holds 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.');
     expect(headed({ owner: COMMUNITY, material: 'glass' }, { balanced: balances.balanced.slice(0, 1), unbalanced: [] })).toBe('All of us own 4.3 tonnes of glass cullet in 2 lots.');
     expect(headed({ custodian: 'zara', material: 'silk' }, { balanced: [], unbalanced: balances.unbalanced })).toBe('You hold 1 lot of biosilk.');
     expect(headed({}, balances, OUTSIDER)).toMatch(/^Yours, or on offer to you: /);

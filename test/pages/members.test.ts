@@ -34,7 +34,7 @@ async function saying(browser: Browser, path: string, words: string): Promise<Pa
 
 test('a member is told to members, and to nobody else', async () => {
   expect((await oren.open(page)).text).toMatch(/Mara is a member\. .*Let in by Zara/);
-  expect((await hers.open(page)).text).toContain('Other members see this of you. Go to your own page');
+  expect((await hers.open(page)).text).toContain('This is what other members see about you. Go to your own page');
   const stranger = await new Browser(here.url).open(page);
   expect([stranger.status, stranger.text.includes('Mara')]).toEqual([403, false]);
 });

@@ -58,5 +58,5 @@ test('who ticks nothing is told so, and a member cannot end it; a steward can', 
   expect((await member.open(meridian)).html).not.toContain(end);
   expect((await member.send(end)).status).toBe(403);
   expect((await zara.send(end)).location).toBe(meridian);
-  expect((await rana.open('/my-page')).text).toContain('you act for nobody here now.');
+  expect((await rana.open('/my-page')).text).toContain('you do not represent anybody at the moment.');
 });

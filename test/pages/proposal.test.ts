@@ -58,6 +58,6 @@ describe('how it stands', () => {
     const { row } = seen(...inVoting);
     const steps = stepsOf(reader({ now: OPENS }), row);
     expect(steps.map(({ isAhead }) => isAhead)).toEqual([false, false, true, true]);
-    expect(steps.at(-1)?.text).toBe('The vote closes, and everybody sees the count. If it has passed, it binds from then on.');
+    expect(steps.at(-1)?.text).toBe('The vote closes, and everybody sees the count. If it has passed, it is binding from then on.');
   });
 });

@@ -72,7 +72,7 @@ test('a letter is seen by the steward who made it alone, and opens one place', a
   expect((await mara?.open('/register/letters?since=0'))?.status).toBe(403);
   const [pia, other] = [new Browser(here.url), new Browser(here.url)];
   expect(await pia.send('/letter', { code: codes[0] as string })).toMatchObject({ status: 303, location: '/letter' });
-  expect((await pia.open('/letter')).text).toContain('one thing is missing.');
+  expect((await pia.open('/letter')).text).toContain('there is one more step.');
   // It opens nothing yet.
   expect((await pia.open('/members')).text).not.toContain('Zara');
   // Somebody else who has seen the letter is another claimant, with another number.

@@ -57,7 +57,7 @@ describe('an ordinary session', () => {
 
   test('has a page, to which letters, lists and calendars lead, with every sign that was typed', async () => {
     const { text } = await (member as Browser).open(`${at}/agenda`);
-    for (const shown of ['Spring council', 'Main hall', 'Called by Zara', 'A footbridge Being talked about', '- 5 % on the waste fee', '# 12 of last year', 'Add it to your calendar']) expect(text).toContain(shown);
+    for (const shown of ['Spring council', 'Main hall', 'Called by Zara', 'A footbridge Being discussed', '- 5 % on the waste fee', '# 12 of last year', 'Add it to your calendar']) expect(text).toContain(shown);
     for (const hidden of ['I am here', 'Open the session', 'Call it off', 'Change the agenda']) expect(text).not.toContain(hidden);
     expect((await (passer as Browser).open('/proposals')).text).toContain('Next session: Spring council');
     const calendar = (await (passer as Browser).open(`${at}/calendar`)).html.replaceAll('\r\n ', '');
@@ -118,7 +118,7 @@ describe('an emergency session', () => {
     expect((await (steward as Browser).open(at)).text).toContain('Put it to the vote');
     expect((await (steward as Browser).send(`${at}/votes`, { proposal: barrier })).location).toBe(at);
     await commons.place.passes({ seconds: 1 });
-    expect((await (member as Browser).open(at)).text).toContain('Your vote is missing');
+    expect((await (member as Browser).open(at)).text).toContain('Waiting for your vote');
     for (const who of [commons.zara, commons.oren]) await who.puts(`/proposals/${barrier}/ballot`, { choice: 'yes' });
     await commons.place.passes({ minutes: 15 });
     await (steward as Browser).send(`${at}/close`);

@@ -43,7 +43,7 @@ describe('the situation', () => {
     expect(said({ votes: [vote('passed'), vote('NotApproved'), vote('NoQuorum')] })).toBe('Three votes are open: as they stand, one would pass, one would fail and one has too few voters.');
     expect(said({ votes: [vote('passed'), vote('passed')] })).toBe('Two votes are open, and all would pass.');
     const ten = Array.from({ length: 10 }, (_, n) => vote(n < 6 ? 'passed' : n < 9 ? 'NotApproved' : 'unknown', `Vote ${n}`));
-    expect(said({ votes: ten })).toBe('Ten votes are open: as they stand, six would pass, three would fail and one tells nothing before its close.');
+    expect(said({ votes: ten })).toBe('Ten votes are open: as they stand, six would pass, three would fail and one has no count until it closes.');
     expect(said({ votes: ten }, { language: 'de' })).toBe('Zehn Abstimmungen laufen. Sechs würden durchkommen, drei würden scheitern und eine verrät vor dem Schluss nichts.');
   });
 
@@ -63,7 +63,7 @@ describe('the situation', () => {
     const sabotage = [{ sabotage: 's', facility: 'Biovivarium', missing: 2 }];
     expect(said({ sabotage })).toBe('Two more witnesses are needed to confirm sabotage at Biovivarium.');
     expect(said({ sabotage: [{ ...sabotage[0], missing: 1 }] as Situation['sabotage'] })).toBe('One more witness is needed to confirm sabotage at Biovivarium.');
-    expect(said({ sabotage: [...sabotage, ...sabotage, ...sabotage] })).toBe('Three reports of sabotage wait for witnesses.');
+    expect(said({ sabotage: [...sabotage, ...sabotage, ...sabotage] })).toBe('Three reports of sabotage need witnesses.');
   });
 
   test('has three sentences at most', () => {

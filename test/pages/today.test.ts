@@ -78,7 +78,7 @@ describe('what waits', () => {
     const { shown, all, votes } = waits({ proposals, sabotage, ballots: [ballot('Later', 9), ballot('Soon', 2)] });
     expect(shown.map(({ kind, title, to }) => [kind, title, to])).toEqual([
       ['ballots', 'Soon', '/proposals/Soon'], ['ballots', 'Later', '/proposals/Later'], ['sabotage', 'Sabotage at a member: two more witnesses needed', '/sabotage/s'],
-      ['proposals', '“Bicycles” waits to be admitted', '/proposals/p'],
+      ['proposals', '“Bicycles” is waiting to be admitted', '/proposals/p'],
     ]);
     expect([all, votes]).toEqual([4, 2]);
   });

@@ -44,7 +44,7 @@ describe('a proposal of several rules', () => {
   test('says what is missing, field by field', async () => {
     const { status, text } = await (atMara as Browser).send('/proposals', { ...draft, 'clauses.1.kind': 'dwell' });
     expect(status).toBe(400);
-    expect(text).toContain('2 things to mend');
+    expect(text).toContain('2 things to correct');
     const ends = await (atMara as Browser).send('/proposals', { title: 'Thanks', prose: 'To all.', 'clauses.0.kind': 'untouchable', until: '2147-12-31' });
     expect([ends.status, ends.text]).toEqual([400, expect.stringContaining('Words alone have no last day.')]);
     expect((await (atMara as Browser).send('/proposals', { ...draft, until: '2147-02-28' })).text).toContain('It would end before it could begin.');

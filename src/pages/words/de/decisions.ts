@@ -9,7 +9,7 @@ export const roll: Words['roll'] = {
   notVoted: 'Nicht abgestimmt',
   voted: 'Abgestimmt',
   quorum: (votes) => `Quorum, ${votes}`,
-  carried: (n, votes) => `${votes} davon ${count(n, 'bringt', 'bringen')} Vertretungen mit.`,
+  carried: (n, votes) => `${votes} davon ${count(n, 'wurde', 'wurden')} in Vertretung abgegeben.`,
   told: (all, yes, no, abstain, left) => `Von ${all} Stimmberechtigten: ${yes} Ja, ${no} Nein, ${abstain} Enthaltungen, ${left} haben nicht abgestimmt.`,
   needs: (votes) => `Ab ${votes} Ja- und Nein-Stimmen gilt die Abstimmung.`,
   secret: 'Wie es steht, erfahren alle erst am Schluss.',
@@ -18,7 +18,7 @@ export const roll: Words['roll'] = {
 
 export const turning: Words['turning'] = {
   settled: 'Auch wenn alle anderen noch mit Nein stimmen, wird es angenommen. Nur wer seine Stimme ändert, kann das noch drehen.',
-  passes: (n, votes) => `Nach jetzigem Stand wird es angenommen. ${votes} weitere Nein-${count(n, 'Stimme', 'Stimmen')} würden das drehen.`,
+  passes: (n, votes) => `Nach jetzigem Stand wird es angenommen. ${votes} weitere Nein-${count(n, 'Stimme würde', 'Stimmen würden')} das drehen.`,
   fails: (n, votes) => `Nach jetzigem Stand wird es abgelehnt. Mit ${votes} weiteren Ja-${count(n, 'Stimme', 'Stimmen')} käme es durch.`,
   tooFew: (n, votes) => `Bisher haben zu wenige abgestimmt. Mit ${votes} weiteren Ja-${count(n, 'Stimme', 'Stimmen')} wird es angenommen.`,
   lost: 'Es kann nicht mehr angenommen werden, wer auch immer noch abstimmt. Nur wer seine Stimme ändert, kann das noch drehen.',
@@ -41,16 +41,16 @@ export const clauses: Words['clauses'] = {
   hands: (materials, roles) => `Solange eine Sperre ${materials} festhält, darf es nur übernehmen, wer dieses Amt hat: ${roles}.`,
   reporting: (materials, time, report) => `Wer ${materials} hat oder bekommt, berichtet alle ${time}: ${report}.`,
   rules: {
-    decision: 'Was eine Abstimmung braucht', reading: 'Lesezeit vor einer Abstimmung', voting: 'Kürzeste Abstimmung', lateSwing: 'Später Teil, in dem ein Umschwung verlängert', outage: 'Ausfall, der eine Abstimmung verlängert', admission: 'Personen der Verwaltung, die jemanden aufnehmen',
+    decision: 'Was eine Abstimmung braucht', reading: 'Lesezeit vor einer Abstimmung', voting: 'Kürzeste Abstimmung', lateSwing: 'Schlussphase, in der ein Umschwung die Abstimmung verlängert', outage: 'Ausfall, der eine Abstimmung verlängert', admission: 'Personen der Verwaltung, die jemanden aufnehmen',
     membershipBeforeFreeze: 'Mitgliedschaft, bevor man abstimmt', invitation: 'Zeit, eine Einladung anzunehmen', token: 'Wie lange man angemeldet bleibt', corroborations: 'Zeugen, die Sabotage bestätigen', canvass: 'Zeit zum Auszählen der Stimmzettel',
     objections: 'Zeit für Einsprüche gegen ein Wählerverzeichnis', sponsors: 'Mitglieder, die einen Vorschlag ohne Verwaltung zulassen', emergency: 'Notsitzungen', roleMinimum: 'Mindestzahl der Amtsinhaber', privacy: 'Wer Stimmzettel sieht', delegation: 'Die eigene Stimme übertragen',
     contest: 'Zeit, eine Abstimmung anzufechten', timelock: 'Wartezeit, bevor ein Beschluss gilt', veto: 'Veto der Wächter', disputes: 'Schlichter',
   },
   measure: {
     repeal: (title) => `„${title}“ endet und bindet niemanden mehr.`, grant: (person, role) => `${person} bekommt ein Amt: ${role}.`, recall: (person, role) => `${person} verliert ein Amt: ${role}.`,
-    expelMember: (person) => `${person} ist nicht mehr Mitglied.`, register: (party) => `${party} kommt ins Verzeichnis.`, ally: (party) => `${party} wird verbündet.`, expelParty: (party) => `${party} verliert den Platz im Verzeichnis.`,
+    expelMember: (person) => `${person} ist nicht mehr Mitglied.`, register: (party) => `${party} kommt ins Verzeichnis.`, ally: (party) => `${party} wird zum Verbündeten.`, expelParty: (party) => `${party} wird ausgeschlossen.`,
     barrier: (until) => `Bis ${until} hält eine Sperre Material in den Händen der Gemeinschaft.`, lift: 'Eine Sperre wird aufgehoben.', rally: (place, until) => `Alle werden gerufen: ${place}, bis ${until}.`,
-    ratifySuspension: (protocol, until) => `Eine Bestimmung von „${protocol}“ bleibt bis ${until} ausgesetzt.`, ratifyEmergency: 'Was in der Not beschlossen wurde, bleibt in Kraft.',
+    ratifySuspension: (protocol, until) => `Eine Bestimmung von „${protocol}“ bleibt bis ${until} ausgesetzt.`, ratifyEmergency: 'Was in der Notsitzung beschlossen wurde, bleibt in Kraft.',
     ends: (day) => `Es endet von selbst am ${day}.`,
   },
 };
@@ -66,7 +66,7 @@ export const decisions: Words['decisions'] = {
   proposing: {
     title: 'Titel',
     headline: ['Worüber sollen', 'wir abstimmen?'],
-    membersOnly: 'Vorschläge machen Mitglieder. Melden Sie sich an, wenn Sie eines sind.',
+    membersOnly: 'Nur Mitglieder können Vorschläge machen. Melden Sie sich an, wenn Sie Mitglied sind.',
     why: 'Was und warum?',
     whyHint: 'Ein oder zwei Sätze genügen. Alle lesen sie vor der Abstimmung.',
     materials: 'Soll Material bei uns bleiben?',
@@ -90,7 +90,7 @@ export const decisions: Words['decisions'] = {
       role: { 'certified-keeper': 'Wer darf es übernehmen?', 'two-person': 'Wer muss es bestätigen?' },
       somebody: (role) => role,
       longest: 'Wie viele Tage höchstens?',
-      every: 'Alle wie viele Tage?',
+      every: 'Im Abstand von wie vielen Tagen?',
       report: 'Was ist zu berichten?',
       another: 'Noch eine Regel',
       rest: 'Selteneres wie Mengengrenzen und Anteile schlägt man über die Schnittstelle (API) vor.',
@@ -133,7 +133,7 @@ export const decisions: Words['decisions'] = {
     headline: ['Wer', 'für Sie abstimmt'],
     link: 'Jemand anderen für sich abstimmen lassen',
     nobody: 'Niemand. Sie stimmen selbst ab.',
-    membersOnly: 'Mitglieder können jemanden für sich abstimmen lassen. Melden Sie sich an, wenn Sie eines sind.',
+    membersOnly: 'Mitglieder können jemanden für sich abstimmen lassen. Melden Sie sich an, wenn Sie Mitglied sind.',
     off: 'Die Regeln der Gemeinschaft erlauben es nicht.',
     give: 'Jemanden für sich abstimmen lassen',
     search: 'Ein Mitglied finden',
@@ -180,8 +180,8 @@ export const decisions: Words['decisions'] = {
   state: {
     draft: 'Entwurf', submitted: 'Wartet auf die Verwaltung', inadmissible: 'Nicht zugelassen', deliberation: 'Im Gespräch', frozen: 'Abstimmung angesetzt', voting: 'Abstimmung läuft', 'polls-closed': 'Wird ausgezählt',
     canvass: 'Wird ausgezählt', 'voting-closed': 'Wird ausgezählt', unsealing: 'Stimmzettel werden geöffnet', passed: 'Angenommen', failed: 'Abgelehnt', contestable: 'Angenommen, noch anfechtbar', timelocked: 'Angenommen, in der Wartezeit',
-    vetoed: 'Von Wächtern angehalten', 'override-voting': 'Abstimmung über ein Veto', 'needs-rebase': 'Braucht einen neuen Text', enacted: 'In Kraft', 'enactment-failed': 'Angenommen, aber nicht ausführbar',
-    'veto-upheld': 'Endgültig angehalten', annulled: 'Aufgehoben', expired: 'Abgelaufen', superseded: 'Überholt', lapsed: 'Verfallen', withdrawn: 'Zurückgezogen',
+    vetoed: 'Von Wächtern gestoppt', 'override-voting': 'Abstimmung über ein Veto', 'needs-rebase': 'Braucht einen neuen Text', enacted: 'In Kraft', 'enactment-failed': 'Angenommen, aber nicht ausführbar',
+    'veto-upheld': 'Endgültig gestoppt', annulled: 'Aufgehoben', expired: 'Abgelaufen', superseded: 'Überholt', lapsed: 'Verfallen', withdrawn: 'Zurückgezogen',
   },
   outcome: { passed: 'Angenommen.', NoQuorum: 'Es haben zu wenige abgestimmt.', NotApproved: 'Abgelehnt.', Tied: 'Stimmengleichheit: Es ändert sich nichts.', Unopened: 'Die Stimmzettel konnten nicht geöffnet werden.' },
   elected: { ranked: (title) => `„${title}“ wurde gewählt: Es ist mehr Menschen lieber als jede andere Möglichkeit.`, approval: (title) => `„${title}“ wurde gewählt: Damit können die meisten leben.` },
@@ -207,8 +207,8 @@ export const decisions: Words['decisions'] = {
   needsScript: 'Dieser Stimmzettel wird in Ihrem Browser verschlüsselt, bevor er abgeschickt wird. Dafür braucht es Skripte, HTTPS und einen Browser aus den letzten zwei Jahren. Sonst geht es mit der Befehlszeile: biolithic ballot.',
   whyNot: {
     'no-member': 'Hierüber stimmen Mitglieder ab.', 'too-late-a-member': 'Sie sind beigetreten, als diese Abstimmung schon angesetzt war. Bei allem, was danach kommt, stimmen Sie mit.', 'struck-off': 'Nach einem Einspruch stehen Sie bei dieser Abstimmung nicht im Wählerverzeichnis.',
-    'no-vote-yet': '', 'on-paper': 'Sie haben auf Papier abgestimmt.', 'not-present': 'Hierüber stimmt nur ab, wer anwesend ist.', provisional: 'Ihre Stimme wartet, bis entschieden ist, ob Sie abstimmen dürfen.',
-    'claim-rejected': 'Ihre Stimme zählte nicht: Sie standen nicht im Wählerverzeichnis.', 'claim-undecided': 'Ihre Stimme zählte nicht: Niemand hat rechtzeitig über Ihren Platz entschieden.', counts: '', spoiled: 'Ihr Stimmzettel war nicht lesbar.', 'no-ballot': '',
+    'no-vote-yet': '', 'on-paper': 'Sie haben auf Papier abgestimmt.', 'not-present': 'Hierüber stimmt nur ab, wer anwesend ist.', provisional: 'Ihre Stimme wird zurückgestellt, bis entschieden ist, ob Sie abstimmen dürfen.',
+    'claim-rejected': 'Ihre Stimme zählte nicht: Sie standen nicht im Wählerverzeichnis.', 'claim-undecided': 'Ihre Stimme zählte nicht: Niemand hat rechtzeitig über Ihr Stimmrecht entschieden.', counts: '', spoiled: 'Ihr Stimmzettel war nicht lesbar.', 'no-ballot': '',
   },
 
   stands: 'Wie es steht',
@@ -218,13 +218,13 @@ export const decisions: Words['decisions'] = {
   markedNew: (title) => `Die markierten Wörter sind neu. Der Rest ist „${title}“ und gilt schon.`,
   ifPasses: 'Wird das angenommen,',
   nobodyGets: (materials) => `bekommt niemand von außen etwas davon: ${materials}.`,
-  nothingElse: 'Diese Worte werden zum Wort der Gemeinschaft. Keine Regel ändert sich.',
-  next: 'Bisher, und was kommt',
+  nothingElse: 'Die Gemeinschaft macht sich diese Erklärung zu eigen. Keine Regel ändert sich.',
+  next: 'Ablauf',
   marks: { proposed: 'Vorgeschlagen', opened: 'Abstimmung begann', closed: 'Abstimmung endete' },
   step: {
     proposed: (name) => `${name} hat es vorgeschlagen.`, talked: 'Man kann darüber sprechen und es ändern, bis die Verwaltung es zur Abstimmung bringt.', admission: 'Jemand aus der Verwaltung sieht es an. Danach können es alle lesen.',
     opened: (roll) => `Die Abstimmung begann für ${roll} Mitglieder.`, opens: 'Die Abstimmung beginnt.', swing: 'Wendet sich das Ergebnis danach noch, bleibt die Abstimmung länger offen.', closes: 'Die Abstimmung endet, und alle sehen das Ergebnis.',
-    closed: 'Die Abstimmung endete.', dispute: 'Bis dahin kann die Abstimmung angefochten werden.', guardians: 'Bis dahin können Wächter es anhalten.', waits: 'Dann tritt es in Kraft.', force: 'Ist es angenommen, gilt es von da an.', ended: 'Es endet von selbst.',
+    closed: 'Die Abstimmung endete.', dispute: 'Bis dahin kann die Abstimmung angefochten werden.', guardians: 'Bis dahin können Wächter es stoppen.', waits: 'Dann tritt es in Kraft.', force: 'Ist es angenommen, gilt es von da an.', ended: 'Es endet von selbst.',
   },
   comments: 'Kommentare', noComments: 'Noch hat niemand etwas gesagt.', comment: 'Ihr Kommentar', send: 'Kommentieren', answer: 'Antworten', hidden: 'Dieser Kommentar wurde verborgen.', withdrawn: 'Dieser Kommentar wurde zurückgezogen.', moreComments: 'Weitere Kommentare',
   admit: 'Für alle lesbar machen', admitHint: 'Sie haben diesen Text gelesen. Für die Verwaltung sagen Sie damit, dass man darüber sprechen und abstimmen kann, nicht, ob er gut ist.',
@@ -234,11 +234,11 @@ export const decisions: Words['decisions'] = {
 
   receipt: {
     title: 'Ihre Stimme zählt', youSaid: (choice) => `Sie haben so gestimmt: ${choice}.`, secret: 'Niemand sonst kann sehen, wie Sie gestimmt haben.', ballotOn: (title) => `Eine Stimme zu „${title}“`,
-    cast: 'Abgegeben', entry: 'Eintrag', proof: 'Nachweis', entryOf: (n) => `${n} des Protokolls`, save: 'Quittung speichern', proves: 'Sie beweist, dass Sie abgestimmt haben, und niemandem, wie.',
+    cast: 'Abgegeben', entry: 'Eintrag', proof: 'Nachweis', entryOf: (n) => `${n} des Protokolls`, save: 'Quittung speichern', proves: 'Sie beweist, dass Sie abgestimmt haben, verrät aber nicht, wie.',
     change: (until) => `Ändern können Sie Ihre Stimme bis ${until}.`, changeLink: 'Stimme ändern', next: 'Wie es weitergeht', none: 'Hier gibt es keine Stimme von Ihnen.',
     check: {
       title: 'Eine Quittung prüfen', headline: ['Ist diese', 'Quittung echt?'], paste: 'Quittung einfügen', pasteHint: 'Ganz, von der ersten Klammer bis zur letzten.', choose: 'Oder die gespeicherte Datei wählen', act: 'Prüfen',
-      holds: ['Diese Quittung', 'ist echt.'], isChanged: ['Das Protokoll', 'ist nicht mehr, was es war.'], notOurs: ['Das ist', 'keine Quittung von uns.'], unsure: ['Wir können nicht sagen,', 'ob diese Quittung von uns ist.'], unreadable: ['Das ist', 'keine Quittung.'],
+      holds: ['Diese Quittung', 'ist echt.'], isChanged: ['Das Protokoll', 'wurde verändert.'], notOurs: ['Das ist', 'keine Quittung von uns.'], unsure: ['Wir können nicht sagen,', 'ob diese Quittung von uns ist.'], unreadable: ['Das ist', 'keine Quittung.'],
       tryAgain: 'Vielleicht fehlt etwas. Kopieren Sie noch einmal alles, oder wählen Sie die Datei.',
       signature: 'Unterschrift', ours: 'Unsere Gemeinschaft hat sie unterschrieben.', 'not-valid': 'Die Unterschrift passt nicht. Jemand hat die Quittung verändert oder erfunden.',
       'with-another-key': 'Sie ist mit einem anderen Schlüssel unterschrieben, als wir ihn heute haben. Vergleichen Sie sie mit der Quittung von jemand anderem aus dieser Zeit: Sind die Schlüssel gleich, war sie von uns.', foreign: 'Sie ist nicht mit unserem Schlüssel unterschrieben, und unser Protokoll passt nicht dazu.', elsewhere: 'Es geht um das Protokoll einer anderen Gemeinschaft.',
@@ -249,7 +249,7 @@ export const decisions: Words['decisions'] = {
   },
 
   count: {
-    title: 'Die Auszählung prüfen', right: ['Wir haben noch einmal gezählt:', 'Es stimmt.'], wrong: ['Wir haben noch einmal gezählt:', 'Es ist nicht, was verkündet wurde.'], told: ['So wurde', 'ausgezählt.'],
+    title: 'Die Auszählung prüfen', right: ['Wir haben noch einmal gezählt:', 'Es stimmt.'], wrong: ['Wir haben noch einmal gezählt:', 'Das Ergebnis weicht vom verkündeten ab.'], told: ['So wurde', 'ausgezählt.'],
     how: 'Gerade eben, allein aus dem Protokoll: aus jedem Stimmzettel, wie er abgegeben wurde.', notYet: ['Ausgezählt wird,', 'wenn die Abstimmung endet.'], membersOnly: 'Mitglieder können hier noch einmal zählen lassen.',
     steps: 'Schritt für Schritt', roll: 'Wer abstimmen konnte', cast: 'Was abgegeben wurde', takes: 'Was es braucht', result: 'Was dabei herauskam', figures: 'Die Zahlen', what: 'Stimmen', announced: 'Verkündet', again: 'Jetzt',
     members: 'Stimmberechtigt', marked: 'Haben gewählt', onRoll: (n) => `${n} Mitglieder standen im Wählerverzeichnis, als die Abstimmung angesetzt wurde.`,
@@ -269,7 +269,7 @@ export const decisions: Words['decisions'] = {
     each: (share, isStrict) => `Gewählt werden kann nur, was ${isStrict ? 'mehr als' : 'mindestens'} ${share} lieber ist, als dass alles bleibt, wie es ist.`,
     floor: (least, yes) => (yes === undefined ? `Mindestens ${least} Mitglieder müssen dafür sein.` : `Mindestens ${least} Mitglieder mussten mit Ja stimmen: Es waren ${yes}.`),
     pairs: 'Paarweise', pairsHow: 'Wie viele das eine über das andere stellen.', firstOnes: (n) => `Gezeigt sind nur die ersten ${n}.`,
-    circle: 'Die Vorlieben gehen hier im Kreis. Dann entscheiden die, die von den meisten geteilt werden (Methode von Schulze).',
+    circle: 'Die Paarvergleiche ergeben keine eindeutige Reihenfolge. Deshalb entscheiden die stärksten Mehrheiten (Schulze-Methode).',
     leftOut: (n) => `${n} ${count(n, 'Stimmzettel wurde', 'Stimmzettel wurden')} als unlesbar ausgelassen, obwohl ${count(n, 'er', 'sie')} lesbar ${count(n, 'ist', 'sind')}.`,
     elsewhere: 'Selbst nachzählen', elsewhereHow: 'Wer eine Kopie des Protokolls hat, kann ohne uns zählen und findet dieselben Fingerabdrücke:', ballots: 'Alle Stimmzettel', certificate: 'Was verkündet wurde',
   },
@@ -277,7 +277,7 @@ export const decisions: Words['decisions'] = {
   protocols: {
     title: 'Was gilt', headline: (n) => (n === 0 ? ['Noch gilt nichts.', ''] : n === 1 ? ['Ein Protokoll', 'gilt.'] : [`${first(spelled(n))} Protokolle`, 'gelten.']),
     none: 'Ein Protokoll ist eine Regel, die der Dienst bei jeder Bewegung von Material durchsetzt. Jedes Mitglied kann eines vorschlagen.', since: (day) => `Gilt seit ${day}`, until: (day) => `bis ${day}`,
-    says: 'Was es sagt', suspended: (clause, until) => `Ausgesetzt bis ${until}: ${clause}`, vote: 'Die Abstimmung darüber', how: 'Wie abgestimmt wurde', history: 'Frühere Fassungen', end: 'Es endet von selbst', gone: 'Das gilt nicht mehr.',
+    says: 'Inhalt', suspended: (clause, until) => `Ausgesetzt bis ${until}: ${clause}`, vote: 'Die Abstimmung darüber', how: 'Wie abgestimmt wurde', history: 'Frühere Fassungen', end: 'Es endet von selbst', gone: 'Das gilt nicht mehr.',
     resolutions: 'Was wir sonst vereinbart haben',
   },
 };

@@ -16,14 +16,14 @@ export const frame: Words['frame'] = {
   me: 'Meine Seite',
   now: 'Jetzt',
   live: (entry) => `live, Eintrag ${entry}`,
-  readPast: 'Früheres lesen',
+  readPast: 'Früheren Stand ansehen',
   anyMoment: 'Oder einen anderen Zeitpunkt',
   read: 'Lesen',
   close: 'Schließen',
   reading: 'Sie lesen den Stand vom',
   before: (title) => `Davor: ${title}`,
   after: (title) => `Danach: ${title}`,
-  backToNow: 'Zurück zu jetzt',
+  backToNow: 'Zum aktuellen Stand',
   news: (n) => `Neu: ${n}. Anzeigen`,
   layer: { community: 'Menschen', governance: 'Abstimmungen', custody: 'Material', defence: 'Schutz' },
 };
@@ -72,17 +72,17 @@ export const faults: Words['faults'] = {
   isLength: 'Das ist zu kurz oder zu lang.',
   hazardIsMarked: 'Dieser Schlüssel steht für gefährlichen Abfall. Ergänzen Sie das *, oder wählen Sie den Schlüssel der ungefährlichen Art.',
   maxLength: 'Das ist zu lang.',
-  matches: 'Das ist nicht so geschrieben, wie es sein muss.',
+  matches: 'Das Format stimmt nicht.',
   isIn: 'Wählen Sie eines davon.',
   ticked: 'Kreuzen Sie mindestens eines an.',
   isDay: 'Wählen Sie einen Tag.',
-  ofClauses: 'Worte allein haben keinen letzten Tag. Kreuzen Sie oben Material an, oder lassen Sie das leer.',
+  ofClauses: 'Nur Regeln lassen sich befristen. Kreuzen Sie oben Material an, oder lassen Sie das leer.',
   isEmail: 'Schreiben Sie sie so: name@example.org.',
   other: 'Das stimmt noch nicht.',
 };
 
 export const readable: Words['readable'] = {
-  data: 'Wie der Dienst es führt',
+  data: 'Gespeicherte Daten',
   from: (entry) => `Stand von Eintrag ${entry} des Protokolls.`,
   nothing: 'Hier ist noch nichts.',
   next: 'Weiter',
@@ -94,6 +94,6 @@ export const readable: Words['readable'] = {
 
 export const example: Words['example'] = {
   title: 'Das ist ein Beispiel.',
-  be: 'Nichts hier gehört jemandem. Seien Sie eine dieser Personen, und probieren Sie alles aus:',
+  be: 'Alles hier ist erfunden. Wählen Sie eine Person und probieren Sie alles aus:',
   parts: { steward: 'Verwaltung', member: 'Mitglied', keeper: 'Lager', outsider: 'von außen', visitor: 'Gast' },
 };

@@ -17,7 +17,7 @@ export const materials: Words['materials'] = {
     has: { us: () => 'Wir haben ', you: () => 'Ihr Eigentum, bei Ihnen oder Ihnen angeboten: ' },
     holds: { us: () => 'Wir alle verwahren ', you: () => 'Sie verwahren ', other: (name) => `${name} verwahrt ` },
     owns: { us: () => 'Uns allen gehören ', you: () => 'Ihnen gehören ', other: (name) => `${name} besitzt ` },
-    weighed: (who, sum, lots, others) => [who, strong(sum), ` in ${lots}${others === undefined ? '' : `, dazu ${others}, die niemand wiegt`}.`],
+    weighed: (who, sum, lots, others) => [who, strong(sum), ` in ${lots}${others === undefined ? '' : `, dazu ${others} ohne Gewichtsangabe`}.`],
     unweighed: (who, lots, stuff) => [who, strong(stuff === undefined ? lots : `${lots} ${stuff}`), '.'],
     found: (search) => `Nur was zu „${search}“ passt.`,
     none: 'Nichts passt dazu.',
@@ -111,7 +111,7 @@ export const materials: Words['materials'] = {
   label: {
     title: 'Etikett',
     code: 'Code, der diese Seite öffnet',
-    print: 'Drucken Sie diese Seite: Es kommt nur das Etikett heraus.',
+    print: 'Drucken Sie diese Seite: Gedruckt wird nur das Etikett.',
   },
 
   changed: {
@@ -141,13 +141,13 @@ export const materials: Words['materials'] = {
 
   confirm: {
     title: 'Können Sie das bestätigen?',
-    text: (from, to) => `${from} will es weitergeben, Empfang: ${to}. Niemand gibt das allein weiter, deshalb muss es sich vorher jemand anderes ansehen.`,
+    text: (from, to) => `${from} will es weitergeben, Empfänger: ${to}. Niemand gibt das allein weiter, deshalb muss es sich vorher jemand anderes ansehen.`,
     act: 'Bestätigen',
   },
 
   offered: {
     title: 'Angeboten',
-    text: (from, to, since) => `Angebot von ${from} am ${since}, Empfang: ${to}.`,
+    text: (from, to, since) => `Angebot von ${from} am ${since}, Empfänger: ${to}.`,
     confirmed: (who) => `Bestätigt von ${who}.`,
     withdraw: 'Angebot zurücknehmen',
   },
@@ -234,7 +234,7 @@ export const materials: Words['materials'] = {
     title: 'Anfragen',
     waiting: (n) => [strong(n === 1 ? 'Eine Anfrage' : `${n} Anfragen`), ` ${count(n, 'wartet', 'warten')} auf Ihre Antwort.`],
     open: (n, who) =>
-      n === 0 ? [who === undefined ? 'Niemand wartet auf eine Antwort.' : `${who} wartet auf keine Antwort.`] : [strong(n === 1 ? 'Eine Anfrage' : `${n} Anfragen`), ` ${who === undefined ? '' : `von ${who} `}${count(n, 'wartet', 'warten')} auf Antwort.`],
+      n === 0 ? [who === undefined ? 'Niemand wartet auf eine Antwort.' : `${who} hat keine offenen Anfragen.`] : [strong(n === 1 ? 'Eine Anfrage' : `${n} Anfragen`), ` ${who === undefined ? '' : `von ${who} `}${count(n, 'wartet', 'warten')} auf Antwort.`],
     closed: 'Wer wonach gefragt hat, sehen nur Mitglieder und wer selbst gefragt hat.',
     none: 'Noch hat niemand nach etwas gefragt. Wer mit uns zu tun hat, fragt auf der Seite eines Postens danach.',
     ownNone: 'Sie haben noch nach nichts gefragt. Scannen Sie das Etikett an dem, was Sie brauchen, oder öffnen Sie die Adresse, die Ihnen jemand geschickt hat.',
@@ -254,9 +254,9 @@ export const materials: Words['materials'] = {
     noMaterial: 'Im Katalog steht noch kein Material.',
     newMaterial: 'Ein Material in den Katalog aufnehmen',
     us: 'Wir alle', me: 'Ich',
-    material: 'Material', choose: 'Material wählen', amount: 'Wie viel?', unit: 'In', provenance: 'Woher kommt es?', provenanceHint: 'Alter Hafen, Haussammlung …',
+    material: 'Material', choose: 'Material wählen', amount: 'Wie viel?', unit: 'Einheit', provenance: 'Woher kommt es?', provenanceHint: 'Alter Hafen, Haussammlung …',
     custodian: 'Wer hat es?', location: 'Wo ist es?', locationHint: 'Schuppen 2, Osthof …', owner: 'Wem gehört es?',
-    act: 'Aufnehmen', next: 'Es bekommt dann ein Etikett. Etwas Neues?',
+    act: 'Aufnehmen', next: 'Es bekommt dann ein Etikett. Fehlt das Material in der Liste?',
     name: 'Wie heißt es?', wasteCode: 'Abfallschlüssel, wenn es Abfall ist', wasteCodeHint: 'Sechs Ziffern des europäischen Abfallverzeichnisses, etwa 15 01 07 für Glasverpackungen.', enter: 'Aufnehmen',
   },
   catalogue: {

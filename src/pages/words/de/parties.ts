@@ -11,7 +11,7 @@ export const parties: Words['parties'] = {
   own: 'Unsere Anlagen',
   carrier: 'Befördert Material',
   expelled: 'Durch Abstimmung ausgeschlossen',
-  nobodyActs: 'Niemand handelt dafür',
+  nobodyActs: 'Ohne Vertretung',
   act: (names, n) => `Dafür ${count(n, 'handelt', 'handeln')} ${names}`,
 
   add: 'Eintragen',
@@ -35,7 +35,7 @@ export const parties: Words['parties'] = {
   scopes: { requests: 'Um Material bitten', transfers: 'Material übernehmen und übergeben' },
   howLong: 'Für wie lange?',
   terms: [(day) => `Drei Monate, bis ${day}`, (day) => `Ein Jahr, bis ${day}`, (day) => `Drei Jahre, bis ${day}`],
-  invite: 'Einladung machen',
+  invite: 'Einladung erstellen',
   another: 'Jemand anderen einladen',
   invited: 'Offene Einladungen',
   showAgain: 'Link noch einmal zeigen',
@@ -47,14 +47,14 @@ export const parties: Words['parties'] = {
   holdsNothing: 'Nichts.',
   lots: 'Jeden Posten ansehen',
   asked: 'Worum gebeten wurde',
-  askedNothing: 'Noch um nichts.',
+  askedNothing: 'Bisher keine Anfragen.',
   askedRefused: 'Alles wurde durch eine Regel abgelehnt.',
   allAsked: 'Alles ansehen, auch was abgelehnt wurde',
 
   link: {
     title: (party) => ['Laden Sie jemanden ein,', `für ${party} zu handeln.`],
     subject: (party, name) => `Für ${party} handeln bei ${name}`,
-    oneUse: (day) => `Damit kommt eine Person herein, einmal, bis ${day}. Sie kann sofort handeln.`,
+    oneUse: (day) => `Der Link gilt für eine Person, bis ${day}. Sie kann sofort handeln.`,
     back: (party) => `Zurück zu ${party}`,
   },
 };

@@ -46,7 +46,7 @@ export const sessions: Words['sessions'] = {
   calling: {
     headline: { ordinary: ['Eine Sitzung', 'einberufen'], emergency: ['Eine Notsitzung', 'einberufen'] },
     toEmergency: 'Es kann nicht warten? Eine Notsitzung einberufen',
-    toOrdinary: 'Lieber eine gewöhnliche Sitzung einberufen',
+    toOrdinary: 'Lieber eine ordentliche Sitzung einberufen',
     notYours: { ordinary: 'Sitzungen beruft die Verwaltung ein.', emergency: (roles) => (roles === '' ? 'Die Regeln der Gemeinschaft kennen keine Notsitzungen.' : `Notsitzungen beruft nur ein, wer dieses Amt hat: ${roles}.`) },
     title: 'Wie heißt sie?',
     when: 'Wann beginnt sie?',
@@ -59,7 +59,7 @@ export const sessions: Words['sessions'] = {
     proposalsHint: 'Jeder ist dort verlinkt, mit seinem Stand.',
     urgent: 'Worüber wird entschieden?',
     urgentHint: 'Über Sperren, Aufrufe und Protokolle, die von selbst enden. Anderes kann eine Notsitzung nicht entscheiden.',
-    noneUrgent: 'Es gibt keinen Vorschlag, über den eine Notsitzung entscheiden könnte: eine Sperre, einen Aufruf oder ein Protokoll, das von selbst endet. Er muss zuerst gemacht und zugelassen werden.',
+    noneUrgent: 'Es gibt keinen Vorschlag, über den eine Notsitzung entscheiden könnte: eine Sperre, einen Aufruf oder ein Protokoll, das von selbst endet. Er muss zuerst eingereicht und zugelassen werden.',
     items: 'Worüber wird noch gesprochen?',
     itemsHint: 'Jeder Punkt in einer eigenen Zeile.',
     rules: 'Was die Regeln sagen',
@@ -67,7 +67,7 @@ export const sessions: Words['sessions'] = {
     emergency: {
       notice: (time) => (time === 'keine Zeit' ? 'Die Sitzung kann sofort beginnen.' : `Zwischen Einberufung und Sitzung liegen mindestens ${time}.`),
       voters: (share, time) => `Es stimmt nur ab, wer da ist, und es müssen mindestens ${share} aller Mitglieder da sein. Jede Abstimmung dauert ${time}.`,
-      effect: (time) => `Was angenommen wird, gilt sofort, aber höchstens ${time}, wenn keine gewöhnliche Abstimmung es bestätigt.`,
+      effect: (time) => `Was angenommen wird, gilt sofort, aber höchstens ${time}, wenn keine ordentliche Abstimmung es bestätigt.`,
       fixed: 'Die Tagesordnung lässt sich nach der Einberufung nicht mehr ändern.',
       every: (time) => `Zwischen zwei Notsitzungen liegen mindestens ${time}.`,
     },

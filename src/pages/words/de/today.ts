@@ -26,8 +26,8 @@ const situation: Words['today']['situation'] = {
   },
   endsIfItFails: (it, title, left) => ['Scheitert sie, ', it(`endet „${title}“ in ${within(left)}`, 'strong'), '.'],
   endsUnlessRatified: (it, title, left) => [it(`„${title}“ endet in ${within(left)}`, 'strong'), ', wenn keine Abstimmung es bestätigt.'],
-  witnesses: (report, missing, facility) => [`Damit die `, report('Sabotage'), ` bei ${facility} bestätigt ist, `, count(missing, 'fehlt noch ', 'fehlen noch '), strong(`${spelled(missing, 'ein Zeugnis')}${missing === 1 ? '' : ' Zeugnisse'}`), '.'],
-  reports: (reports, n) => [reports(`${first(spelled(n))} Meldungen von Sabotage`, 'strong'), ' warten auf Zeugnisse.'],
+  witnesses: (report, missing, facility) => [`Damit die `, report('Sabotage'), ` bei ${facility} bestätigt ist, `, count(missing, 'fehlt noch ', 'fehlen noch '), strong(`${spelled(missing, 'eine Zeugenaussage')}${missing === 1 ? '' : ' Zeugenaussagen'}`), '.'],
+  reports: (reports, n) => [reports(`${first(spelled(n))} Meldungen von Sabotage`, 'strong'), ' warten auf Zeugenaussagen.'],
   refused: (refusals, n, times, since) => [since === 'emergency' ? 'Seitdem haben Auswärtige ' : 'In den letzten sieben Tagen haben Auswärtige ', refusals(n === 1 ? 'einmal' : `${times}-mal`, 'strong'), ' nach Material gefragt, das hier bleibt, und nichts davon bekommen.'],
   nothing: 'Gerade wird über nichts abgestimmt.',
 };
@@ -38,11 +38,11 @@ const waits: Words['today']['waits'] = {
   offers: { title: (lot, from, to) => `${first(lot)} von ${from}${to === undefined ? '' : `, für ${to}`}`, act: 'Annehmen oder ablehnen' },
   disputes: { title: (title) => `Der Streit um „${title}“`, act: 'Den Fall lesen' },
   keys: { title: (title) => `Ihr Schlüssel für „${title}“`, act: 'Sehen, was zu tun ist' },
-  suspensions: { title: (name, isMoved) => (isMoved ? `Soll ${name} ausgesetzt werden?` : `${name} wehrt sich gegen die Aussetzung`), act: 'Lesen und entscheiden' },
-  sabotage: { title: (facility, missing) => `Sabotage bei ${facility}: ${count(missing, 'ein Zeugnis fehlt', `${spelled(missing)} Zeugnisse fehlen`)} noch`, act: 'Haben Sie etwas gesehen?' },
+  suspensions: { title: (name, isMoved) => (isMoved ? `Soll die Mitgliedschaft von ${name} ausgesetzt werden?` : `${name} wehrt sich gegen die Aussetzung`), act: 'Lesen und entscheiden' },
+  sabotage: { title: (facility, missing) => `Sabotage bei ${facility}: ${count(missing, 'eine Zeugenaussage fehlt', `${spelled(missing)} Zeugenaussagen fehlen`)} noch`, act: 'Haben Sie etwas gesehen?' },
   requests: { title: (party, lot) => `${party} fragt nach: ${lot}`, act: 'Antworten' },
   overdue: { title: (lot, holder) => `${first(lot)} sollte nicht mehr bei ${holder} sein`, act: 'Den Posten ansehen' },
-  reports: { title: (party) => (party === undefined ? 'Ein Bericht, den Sie schulden' : `Ein Bericht, den ${party} schuldet`), act: 'Sehen, was fällig ist' },
+  reports: { title: (party) => (party === undefined ? 'Ihr Bericht ist fällig' : `Ein Bericht von ${party} ist fällig`), act: 'Sehen, was fällig ist' },
   batches: { title: (batch, station) => `Stimmzettel zu zählen: ${batch}, ${station}`, act: 'Zählen' },
   amendments: { title: (title) => `Eine Änderung an Ihrem Vorschlag „${title}“`, act: 'Lesen und antworten' },
   rebases: { title: (title) => `„${title}“ braucht einen neuen Text`, act: 'Neu schreiben' },
@@ -54,7 +54,7 @@ const waits: Words['today']['waits'] = {
   objections: { title: 'Ein Einspruch gegen ein Stimmregister', act: 'Entscheiden' },
   appeals: { title: 'Jemand wehrt sich dagegen, dass ein Kommentar verborgen ist', act: 'Entscheiden' },
   stations: { title: (name) => `Ein Wahllokal: ${name}`, act: 'Bestätigen' },
-  relinkings: { title: (name) => `${name} möchte herein`, act: 'Erkennen Sie die Person?' },
+  relinkings: { title: (name) => `${name} bittet um Zugang`, act: 'Erkennen Sie die Person?' },
   strikings: { title: (name) => `Ist ${name} nicht mehr da?`, act: 'Bestätigen' },
   imports: { title: (n) => (n === 0 ? 'Ein Register mit Änderungen' : `Ein Register mit ${n} ${count(n, 'Person', 'Personen')}`), act: 'Prüfen' },
   sessions: { title: (title, place) => `${title}, ${place}`, act: 'Tagesordnung ansehen' },
@@ -65,7 +65,7 @@ const waits: Words['today']['waits'] = {
 
 const greetings: Words['today']['greetings'] = {
   votes: (name, n) => [`${name}, `, strong(`${spelled(n)} ${count(n, 'Abstimmung', 'Abstimmungen')}`), ` ${count(n, 'wartet', 'warten')} auf Sie.`],
-  things: (name, n) => [`${name}, `, strong(count(n, 'eines', `${spelled(n)} Dinge`)), ` ${count(n, 'wartet', 'warten')} auf Sie.`],
+  things: (name, n) => [`${name}, `, strong(count(n, 'eine Sache', `${spelled(n)} Dinge`)), ` ${count(n, 'wartet', 'warten')} auf Sie.`],
 };
 
 const decided: Words['today']['decided'] = {
@@ -89,7 +89,7 @@ const runsOut: Words['today']['runsOut'] = {
   'canvass-ends': (it, title) => ['Die Stimmzettel sind gezählt: ', it(`„${title}“`)],
   'unsealing-ends': (it, title) => ['Die versiegelten Stimmen werden geöffnet: ', it(`„${title}“`)],
   'contest-ends': (it, title) => ['Niemand kann es mehr anfechten: ', it(`„${title}“`)],
-  'veto-ends': (it, title) => ['Niemand kann es mehr anhalten: ', it(`„${title}“`)],
+  'veto-ends': (it, title) => ['Niemand kann es mehr stoppen: ', it(`„${title}“`)],
   'timelock-ends': (it, title) => [it(`„${title}“`), ' tritt in Kraft'],
   'protocol-ends': (it, title) => [it(`„${title}“`), ' endet, wenn keine Abstimmung es erneuert'],
   'barrier-ends': (it, title) => ['Die Sperre fällt: ', it(`„${title}“`)],
@@ -112,7 +112,7 @@ export const today: Words['today'] = {
   otherVotes: 'Weitere Abstimmungen',
   noVotes: 'Gerade läuft keine Abstimmung',
   invite: 'Andere einladen',
-  noVotesYet: 'Hier steht, worüber abgestimmt wird, und wie es steht. Vorschlagen können alle Mitglieder etwas.',
+  noVotesYet: 'Hier steht, worüber abgestimmt wird, und wie es steht. Jedes Mitglied kann etwas vorschlagen.',
   propose: 'Etwas vorschlagen',
   clocks: 'Was als Nächstes endet',
   backup: {
@@ -136,7 +136,7 @@ export const today: Words['today'] = {
   appliedNext: 'Jemand aus der Verwaltung nimmt Sie auf. Dann sehen Sie, was Mitglieder sehen, und stimmen über alles Neue mit ab.',
   nothingWaits: (parties) => ['Auf ', strong(parties), ' wartet nichts.'],
   asked: (parties) => `Wonach ${parties} gefragt hat`,
-  notAsked: 'Noch nach nichts.',
+  notAsked: 'Bisher keine Anfragen.',
   answers: {
     open: (holder) => `Wartet auf Antwort von ${holder}`, offered: (holder) => `Angeboten von ${holder}`, met: () => 'Übergeben', declined: (holder) => `Abgelehnt von ${holder}`,
     withdrawn: () => 'Zurückgezogen', lapsed: () => 'Verfallen',
@@ -146,9 +146,9 @@ export const today: Words['today'] = {
   nothingRefused: 'Keine Anfrage wurde abgewiesen.',
   allRefusals: 'Alle abgewiesenen Anfragen',
   notYet: 'Hier gibt es noch keine Gemeinschaft',
-  notYetNext: 'Jemand fängt sie an und lädt zwei andere ein. Sie beginnt, wenn alle drei ihrer Satzung zustimmen.',
+  notYetNext: 'Jemand gründet sie und lädt zwei andere ein. Sie beginnt, wenn alle drei ihrer Satzung zustimmen.',
   notYetThen: 'Hier gab es noch keine Gemeinschaft.',
-  found: 'Eine Gemeinschaft anfangen',
+  found: 'Eine Gemeinschaft gründen',
   lately: 'So gingen die letzten Abstimmungen aus',
   allDecisions: 'Alle Beschlüsse',
   gate: 'Am Tor abgewiesen',

@@ -59,15 +59,15 @@ export const people = {
 
 export const refused = {
   title: (status: number): string => (status === 404 ? 'There is nothing here' : status >= 500 ? 'That did not work' : 'That is not possible'),
-  nothingHere: 'The address may be mistyped, or what was here is not for you to see.',
+  nothingHere: 'The address may be mistyped, or you may not have access to this page.',
   members: 'Only members can read this',
-  signInFirst: 'Sign in to go on',
+  signInFirst: 'Sign in to continue',
   ended: 'You are not signed in any more',
   kept: 'What you typed is kept below. Sign in in another tab, then send it again.',
   again: 'Send it again',
   typed: 'What you typed',
   toToday: 'Go to today’s page',
-  mend: (n: number) => count(n, 'One thing to mend', `${n} things to mend`),
+  mend: (n: number) => count(n, 'One thing to correct', `${n} things to correct`),
   failed: 'It was our fault, not yours. Nothing was recorded. Try again in a moment.',
   unavailable: 'The service cannot answer right now. Nothing was recorded. Try again in a moment.',
   onRecord: 'This refusal is on record.',
@@ -79,17 +79,17 @@ export const faults: Readonly<Record<string, string>> = {
   isLength: 'This is too short or too long.',
   hazardIsMarked: 'This code stands for hazardous waste. Add the * after it, or choose the code for the non-hazardous kind.',
   maxLength: 'This is too long.',
-  matches: 'This is not written as it should be.',
+  matches: 'This is not in the right format.',
   isIn: 'Choose one of these.',
   ticked: 'Tick at least one.',
   isDay: 'Choose a day.',
-  ofClauses: 'Words alone have no last day. Tick some material above, or leave this empty.',
+  ofClauses: 'Only rules can have an end date. Tick a material above, or leave this empty.',
   isEmail: 'Write it like name@example.org.',
   other: 'This is not right yet.',
 };
 
 export const readable = {
-  data: 'As the service has it',
+  data: 'Recorded data',
   from: (entry: string) => `As of entry ${entry} of the log.`,
   nothing: 'There is nothing here yet.',
   next: 'More',
@@ -102,6 +102,6 @@ export const readable = {
 /** The bar of the example. */
 export const example = {
   title: 'This is an example.',
-  be: 'Nothing here is anybody’s. Be one of them, and try things out:',
+  be: 'Everybody here is made up. Choose a person and try things out:',
   parts: { steward: 'steward', member: 'member', keeper: 'keeper', outsider: 'from outside', visitor: 'A visitor' },
 };

@@ -21,14 +21,14 @@ export const materials = {
     has: { us: () => 'We have ', you: () => 'Yours, or on offer to you: ' },
     holds: { us: () => 'All of us hold ', you: () => 'You hold ', other: (name: string) => `${name} holds ` },
     owns: { us: () => 'All of us own ', you: () => 'You own ', other: (name: string) => `${name} owns ` },
-    weighed: (who: string, sum: string, lots: string, others: string | undefined): Sentence => [who, strong(sum), ` in ${lots}${others === undefined ? '' : `, and ${others} that nobody weighs`}.`],
+    weighed: (who: string, sum: string, lots: string, others: string | undefined): Sentence => [who, strong(sum), ` in ${lots}${others === undefined ? '' : `, and ${others} with no recorded weight`}.`],
     unweighed: (who: string, lots: string, stuff: string | undefined): Sentence => [who, strong(stuff === undefined ? lots : `${lots} of ${stuff}`), '.'],
-    found: (search: string) => `Only what fits “${search}”.`,
-    none: 'Nothing fits.',
+    found: (search: string) => `Showing matches for “${search}”.`,
+    none: 'Nothing matches.',
     all: 'Show everything',
     empty: 'There is nothing here yet.',
     emptyWhy: 'A keeper takes in the first lot. Then this page says what there is, where it is from and who has it.',
-    ownEmpty: 'Nothing is with you, and nothing is on its way to you.',
+    ownEmpty: 'You are not holding anything, and nothing is on its way to you.',
     ownEmptyWhy: 'To ask for something, scan the label on it, or open the address that somebody has sent you.',
     closed: 'Only members see what we have, and where it is.',
     closedWhy: 'Everybody can see which materials we reclaim.',
@@ -58,7 +58,7 @@ export const materials = {
 
   waits: {
     offer: (what: string, to: string) => `An offer to ${to}: ${what}`,
-    request: (party: string, what: string) => `${party} asks for ${what}`,
+    request: (party: string, what: string) => `${party} is asking for ${what}`,
     second: (what: string) => `A second keeper has to confirm: ${what}`,
     answer: 'Answer',
     confirm: 'Look at it',
@@ -71,7 +71,7 @@ export const materials = {
     from: (source: string) => `From ${source}.`,
     found: (method: 'weighed' | 'counted' | 'estimated', day: string, model: 'identity-preserved' | 'segregated' | 'controlled-blending' | 'mass-balance') =>
       `${{ weighed: 'Weighed', counted: 'Counted', estimated: 'Estimated' }[method]} on ${day}, and ${{
-        'identity-preserved': 'kept as it came', segregated: 'kept apart from other lots', 'controlled-blending': 'mixed with others in known parts', 'mass-balance': 'mixed with others',
+        'identity-preserved': 'kept as it came', segregated: 'kept apart from other lots', 'controlled-blending': 'mixed with others in known proportions', 'mass-balance': 'mixed with others',
       }[model]}.`,
     place: (place: string) => `Place: ${place}.`,
     leaveBy: (day: string) => `It has to leave by ${day}.`,
@@ -99,7 +99,7 @@ export const materials = {
     saysSo: (rule: Link, title: string, since: string, until?: string): Sentence => [rule(title), ` says so, since ${since}${until === undefined ? '' : ` and until ${until}`}.`],
     barrier: (title: string, until: string) => `“${title}”: until ${until} a barrier keeps it in our hands.`,
     suspended: (rule: Link, title: string): Sentence => ['Guardians have suspended a part of ', rule(title), ' about it.'],
-    vote: (title: string) => `Your vote is missing: ${title}`,
+    vote: (title: string) => `Waiting for your vote: ${title}`,
   },
 
   signed: {
@@ -108,17 +108,17 @@ export const materials = {
     handedOver: (from: string, to: string, party?: string) => `${from} handed it to ${to}${party === undefined ? '' : `, for ${party}`}.`,
     tookOver: (to: string, party?: string) => `${to} took it over${party === undefined ? '' : `, for ${party}`}.`,
     confirmed: (who: string) => `${who} confirmed it.`,
-    owned: (who: string) => `Since then it belongs to ${who}.`,
-    entrusted: (who: string) => `${who} left or was suspended. We keep it since then.`,
+    owned: (who: string) => `Ownership passed to ${who}.`,
+    entrusted: (who: string) => `${who} left or was suspended. We took it into safekeeping.`,
     returned: (who: string) => `${who} is back, and has it again.`,
-    givenUp: (who: string) => `${who} gave it up. It belongs to all of us since then.`,
+    givenUp: (who: string) => `${who} gave it up. Ownership passed to all of us.`,
     cameIn: 'Came in',
   },
 
   label: {
     title: 'Label',
     code: 'Code that opens this page',
-    print: 'Print this page: only the label comes out.',
+    print: 'Print this page: only the label will be printed.',
   },
 
   changed: {
@@ -126,7 +126,7 @@ export const materials = {
     nothing: 'Nothing. It is still where it was.',
     passed: (who: string, isStill: boolean) => `It went to ${who}${isStill ? ', and is still there' : ''}.`,
     binds: (title: string) => `“${title}” came into force.`,
-    binding: (title: string) => `“${title}” does not bind it any more.`,
+    binding: (title: string) => `“${title}” no longer applies to it.`,
   },
 
   /** For who has scanned the label and may see no more. */
@@ -142,7 +142,7 @@ export const materials = {
     terms: (from: string, isGiven: boolean, owner: string) => (isGiven ? `${from} gives it away, to hold and to own.` : `${from} hands it over to hold. It still belongs to ${owner}.`),
     until: (when: string) => `The offer stands until ${when}.`,
     second: (role: string) => `Nobody passes this on alone: another ${role} has to confirm it on this page before it can be accepted.`,
-    place: 'Where is it from now on?',
+    place: 'Where will it be kept?',
     placeHint: (place: string) => `Until now: ${place}`,
     accept: 'Accept',
     decline: 'Decline',
@@ -156,7 +156,7 @@ export const materials = {
 
   offered: {
     title: 'On offer',
-    text: (from: string, to: string, since: string) => `${from} has offered it to ${to}, on ${since}.`,
+    text: (from: string, to: string, since: string) => `${from} offered it to ${to} on ${since}.`,
     confirmed: (who: string) => `Confirmed by ${who}.`,
     withdraw: 'Take the offer back',
   },
@@ -164,7 +164,7 @@ export const materials = {
   offer: {
     title: 'Hand it over',
     as: ({ is, name }: Who) => ({ us: 'All of us hold it, and you are a keeper.', you: 'You hold it.', other: `You act for ${name}, which holds it.` })[is],
-    inTrust: (who: string) => `It waits for ${who}, whose membership is suspended. Nobody can hand it over until that is decided.`,
+    inTrust: (who: string) => `It is being kept for ${who}, whose membership is suspended. Nobody can hand it over until that is decided.`,
     to: 'To whom?',
     choose: 'Choose',
     ours: 'Ours',
@@ -181,7 +181,7 @@ export const materials = {
     ownership: 'They hold it and own it',
     purpose: 'What is it for?',
     noPurpose: 'Nothing in particular',
-    expires: 'How long can they think about it?',
+    expires: 'How long do they have to answer?',
     never: 'As long as they like',
     until: (when: string) => `Until ${when}`,
     act: 'Offer it',
@@ -189,9 +189,9 @@ export const materials = {
   },
 
   requested: {
-    title: (party: string) => `${party} asks for it`,
+    title: (party: string) => `${party} is asking for it`,
     answer: 'Your answer',
-    others: 'Who asks for it',
+    others: 'Who is asking for it',
     taken: 'It is offered to somebody else at the moment.',
     since: (day: string) => `since ${day}`,
     offer: (party: string) => `Offer it to ${party}`,
@@ -201,7 +201,7 @@ export const materials = {
   ask: {
     title: 'Ask for it',
     as: 'In whose name?',
-    asParty: (name: string) => `You ask for ${name}.`,
+    asParty: (name: string) => `You are asking on behalf of ${name}.`,
     purpose: 'What do you want it for?',
     act: 'Ask for it',
     note: 'Whoever holds it will answer. Members can see that you asked.',
@@ -230,10 +230,10 @@ export const materials = {
       untouchable: ['Offer it to a member or to one of our own places.', 'If you think the rule is wrong, propose an exception. All of us vote on it.'],
       'certified-keeper': ['Ask somebody with that role to accept it.'],
       'two-person': ['Ask somebody with that role to open this page and confirm the offer.'],
-      dwell: ['Hand over what has been there for too long. Then more can come.'],
+      dwell: ['Hand over what has been there for too long. Then more can be accepted.'],
       allocation: ['Wait until more comes in, or offer a smaller lot.'],
       'barrier-response': ['Ask again when that time is over.'],
-      reporting: ['File the report. Then more can come.'],
+      reporting: ['File the report. Then more can be accepted.'],
     },
     outside: ['Talk to a member. Any member can propose an exception, and all of us vote on it.'],
     seen: 'Members can see that you asked.',
@@ -242,10 +242,10 @@ export const materials = {
 
   requests: {
     title: 'Requests',
-    waiting: (n: number): Sentence => [strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`), ` ${count(n, 'waits', 'wait')} for your answer.`],
+    waiting: (n: number): Sentence => [strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`), ` ${count(n, 'is waiting', 'are waiting')} for your answer.`],
     open: (n: number, who: string | undefined): Sentence =>
-      n === 0 ? [who === undefined ? 'Nobody waits for an answer.' : `${who} waits for no answer.`] : [strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`), ` ${who === undefined ? '' : `of ${who} `}${count(n, 'waits', 'wait')} for an answer.`],
-    closed: 'Who has asked for what, only members and those who asked can see.',
+      n === 0 ? [who === undefined ? 'Nobody is waiting for an answer.' : `${who} has no open requests.`] : [strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`), ` ${who === undefined ? '' : `from ${who} `}${count(n, 'is waiting', 'are waiting')} for an answer.`],
+    closed: 'Only members and the people who made a request can see it.',
     none: 'Nobody has asked for anything yet. Parties that we deal with ask for a lot on its page.',
     ownNone: 'You have not asked for anything yet. Scan the label on what you need, or open the address that somebody has sent you.',
     asked: 'What was asked for',
@@ -260,13 +260,13 @@ export const materials = {
   intake: {
     title: 'Take something in',
     headline: ['What has', 'come in?'],
-    membersOnly: 'Keepers take in what comes. Sign in first, if you are one.',
+    membersOnly: 'Keepers record incoming material. Sign in first, if you are one.',
     noMaterial: 'The catalogue has no material yet.',
     newMaterial: 'Add a material to the catalogue',
-    us: 'All of us', me: 'I',
-    material: 'Material', choose: 'Choose a material', amount: 'How much?', unit: 'In', provenance: 'Where is it from?', provenanceHint: 'Old harbour, door-to-door collection …',
+    us: 'All of us', me: 'Me',
+    material: 'Material', choose: 'Choose a material', amount: 'How much?', unit: 'Unit', provenance: 'Where is it from?', provenanceHint: 'Old harbour, door-to-door collection …',
     custodian: 'Who has it?', location: 'Where is it?', locationHint: 'Shed 2, east yard …', owner: 'Who owns it?',
-    act: 'Take it in', next: 'It gets a label then. Something new?',
+    act: 'Take it in', next: 'It will get a label. Is the material not listed?',
     name: 'What is it called?', wasteCode: 'Waste code, if it is waste', wasteCodeHint: 'Six digits of the European list of waste, such as 15 01 07 for glass packaging.', enter: 'Add it',
   },
   catalogue: {
@@ -287,12 +287,12 @@ export const materials = {
     holder: ({ is, name }: Who) => ({ us: 'our keepers', you: 'you', other: name })[is],
     title: (party: string, what: string, isOpen: boolean): Sentence => [`${party} ${isOpen ? 'asks' : 'asked'} for `, strong(what), '.'],
     state: {
-      open: (holder: string) => `Waits for an answer from ${holder}`,
+      open: (holder: string) => `Waiting for an answer from ${holder}`,
       offered: (holder: string) => `Offered by ${holder}`,
       met: () => 'Handed over',
       declined: (holder: string) => `Refused by ${holder}`,
       withdrawn: () => 'Taken back',
-      lapsed: (_: string, rule?: string) => (rule === undefined ? 'Fell away' : `Fell away when “${rule}” came into force`),
+      lapsed: (_: string, rule?: string) => (rule === undefined ? 'Lapsed' : `Lapsed when “${rule}” came into force`),
     },
     asked: (who: string) => `${who} asked for it.`,
     story: 'What has become of it',

@@ -24,7 +24,7 @@ export const parties = {
   is: { external: 'is from outside.', carrier: 'carries material.', facility: 'is one of our facilities.' } as Readonly<Record<PartyKind, string>>,
   since: (day: string) => `On our books since ${day}.`,
   standing: { allied: 'We have voted to make it an ally.', expelled: 'We have voted to expel it: it gets nothing more, and may only hand over what it has.' } as Readonly<Record<Exclude<PartyStanding, 'registered'>, string>>,
-  together: (names: string) => `Where a rule limits what it may take, ${names} counts with it.`,
+  together: (names: string) => `Where a rule limits what it may take, ${names} will count towards the same limit.`,
   forMembers: 'Only members see who acts for it, and what it holds.',
 
   whoActs: 'Who acts for it',
@@ -42,14 +42,14 @@ export const parties = {
   showAgain: 'Show the link again',
   invitedBy: (name: string) => `Made by ${name}`,
   end: 'End this',
-  endOf: (name: string) => `${name} is to act for it no more`,
+  endOf: (name: string) => `${name} should no longer represent it`,
 
   holds: 'What it holds',
   holdsNothing: 'Nothing.',
   lots: 'See each lot',
   asked: 'What it asked for',
   askedNothing: 'Nothing yet.',
-  askedRefused: 'All that it asked for was refused by a rule.',
+  askedRefused: 'Everything it asked for was refused by a rule.',
   allAsked: 'See everything, with what was refused',
 
   /** The page with its representative's link. */

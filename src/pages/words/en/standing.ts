@@ -5,7 +5,7 @@ import { count, first, spelled } from './grammar.ts';
 
 /** What can be proposed about a member, by its kind and role. */
 const proposals = (name: string, change: string, role: string): string =>
-  ({ 'grant-role': `${name} becomes ${role}`, 'recall-role': `${name} is ${role} no more`, 'expel-member': `${name} does not belong here any more` })[change] ?? '';
+  ({ 'grant-role': `${name} becomes ${role}`, 'recall-role': `${name} is no longer ${role}`, 'expel-member': `${name} is expelled` })[change] ?? '';
 
 export const standing = {
   member: {
@@ -13,7 +13,7 @@ export const standing = {
     state: {
       applied: 'wants to join.', refused: 'was not let in.', suspended: 'is suspended.', left: 'has left.', expelled: 'was expelled by vote.',
     } as Readonly<Record<Exclude<MembershipState, 'member'>, string>>,
-    you: 'Other members see this of you.',
+    you: 'This is what other members see about you.',
     yourPage: 'Go to your own page',
     decide: 'Decide on the application',
     does: 'Roles here',
@@ -21,35 +21,35 @@ export const standing = {
     byVote: 'Given by vote',
     since: (day: string) => `since ${day}`,
     until: (day: string) => `until ${day}`,
-    resting: 'It rests while they are suspended.',
-    layDown: 'Lay it down',
-    layDownOf: (role: string) => `Lay down: ${role}`,
+    resting: 'It is on hold while they are suspended.',
+    layDown: 'Step down',
+    layDownOf: (role: string) => `Step down: ${role}`,
     actsFor: 'Acts for',
     story: 'Since when',
     asked: 'Asked to join',
     founded: 'Founded the community, with others',
     letInBy: (name: string) => `Let in by ${name}`,
-    registered: 'Became a member by the register',
+    registered: 'Became a member through the register',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
     /** Everybody decides on roles. */
-    vote: 'Give or take a role',
-    voteHow: 'Everybody votes on it. Write why, then submit your proposal.',
+    vote: 'Grant or remove a role',
+    voteHow: 'Everybody votes on it. Explain why, then submit your proposal.',
     change: 'What should change?',
     why: 'Why?',
     propose: 'Write the proposal',
     proposals,
     suspend: 'Suspend them',
     suspendHow: 'For something that cannot wait for a vote: threats, harassment, theft.',
-    suspendAct: 'See how that goes',
-    isLost: 'They have lost every device. See how far it is',
+    suspendAct: 'See how it works',
+    isLost: 'They have lost every device. Check progress',
     lost: 'They cannot sign in',
-    lostHow: 'They have lost every device, or are a member by the register and never signed in. You get a link for them. Another steward has to recognise them, too.',
+    lostHow: 'They have lost every device, or are a member through the register and never signed in. You get a link for them. Another steward has to recognise them, too.',
     lostAct: 'Let them back in',
     gone: 'They have died or moved away',
     goneHow: 'Another steward has to confirm it. Then the membership ends after two weeks, unless they or a steward say otherwise.',
     ways: { died: 'Died', 'moved-away': 'Moved away' } as Readonly<Record<Gone, string>>,
-    sayGone: 'Say so',
+    sayGone: 'Report it',
     stewards: 'What you can do as a steward',
   },
 
@@ -66,13 +66,13 @@ export const standing = {
   /** For who has lost every device. */
   relinking: {
     title: 'Lost devices',
-    headline: (n: number): readonly [string, string] => (n === 0 ? ['Nobody waits', 'to be let back in.'] : [`${first(spelled(n))} ${count(n, 'member', 'members')}`, `${count(n, 'has', 'have')} lost every device.`]),
+    headline: (n: number): readonly [string, string] => (n === 0 ? ['Nobody is waiting', 'to be let back in.'] : [`${first(spelled(n))} ${count(n, 'member', 'members')}`, `${count(n, 'has', 'have')} lost every device.`]),
     how: 'When somebody has lost every device, open their page among the members. There you can let them back in.',
-    moved: (by: string, name: string) => `${by} has a link for ${name} to come back by.`,
+    moved: (by: string, name: string) => `${by} has a link for ${name} to sign in again.`,
     unclaimed: (name: string, day: string) => `${name} has not opened it yet. It works until ${day}.`,
     recognise: (name: string) => `Have you met ${name}, or spoken to them?`,
-    compare: 'Let them read out the number that their new device shows. Confirm only if it is this one:',
-    compareSeveral: 'Several devices have opened the link. Let them read out the number that theirs shows, and confirm only that one:',
+    compare: 'Ask them to read out the number that their new device shows. Confirm only if it is this one:',
+    compareSeveral: 'Several devices have opened the link. Ask them to read out the number that theirs shows, and confirm only that one:',
     confirm: (number: string) => `I recognise them: ${number}`,
     own: 'Another steward has to recognise them, too.',
     confirmed: (names: string, name: string, when: string) => `${names} have recognised ${name}, who can use the new device ${when}. Until then ${name}, or any steward, can stop it.`,
@@ -84,7 +84,7 @@ export const standing = {
     link: {
       title: (name: string): readonly [string, string] => ['Let', `${name} back in.`],
       subject: (name: string) => `Come back to ${name}`,
-      how: 'Be sure that it is them. Let them scan this with their new device, or send the link.',
+      how: 'Make sure that it is them. Let them scan this with their new device, or send the link.',
       next: 'What happens next',
       steps: [
         ['They open the link', 'Their new device then shows a number.'],
@@ -96,7 +96,7 @@ export const standing = {
     /** What the person sees on the new device. */
     back: {
       title: (name: string): readonly [string, string] => ['Come back', `to ${name}.`],
-      how: 'A steward has given you this link because you have lost your devices. Use it on the one that is yours from now on.',
+      how: 'A steward has given you this link because you have lost your devices. Use it on the device you will use from now on.',
       again: 'Did you open the link here before, and has a week passed? Then leave this empty.',
       accountFirst: 'Sign in first, with the account that you use from now on.',
       act: 'This is me',
@@ -119,11 +119,11 @@ export const standing = {
     appeals: (name: string): readonly [string, string] => [name, 'appeals against a suspension.'],
     suspend: (name: string): readonly [string, string] => ['Suspend', `${name}.`],
     grounds: {
-      'threat-or-violence': 'threatened or hurt somebody', harassment: 'harassed somebody', 'taking-of-material': 'took material', impersonation: 'passed for somebody else', disruption: 'kept others from their work',
+      'threat-or-violence': 'threatened or hurt somebody', harassment: 'harassed somebody', 'taking-of-material': 'took material', impersonation: 'impersonated somebody else', disruption: 'kept others from their work',
     } as Readonly<Record<Misconduct, string>>,
     /** The same, to choose from. */
     done: {
-      'threat-or-violence': 'Threatened or hurt somebody', harassment: 'Harassed somebody', 'taking-of-material': 'Took material', impersonation: 'Passed for somebody else', disruption: 'Kept others from their work',
+      'threat-or-violence': 'Threatened or hurt somebody', harassment: 'Harassed somebody', 'taking-of-material': 'Took material', impersonation: 'Impersonated somebody else', disruption: 'Kept others from their work',
     } as Readonly<Record<Misconduct, string>>,
     says: (who: string, many: number, name: string, what: string) => `${who} ${count(many, 'says', 'say')} that ${name} ${what}.`,
     inConfidence: 'The person, officers and judges can read the reasons.',
@@ -131,13 +131,13 @@ export const standing = {
     confirm: (day: string) => `Suspend until ${day}`,
     see: (name: string) => `About the suspension of ${name}`,
     what: 'What it means',
-    meaning: 'Who is suspended sees and does what a stranger may. Roles rest, and what they hold waits for them. In votes that are open already they still vote.',
-    canAppeal: (name: string, when: string) => `${name} can appeal until ${when}. Then judges decide, who are drawn by lot.`,
+    meaning: 'A suspended member has the same access as a visitor. Their roles are on hold, and their material is kept for them. They can still take part in votes that are already open.',
+    canAppeal: (name: string, when: string) => `${name} can appeal until ${when}. Judges drawn by lot then decide.`,
     appeal: 'Appeal on your page',
     stands: 'It stands: there was no appeal in time, or the judges have upheld it.',
-    answer: (name: string) => `What ${name} says to it`,
+    answer: (name: string) => `${name}’s response`,
     judges: 'The judges',
-    drawn: (names: string, when: string) => `${names}, drawn by lot, decide until ${when}. If they do not, the suspension ends.`,
+    drawn: (names: string, when: string) => `${names}, drawn by lot, must decide by ${when}. If they do not, the suspension ends.`,
     found: (name: string, finding: AppealFinding) => `${name}: ${finding === 'upheld' ? 'it is right' : 'it is wrong'}`,
     judge: 'You are one of the judges',
     findings: { upheld: 'The suspension is right', overturned: 'It is wrong, and ends' } as Readonly<Record<AppealFinding, string>>,
@@ -161,7 +161,7 @@ export const standing = {
     title: 'Claims to a vote',
     headline: (n: number): readonly [string, string] => (n === 0 ? ['Nobody claims', 'a vote here.'] : [`${first(spelled(n))} ${count(n, 'person', 'people')}`, `${count(n, 'claims', 'claim')} a vote.`]),
     how: 'They are not on the roll, and have voted all the same. Such a ballot is kept apart, unread. It counts if two stewards find that they belong on the roll.',
-    until: (when: string) => `What is not decided ${when} does not count.`,
+    until: (when: string) => `Deadline: ${when}. Ballots still undecided then do not count.`,
     voted: (when: string) => `Voted ${when}`,
     lost: 'What they wrote was erased.',
     found: (name: string, isUpheld: boolean, reason: string) => `${name}: ${isUpheld ? 'it should count' : 'it should not count'}. ${reason}`,
@@ -169,6 +169,6 @@ export const standing = {
     whyHint: 'Stewards and the person can read this.',
     uphold: 'Their vote should count',
     reject: 'It should not',
-    state: { open: 'Two stewards have to find the same.', upheld: 'The vote counts.', rejected: 'The vote does not count.', undecided: 'Nobody decided in time, so the vote does not count.' } as Readonly<Record<ClaimState, string>>,
+    state: { open: 'Two stewards have to agree.', upheld: 'The vote counts.', rejected: 'The vote does not count.', undecided: 'Nobody decided in time, so the vote does not count.' } as Readonly<Record<ClaimState, string>>,
   },
 };

@@ -24,7 +24,7 @@ const situation = {
     if (only && others.length === 0) return [open, { passed: ' are open, and all would pass.', NotApproved: ' are open, and all would fail.', Tied: ' are open, and all are tied.', NoQuorum: ' are open, but too few have voted so far.', unknown: ' are open.' }[only.prospect]];
     const told = prospects.map(({ prospect, n }) => `${spelled(n)} ${{
       passed: 'would pass', NotApproved: 'would fail', Tied: count(n, 'is tied', 'are tied'), NoQuorum: count(n, 'has too few voters', 'have too few voters'),
-      unknown: count(n, 'tells nothing before its close', 'tell nothing before their close'),
+      unknown: count(n, 'has no count until it closes', 'have no count until they close'),
     }[prospect]}`);
     return [open, ` are open: as they stand, ${list(told)}.`];
   },
@@ -32,7 +32,7 @@ const situation = {
   endsUnlessRatified: (it: Link, title: string, left: Left): Sentence => [it(`“${title}” ends in ${within(left)}`, 'strong'), ' unless a vote ratifies it.'],
   witnesses: (report: Link, missing: number, facility: string): Sentence =>
     [strong(`${first(spelled(missing))} more ${count(missing, 'witness', 'witnesses')}`), ` ${count(missing, 'is', 'are')} needed to confirm `, report('sabotage'), ` at ${facility}.`],
-  reports: (reports: Link, n: number): Sentence => [reports(`${first(spelled(n))} reports of sabotage`, 'strong'), ' wait for witnesses.'],
+  reports: (reports: Link, n: number): Sentence => [reports(`${first(spelled(n))} reports of sabotage`, 'strong'), ' need witnesses.'],
   refused: (refusals: Link, n: number, times: string, since: 'emergency' | 'week'): Sentence =>
     [since === 'emergency' ? 'Since it began, outsiders have asked ' : 'In the last seven days outsiders asked ', refusals(n === 1 ? 'once' : `${times} times`, 'strong'), ' for what stays here, and got none of it.'],
   nothing: 'Nothing is up for a vote.',
@@ -47,23 +47,23 @@ const waits = {
   keys: { title: (title: string) => `Your key for “${title}”`, act: 'See what to do' },
   suspensions: { title: (name: string, isMoved: boolean) => (isMoved ? `Should ${name} be suspended?` : `${name} appeals against a suspension`), act: 'Read and decide' },
   sabotage: { title: (facility: string, missing: number) => `Sabotage at ${facility}: ${spelled(missing)} more ${count(missing, 'witness', 'witnesses')} needed`, act: 'Did you see anything?' },
-  requests: { title: (party: string, lot: string) => `${party} asks for ${lot}`, act: 'Answer' },
+  requests: { title: (party: string, lot: string) => `${party} is asking for ${lot}`, act: 'Answer' },
   overdue: { title: (lot: string, holder: string) => `${first(lot)} should have left ${holder}`, act: 'See the lot' },
   reports: { title: (party?: string) => (party === undefined ? 'A report that you owe' : `A report that ${party} owes`), act: 'See what is due' },
   batches: { title: (batch: string, station: string) => `Papers to count: ${batch}, ${station}`, act: 'Count' },
   amendments: { title: (title: string) => `A change to your proposal “${title}”`, act: 'Read and answer' },
   rebases: { title: (title: string) => `“${title}” needs a new text`, act: 'Rewrite it' },
-  ownFreezes: { title: (title: string) => `Your proposal “${title}” waits for its vote`, act: 'See it' },
+  ownFreezes: { title: (title: string) => `Your proposal “${title}” is waiting for a vote`, act: 'See it' },
   applications: { title: (name: string) => `${name} wants to join`, act: 'Decide' },
-  proposals: { title: (title: string) => `“${title}” waits to be admitted`, act: 'Read and admit' },
+  proposals: { title: (title: string) => `“${title}” is waiting to be admitted`, act: 'Read and admit' },
   freezes: { title: (title: string) => `“${title}” is ready for its vote`, act: 'Bring it to the vote' },
   claims: { title: (name: string) => `${name} claims a vote`, act: 'Decide' },
   objections: { title: 'An objection to a roll', act: 'Decide' },
   appeals: { title: 'An appeal against hiding a comment', act: 'Decide' },
   stations: { title: (name: string) => `A polling station: ${name}`, act: 'Confirm' },
-  relinkings: { title: (name: string) => `${name} says who they are`, act: 'Do you recognise them?' },
+  relinkings: { title: (name: string) => `${name} is asking for access`, act: 'Do you recognise them?' },
   strikings: { title: (name: string) => `Is ${name} gone?`, act: 'Confirm' },
-  imports: { title: (n: number) => (n === 0 ? 'A register with changes' : `A register of ${n} ${count(n, 'person', 'persons')}`), act: 'Check it' },
+  imports: { title: (n: number) => (n === 0 ? 'A register with changes' : `A register of ${n} ${count(n, 'person', 'people')}`), act: 'Check it' },
   sessions: { title: (title: string, place: string) => `${title}, ${place}`, act: 'See the agenda' },
   delegations: { title: (name: string) => `Nobody votes for you any more: ${name} has left`, act: 'Choose somebody else' },
   sunsets: { title: (title: string) => `“${title}” ends unless a vote renews it`, act: 'Read it' },
@@ -71,8 +71,8 @@ const waits = {
 };
 
 const greetings = {
-  votes: (name: string, n: number): Sentence => [`${name}, `, strong(`${spelled(n)} ${count(n, 'vote', 'votes')}`), ` ${count(n, 'waits', 'wait')} for you.`],
-  things: (name: string, n: number): Sentence => [`${name}, `, strong(`${spelled(n)} ${count(n, 'thing', 'things')}`), ` ${count(n, 'waits', 'wait')} for you.`],
+  votes: (name: string, n: number): Sentence => [`${name}, `, strong(`${spelled(n)} ${count(n, 'vote', 'votes')}`), ` ${count(n, 'is waiting', 'are waiting')} for you.`],
+  things: (name: string, n: number): Sentence => [`${name}, `, strong(`${spelled(n)} ${count(n, 'thing', 'things')}`), ` ${count(n, 'is waiting', 'are waiting')} for you.`],
 };
 
 /** What came of votes. */
@@ -101,7 +101,7 @@ const runsOut = {
   'veto-ends': (it: Link, title: string): Sentence => ['No guardian can stop it any more: ', it(`“${title}”`)],
   'timelock-ends': (it: Link, title: string): Sentence => [it(`“${title}”`), ' takes effect'],
   'protocol-ends': (it: Link, title: string): Sentence => [it(`“${title}”`), ' ends, unless a vote renews it'],
-  'barrier-ends': (it: Link, title: string): Sentence => ['The barrier falls: ', it(`“${title}”`)],
+  'barrier-ends': (it: Link, title: string): Sentence => ['The barrier ends: ', it(`“${title}”`)],
   'rally-ends': (it: Link, title: string): Sentence => ['The rally ends: ', it(`“${title}”`)],
   'offer-lapses': (it: Link, title: string): Sentence => [it(`The offer of ${title}`), ' to you lapses'],
   unratified: (it: Link, title: string): Sentence => [it(`“${title}”`), ' ends, unless a vote ratifies it'],
@@ -122,7 +122,7 @@ export const today = {
   otherVotes: 'Other open votes',
   noVotes: 'No vote is open',
   invite: 'Invite others',
-  noVotesYet: 'A vote that is open stands here, with its count. Any member can propose something.',
+  noVotesYet: 'Open votes appear here with their counts. Any member can propose something.',
   propose: 'Propose something',
   clocks: 'What runs out next',
   backup: {
@@ -132,23 +132,23 @@ export const today = {
     ask: 'If the server fails, anything that is not backed up is lost. Ask the person who runs it to schedule this command every night:',
     command: 'biolithic backup --all DIRECTORY',
   },
-  noClocks: 'Nothing runs out. Votes, protocols and offers stand here when they end by themselves.',
+  noClocks: 'No deadlines are coming up. Deadlines for votes, protocols and offers appear here.',
   news: (since?: string) => (since === undefined ? 'Decided this week' : `New since ${since}`),
-  noNews: 'Nothing has been decided yet. What members vote on stands here with its result.',
+  noNews: 'Nothing has been decided yet. What members vote on appears here with its result.',
   whatItIs: (name: string): Sentence => [strong(name), ' reclaims waste, and decides by vote what happens to it.'],
   inForce: 'What is in force',
-  nothingInForce: 'No protocol is in force. What members agree to by vote stands here.',
+  nothingInForce: 'No protocol is in force. What members agree to by vote appears here.',
   since: (day: string) => `Since ${day}`,
   upForVote: 'Up for a vote',
   join: 'Join',
   howToJoin: 'Members invite new people, with a link or a code to scan. Ask somebody you know here.',
   applied: 'You have applied',
   appliedNext: 'A steward lets you in. From then on you see what members see, and vote on everything new.',
-  nothingWaits: (parties: string): Sentence => ['Nothing waits for ', strong(parties), '.'],
+  nothingWaits: (parties: string): Sentence => ['Nothing is waiting for ', strong(parties), '.'],
   asked: (parties: string) => `What ${parties} asked for`,
   notAsked: 'Nothing yet.',
   answers: {
-    open: (holder: string) => `Waits for an answer from ${holder}`, offered: (holder: string) => `Offered by ${holder}`, met: () => 'Handed over', declined: (holder: string) => `Declined by ${holder}`,
+    open: (holder: string) => `Waiting for an answer from ${holder}`, offered: (holder: string) => `Offered by ${holder}`, met: () => 'Handed over', declined: (holder: string) => `Declined by ${holder}`,
     withdrawn: () => 'Withdrawn', lapsed: () => 'Lapsed',
   },
   refusedBy: (rule: string) => `By “${rule}”`,
@@ -176,7 +176,7 @@ export const today = {
   noStockYet: 'Once keepers take in material, this shows where it came from and who holds it.',
   asTable: 'Show as a table',
   unweighed: (list: string) => `Not weighed: ${list}.`,
-  drawn: 'A stream from sources over materials to holders. The table below says the same.',
+  drawn: 'The flow from sources through materials to holders. The table below has the same figures.',
   members: 'Members',
   outsiders: 'Outsiders',
   others: 'Others',
