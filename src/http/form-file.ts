@@ -1,6 +1,6 @@
 // Forms that bring a file: fields first, then the file, which is passed on as it arrives. It is read when the guard has let its sender in.
 import { Readable } from 'node:stream';
-import { Busboy, type BusboyHeaders } from '@fastify/busboy';
+import { Busboy, type BusboyHeaders, type BusboyInstance } from '@fastify/busboy';
 import { createParamDecorator, Injectable, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { from, switchMap, type Observable } from 'rxjs';
@@ -14,9 +14,17 @@ type Sending = FastifyRequest & { [SENT]?: FileContent };
 /** A page may keep a packed file for the next step: it comes back as a field. */
 const LIMITS = { fields: 2_000, fieldSize: 16 * 1024 * 1024, files: 1, parts: 2_001 };
 
+function parserFor({ headers }: FastifyRequest): BusboyInstance {
+  try {
+    return new Busboy({ headers: headers as BusboyHeaders, limits: LIMITS });
+  } catch {
+    throw edgeRejections.MalformedRequest({ problems: [{ property: 'content-type', problem: 'multipart/form-data needs a valid boundary' }] });
+  }
+}
+
 /** Settles at the file, or at the end of a form that has none. */
 function read(request: FastifyRequest, payload: Readable): Promise<FileContent | undefined> {
-  const form = new Busboy({ headers: request.headers as BusboyHeaders, limits: LIMITS });
+  const form = parserFor(request);
   const entries: (readonly [string, string])[] = [];
   return new Promise((resolve, reject) => {
     const settle = (file?: FileContent): void => {

@@ -83,7 +83,7 @@ export { Backups, Blobs, EvidenceLimit, ExampleCast, type ExamplePart, Inquiries
 export { BrowserPages, Html, SeeOther } from './pages.ts';
 export { rejectionOf } from './problem.ts';
 export { bodyOf, typedIn } from './form-body.ts';
-export { FormRoute, PageRoute } from './representation.ts';
+export { asksForPage, FormRoute, PageRoute } from './representation.ts';
 export { Listing, Paging, PathId, Reading, readingOf } from './reading.ts';
 export { callerOf, Viewing } from './caller.ts';
 export { Standing } from './standing.ts';

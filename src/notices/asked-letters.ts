@@ -20,11 +20,11 @@ interface Said {
 const SIGN_IN: Readonly<Record<NoticeLanguage, (words: SignInWords) => Said>> = {
   en: ({ community, name, url, until }) => ({
     subject: `Sign in to ${inOneLine(community)}`,
-    text: `This link signs ${name} in, once, until ${until}:\n\n${url}\n\n-- \nYou get this because somebody asked for it with your address. If it was not you, do nothing: nobody gets in without this letter.\n`,
+    text: `Use this link to sign in as ${name}. It works once, until ${until}:\n\n${url}\n\n-- \nSomebody asked for this link using your address. If it was not you, you can ignore it: nobody can sign in without the link.\n`,
   }),
   de: ({ community, name, url, until }) => ({
     subject: `Anmelden bei ${inOneLine(community)}`,
-    text: `Dieser Link meldet ${name} an, einmal, bis ${until}:\n\n${url}\n\n-- \nSie bekommen das, weil jemand es mit Ihrer Adresse verlangt hat. Waren das nicht Sie, so tun Sie nichts: Ohne diesen Brief kommt niemand herein.\n`,
+    text: `Mit diesem Link melden Sie sich als ${name} an. Er gilt einmal, bis ${until}:\n\n${url}\n\n-- \nJemand hat diesen Link für Ihre Adresse angefordert. Wenn Sie das nicht waren, ignorieren Sie diese Nachricht: Ohne den Link kann sich niemand anmelden.\n`,
   }),
 };
 

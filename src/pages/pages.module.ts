@@ -10,6 +10,7 @@ import { Core } from './frame/strata.ts';
 import { materialsRoutes } from './materials/routes.ts';
 import { Pages } from './pages.ts';
 import { peopleProviders, peopleRoutes } from './people/routes.ts';
+import { PickedMoment } from './picked-moment.ts';
 import { registerRoutes } from './register/routes.ts';
 import { sessionsRoutes } from './sessions/routes.ts';
 import { Lookups } from './today/lookups.ts';
@@ -19,7 +20,7 @@ import { Visits } from './visits.ts';
 @Global()
 @Module({
   controllers: [ExamplePages, ...todayRoutes, ...decisionsRoutes, ...sessionsRoutes, ...materialsRoutes, ...defenceRoutes, ...peopleRoutes, ...registerRoutes],
-  providers: [Core, Forms, Lookups, Pages, Visits, ...peopleProviders, { provide: BrowserPages, useClass: PlainPages }],
+  providers: [Core, Forms, Lookups, Pages, PickedMoment, Visits, ...peopleProviders, { provide: BrowserPages, useClass: PlainPages }],
   exports: [BrowserPages, Forms, Pages, Visits],
 })
 export class PagesModule {}

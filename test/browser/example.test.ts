@@ -6,6 +6,7 @@ import type { Page, Request } from 'playwright-core';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { begin, type Running } from '../cli/biolithic.ts';
+import { press, type } from './keyboard.ts';
 
 /** One white pixel. */
 const PHOTO = { name: 'valve.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAGEdsuAAAAABJRU5ErkJggg==', 'base64') };
@@ -39,18 +40,18 @@ inBrowser('the example', (browser) => {
   };
 
   describe('a member', () => {
-    test('votes with three taps, gets a receipt, and changes their mind', async () => {
+    test('votes in three steps, gets a receipt, and changes their mind, by keyboard', async () => {
       const page = await as('Rosa Quispe');
-      await page.getByRole('link', { name: 'Read and vote' }).click();
-      await page.getByRole('radio', { name: 'Yes' }).check();
-      await page.getByRole('button', { name: 'Cast my vote' }).click();
+      await press(page.getByRole('link', { name: 'Read and vote' }));
+      await press(page.getByRole('radio', { name: 'Yes' }), 'Space');
+      await press(page.getByRole('button', { name: 'Cast my vote' }));
       await page.getByRole('heading', { name: 'Your vote counts' }).waitFor();
       await page.getByText('You said yes.').waitFor();
-      const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Save the receipt' }).click()]);
+      const [saved] = await Promise.all([page.waitForEvent('download'), press(page.getByRole('link', { name: 'Save the receipt' }))]);
       expect(saved.suggestedFilename()).toMatch(/^receipt-\d+\.json$/);
-      await page.getByRole('link', { name: 'Change your vote' }).click();
-      await page.getByRole('radio', { name: 'No' }).check();
-      await page.getByRole('button', { name: 'Cast my vote' }).click();
+      await press(page.getByRole('link', { name: 'Change your vote' }));
+      await press(page.getByRole('radio', { name: 'Yes' }), 'ArrowDown');
+      await press(page.getByRole('button', { name: 'Cast my vote' }));
       await page.getByText('You said no.').waitFor();
     });
 
@@ -88,17 +89,6 @@ inBrowser('the example', (browser) => {
       expect(await page.getByRole('table').getByRole('link').count()).toBe(0);
       await page.goto(`${url}/transfers`);
       expect(await page.getByRole('table').getByRole('link').count()).toBeGreaterThan(0);
-    });
-
-    test('votes by keyboard alone', async () => {
-      const page = await as('Rosa Quispe', DESK);
-      await openProposal(page, 'Two witnesses are enough');
-      const focused = (): Promise<unknown> => page.evaluate('document.activeElement.value ?? document.activeElement.textContent');
-      for (let i = 0; i < 60 && (await focused()) !== 'yes'; i += 1) await page.keyboard.press('Tab');
-      await page.keyboard.press('Space');
-      await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('Enter');
-      await page.getByText('You said no.').waitFor();
     });
 
     test('votes once by tapping twice', async () => {
@@ -191,25 +181,25 @@ inBrowser('the example', (browser) => {
       await page.getByText('Nobody. You vote yourself.').waitFor();
     });
 
-    test('proposes that a material stays, sees whom that would have refused, and is supported', async () => {
+    test('proposes that a material stays, sees whom that would have refused, and is supported, by keyboard', async () => {
       const page = await as('Rosa Quispe');
       await page.goto(`${url}/proposals`);
-      await page.getByRole('link', { name: 'Make a proposal' }).click();
-      await page.getByLabel('Title').fill('Flakes stay here');
-      await page.getByLabel('What and why?').fill('We can melt them ourselves.');
-      await page.getByLabel('PET flakes').check();
-      await page.getByRole('button', { name: 'See what it would do' }).click();
+      await press(page.getByRole('link', { name: 'Make a proposal' }));
+      await type(page.getByLabel('Title'), 'Flakes stay here');
+      await type(page.getByLabel('What and why?'), 'We can melt them ourselves.');
+      await press(page.getByLabel('PET flakes'), 'Space');
+      await press(page.getByRole('button', { name: 'See what it would do' }));
       await page.getByRole('heading', { name: 'Whom this would have refused' }).waitFor();
       await page.getByText('Meridian Extraction Syndicate').waitFor();
       expect(await barriers(page)).toEqual([]);
-      await page.getByRole('button', { name: 'Hand it in' }).click();
-      await page.getByRole('link', { name: 'Change the text' }).click();
-      await page.getByLabel('Title').fill('Our flakes stay here');
-      await page.getByRole('button', { name: 'Save it' }).click();
+      await press(page.getByRole('button', { name: 'Hand it in' }));
+      await press(page.getByRole('link', { name: 'Change the text' }));
+      await type(page.getByLabel('Title'), 'Our flakes stay here');
+      await press(page.getByRole('button', { name: 'Save it' }));
       await page.getByText('Our flakes stay here').waitFor();
       const other = await as('Emre Castellanos');
       await openProposal(other, 'Our flakes stay here');
-      await other.getByRole('button', { name: 'Support it' }).click();
+      await press(other.getByRole('button', { name: 'Support it' }));
       await other.getByText('Supported by Emre Castellanos.').waitFor();
     });
 
@@ -247,16 +237,17 @@ inBrowser('the example', (browser) => {
       await page.getByText('Whoever holds or gets timber reports every 30 days').waitFor();
     });
 
-    test('reports sabotage with a photo', async () => {
+    test('reports sabotage with a photo, by keyboard', async () => {
       const page = await as('Rosa Quispe');
       await page.goto(`${url}/defence`);
-      await page.getByRole('link', { name: 'Report sabotage' }).click();
-      await page.getByLabel('Where?').selectOption('Bioreactor Three');
-      await page.getByLabel('What happened?').fill('The valve was cut, and the floor is wet.');
-      await page.getByLabel('A photo, video, recording or document, if you have one').setInputFiles(PHOTO);
+      await press(page.getByRole('link', { name: 'Report sabotage' }));
+      await type(page.getByLabel('Where?'), 'Bioreactor Three');
+      await type(page.getByLabel('What happened?'), 'The valve was cut, and the floor is wet.');
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page.getByLabel('A photo, video'), 'Space')]);
+      await chooser.setFiles(PHOTO);
       await page.getByText('The file is attached.').waitFor();
       expect(await barriers(page)).toEqual([]);
-      await page.getByRole('button', { name: 'Report it' }).click();
+      await press(page.getByRole('button', { name: 'Report it' }));
       await page.getByText('You reported this.').waitFor();
       await page.getByRole('heading', { name: 'Evidence' }).waitFor();
     });
@@ -309,10 +300,7 @@ inBrowser('the example', (browser) => {
 
     await member.goto(url);
     await member.getByRole('link', { name: 'On the quay, Pier 4' }).click();
-    // By keyboard alone.
-    const focused = (): Promise<unknown> => member.evaluate('document.activeElement.textContent');
-    for (let i = 0; i < 60 && (await focused()) !== 'I am here'; i += 1) await member.keyboard.press('Tab');
-    await member.keyboard.press('Enter');
+    await press(member.getByRole('button', { name: 'I am here' }));
     await member.getByText('You are checked in.').waitFor();
     expect(await barriers(member)).toEqual([]);
 
@@ -327,19 +315,45 @@ inBrowser('the example', (browser) => {
     expect(await barriers(steward)).toEqual([]);
   });
 
-  test('a keeper takes in a material that is new, and a lot of it', async () => {
+  test('a keeper takes in a lot of a new material and offers it, by keyboard', async () => {
     const page = await as('Emre Castellanos');
     await page.goto(`${url}/materials`);
-    await page.getByRole('link', { name: 'Add a material to the catalogue' }).click();
-    await page.getByLabel('What is it called?').fill('Brass fittings');
-    await page.getByLabel('Waste code, if it is waste').fill('17 04 01');
-    await page.getByRole('button', { name: 'Add it' }).click();
-    await page.getByLabel('How much?').fill('12,5');
-    await page.getByLabel('Where is it from?').fill('Old harbour');
-    await page.getByLabel('Where is it?').fill('Shed 2');
+    await press(page.getByRole('link', { name: 'Add a material to the catalogue' }));
+    await type(page.getByLabel('What is it called?'), 'Brass fittings');
+    await type(page.getByLabel('Waste code, if it is waste'), '17 04 01');
+    await press(page.getByRole('button', { name: 'Add it' }));
+    await type(page.getByLabel('How much?'), '12,5');
+    await type(page.getByLabel('Where is it from?'), 'Old harbour');
+    await type(page.getByLabel('Where is it?'), 'Shed 2');
     expect(await barriers(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Take it in' }).click();
+    await press(page.getByRole('button', { name: 'Take it in' }));
     await page.getByRole('heading', { name: '12.5 kg of brass fittings, held and owned by all of us' }).waitFor();
+    await type(page.getByLabel('To whom?'), 'Rosa Quispe');
+    await press(page.getByRole('button', { name: 'Offer it' }));
+    await page.getByText('offered it to Rosa Quispe').waitFor();
+  });
+
+  test('pages fit 320 px, and a ballot shows its focus in forced colours', async () => {
+    const page = await as('Rosa Quispe', { width: 320, height: 640 });
+    await page.emulateMedia({ forcedColors: 'active' });
+    for (const path of ['/', '/proposals/new', '/lots', '/defence', '/members', '/denied-offers']) {
+      await page.goto(url + path);
+      expect([path, await page.evaluate('document.documentElement.scrollWidth')]).toEqual([path, 320]);
+    }
+    await openProposal(page, 'Two witnesses are enough');
+    await press(page.getByRole('button', { name: 'Cast my vote' }), 'Shift');
+    expect(await page.evaluate('getComputedStyle(document.activeElement).outlineStyle')).not.toBe('none');
+  });
+
+  test('data without a page of its own is shown in words, as of any moment', async () => {
+    const page = await as('Rosa Quispe', DESK);
+    await page.goto(`${url}/denied-offers`);
+    const text = await page.getByRole('main').innerText();
+    expect(text).toMatch(/\d (kg|tonnes?)/);
+    expect(text).not.toMatch(/KGM|Charter revision/);
+    await page.getByLabel('Or read any moment').fill('2147-09-24T13:00');
+    await page.getByRole('button', { name: 'Read it' }).click();
+    await page.getByText('You are reading Sunday 24 September 2147').waitFor();
   });
 
   test('a first visit by phone weighs less than 70 KB, and the next page less than 15', async () => {

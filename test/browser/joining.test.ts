@@ -1,8 +1,9 @@
-// From the printed link to a member who votes, on phones: with script, and without.
+// From the printed link to a member who votes, by keyboard alone: with script, and without.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
+import { press, type } from './keyboard.ts';
 
 /** Opens a link whose code follows the #, as from a letter or a camera. */
 const linkOn = async (page: Page, nth = 0): Promise<string> => (await page.locator('a[data-share]').nth(nth).getAttribute('data-share')) ?? '';
@@ -18,10 +19,10 @@ inBrowser('founding and joining', (browser) => {
   test('the first founder begins, two others agree, and the founder lets a member in', async () => {
     const zara = await browser.page(PHONE);
     await zara.goto(here.service.foundingUrl());
-    await zara.getByLabel('Name of the community').fill('Rivermouth');
-    await zara.getByLabel('Your name').fill('Zara');
+    await type(zara.getByLabel('Name of the community'), 'Rivermouth');
+    await type(zara.getByLabel('Your name'), 'Zara');
     expect(await barriers(zara)).toEqual([]);
-    await zara.getByRole('button', { name: 'Start the community' }).click();
+    await press(zara.getByRole('button', { name: 'Start the community' }));
     await zara.getByRole('heading', { name: 'Rivermouth needs two more founders.' }).waitFor();
     expect(await barriers(zara)).toEqual([]);
 
@@ -33,31 +34,31 @@ inBrowser('founding and joining', (browser) => {
       await founder.goto(link);
       // Without script nobody is named, and the code is typed.
       if (nth === 0) await founder.getByRole('heading', { name: 'Zara invites you to Rivermouth.' }).waitFor();
-      else await founder.getByLabel('Code').fill(new URL(link).hash.slice(1));
+      else await type(founder.getByLabel('Code'), new URL(link).hash.slice(1));
       expect(nth === 0 ? await barriers(founder) : []).toEqual([]);
-      await founder.getByLabel('Your name').fill(name);
-      await founder.getByRole('button', { name: 'Agree and join' }).click();
+      await type(founder.getByLabel('Your name'), name);
+      await press(founder.getByRole('button', { name: 'Agree and join' }));
       await founder.waitForURL((url) => !url.pathname.startsWith('/join'));
     }
 
     await zara.getByRole('heading', { name: 'All three founders are in. Rivermouth has begun.' }).waitFor();
     expect(await barriers(zara)).toEqual([]);
-    await zara.getByRole('link', { name: 'Invite everybody else' }).click();
+    await press(zara.getByRole('link', { name: 'Invite everybody else' }));
     expect(await barriers(zara)).toEqual([]);
-    await zara.getByRole('button', { name: 'Invite one person' }).click();
+    await press(zara.getByRole('button', { name: 'Invite one person' }));
     invitation = await linkOn(zara);
     expect(await barriers(zara)).toEqual([]);
 
     const mara = await browser.page(PHONE);
     await mara.goto(invitation);
-    await mara.getByLabel('Your name').fill('Mara');
-    await mara.getByRole('button', { name: 'Join' }).click();
+    await type(mara.getByLabel('Your name'), 'Mara');
+    await press(mara.getByRole('button', { name: 'Join' }));
     await mara.getByRole('heading', { name: 'Mara, a steward still has to let you in.' }).waitFor();
     expect(await barriers(mara)).toEqual([]);
 
     await zara.goto(`${here.url}/members`);
     expect(await barriers(zara)).toEqual([]);
-    await zara.getByRole('button', { name: 'Let Mara in' }).click();
+    await press(zara.getByRole('button', { name: 'Let Mara in' }));
     await zara.getByRole('heading', { name: '4 people decide together.' }).waitFor();
     await mara.reload();
     await mara.getByRole('heading', { name: 'Mara, you are a member.' }).waitFor();
@@ -68,7 +69,7 @@ inBrowser('founding and joining', (browser) => {
     expect(await barriers(mara)).toEqual([]);
     const desk = await browser.page(DESK);
     await desk.goto((await mara.locator('.address').textContent()) ?? '');
-    await desk.getByRole('button', { name: 'Sign in' }).click();
+    await press(desk.getByRole('button', { name: 'Sign in' }));
     await desk.waitForURL(`${here.url}/`);
     await desk.goto(`${here.url}/my-page`);
     expect(await barriers(desk)).toEqual([]);

@@ -93,7 +93,7 @@ inBrowser('a town’s register', (browser) => {
     await phone.getByText(number, { exact: true }).waitFor();
     expect(await barriers(phone)).toEqual([]);
     await phone.getByRole('button', { name: 'Yes, this is Pia Lind' }).click();
-    await heading(phone, 'Nobody is waiting to be let back in.');
+    await phone.getByText('You have confirmed Pia Lind').waitFor();
 
     await pia.getByRole('link', { name: 'Am I in?' }).click();
     await heading(pia, 'You are signed in here as Pia Lind.');

@@ -165,7 +165,7 @@ test('an address that was given while letters went only to files is asked for on
   try {
     const again = await browserOf(after, hamlet.oren.person);
     expect((await again.open('/')).text).toContain(`Please confirm ${address}`);
-    expect((await again.open('/my-page')).text).toContain('You have no code that works.');
+    expect((await again.open('/my-page')).text).toContain('You do not have a valid code.');
     await again.send('/my-page/contact', { address });
     await until(() => lettersTo(address).length === 1);
     expect((await again.open('/my-page')).text).toContain(`We sent a code to ${address}`);

@@ -48,11 +48,11 @@ test('tells a member everything, and that there was no such lot before it came i
 });
 
 test('lets who acts for a party ask, and shows the lot once it is offered', async () => {
-  expect((await page(`/lots/${lot}`, lucan)).text).toContain('You ask for Meridian.');
+  expect((await page(`/lots/${lot}`, lucan)).text).toContain('You are asking on behalf of Meridian.');
   const asked = await done(service.url, 'POST', '/requests', { token: lucan.token, body: { party: meridian, lot, purpose: 'Sails' } });
   const request = dataOf(asked)['request'] as string;
   const waits = await page(showing(`/requests/${request}`, [asked]), lucan);
-  expect(waits.text).toContain('Meridian asks for silk');
+  expect(waits.text).toContain('Meridian is asking for silk');
   expect(waits.text).not.toContain('377');
   expect((await page(`/requests/${request}`, keeper)).text).toContain('Offer it to Meridian');
   const offered = await done(service.url, 'POST', `/lots/${lot}/offers`, { token: keeper.token, body: { to: meridian, passes: 'custody', request } });

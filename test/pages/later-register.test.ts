@@ -73,6 +73,11 @@ test('a double tap shows the letters that the first tap made, and none is for so
   expect([text.includes('Eva Sand'), text.includes('Jon Vik')]).toEqual([true, false]);
 });
 
+test('an upload without a boundary is refused as malformed', async () => {
+  const { status } = await zara.send('/register/look', {}, { 'sec-fetch-site': 'same-origin', 'content-type': 'multipart/form-data' });
+  expect(status).toBe(400);
+});
+
 test('a member with a letter is not said to have lost a device', async () => {
   await entered(['7,Liv Ask']);
   await zara.send('/register/letters', { contact: 'Town hall' });
@@ -89,6 +94,10 @@ test('somebody who was struck off and is on the register again is named, and not
   };
   const told = { known: 1, former: [{ person: numbered('9'), name: 'Siv Rud', line: 3 }] };
   expect(await sent('number,name\n8,Tor Moe\n9,Siv Rud')).toMatchObject({ name: 'NobodyNew', details: told });
+  for (const lines of ['9,Siv Rud', '9,Siv Rud\n10,Alf Nes']) {
+    const kept = gzipSync(`number,name\n${lines}`).toString('base64');
+    expect((await zara.send('/register/look', { kept, 'whole:boolean': 'false' })).text).toMatch(/Former members: 1 .* Siv Rud/);
+  }
   const proposed = await sent('number,name\n8,Tor Moe\n9,Siv Rud\n10,Alf Nes');
   await commons.zara.posts(`/register/imports/${String(proposed['import'])}/rejection`, { reason: 'Only a trial.' });
   expect(proposed).toMatchObject({ persons: 1, ...told });

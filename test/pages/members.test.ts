@@ -79,7 +79,7 @@ describe('given a steward who wants her suspended', () => {
     await hers.send('/my-page/appeal', { statement: 'He had cheated me.' });
     const iva = await browserOf(here, town.iva.person);
     const { text } = await saying(iva, `${page}/suspension`, 'You are one of the judges');
-    expect(text).toContain('What Mara says to it “He had cheated me.”');
+    expect(text).toContain('Mara’s response “He had cheated me.”');
     expect((await zara.open(`${page}/suspension`)).text).not.toContain('You are one of the judges');
     await iva.send(`${page}/suspension/opinions`, { finding: 'overturned', reasons: 'He had.' });
     expect((await oren.open(page)).text).toContain('Mara is a member.');

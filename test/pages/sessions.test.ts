@@ -1,5 +1,6 @@
 // Sessions by browsers without script: a steward calls one, members come, and everybody reads what came of it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { communityView } from '../../src/community/index.ts';
 import { FilledSession, sessionOf } from '../../src/pages/sessions/calling.form.ts';
 import { Commons, type Person } from '../journeys/people.ts';
 import { browserOf, Browser } from '../support/plain-browser.ts';
@@ -17,7 +18,8 @@ let bridge: string;
 async function proposed(title: string, measure: object): Promise<string> {
   const { id } = (await commons.oren.posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 })).body as { id: string };
   await commons.oren.posts(`/proposals/${id}/submission`);
-  await commons.zara.posts(`/proposals/${id}/admission`);
+  const { position } = (await commons.zara.posts(`/proposals/${id}/admission`)).body as { position: number };
+  await commons.place.service.service.stores.views.read(communityView, { waitFor: position });
   return id;
 }
 /** A time as its field has it; the town's clocks show UTC. */
@@ -36,7 +38,7 @@ describe('an ordinary session', () => {
   let at = '';
 
   test('is called by stewards, as everybody reads where there is none', async () => {
-    expect((await (member as Browser).open('/sessions')).text).toMatch(/No session is called\. .*Zara.* can call one\./);
+    expect((await (member as Browser).open('/sessions')).text).toMatch(/No session is scheduled\. .*Zara.* can call one\./);
     expect((await (passer as Browser).open('/sessions')).text).toContain('Stewards call sessions.');
     expect((await (member as Browser).open('/sessions/new')).text).toContain('Stewards call sessions.');
     expect((await (steward as Browser).open('/sessions/new')).text).toContain('You can call it for any time within a year');

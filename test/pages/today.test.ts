@@ -90,9 +90,9 @@ describe('what waits', () => {
 
   test('is what a phone greets its reader with', () => {
     const said = (waiting: Partial<MyPage['waiting']>) => plain(greeting(reader(), 'Rosa', waits(waiting)));
-    expect(said({ ballots: [ballot('A', 1), ballot('B', 1), ballot('C', 1)], proposals: [{ proposal: 'p', title: 'P' }] })).toBe('Rosa, three votes wait for you.');
-    expect(said({ ballots: [ballot('A', 1)] })).toBe('Rosa, one vote waits for you.');
-    expect(said({ proposals: [{ proposal: 'p', title: 'P' }] })).toBe('Rosa, one thing waits for you.');
+    expect(said({ ballots: [ballot('A', 1), ballot('B', 1), ballot('C', 1)], proposals: [{ proposal: 'p', title: 'P' }] })).toBe('Rosa, three votes are waiting for you.');
+    expect(said({ ballots: [ballot('A', 1)] })).toBe('Rosa, one vote is waiting for you.');
+    expect(said({ proposals: [{ proposal: 'p', title: 'P' }] })).toBe('Rosa, one thing is waiting for you.');
   });
 });
 

@@ -46,7 +46,7 @@ describe('a proposal of several rules', () => {
     expect(status).toBe(400);
     expect(text).toContain('2 things to correct');
     const ends = await (atMara as Browser).send('/proposals', { title: 'Thanks', prose: 'To all.', 'clauses.0.kind': 'untouchable', until: '2147-12-31' });
-    expect([ends.status, ends.text]).toEqual([400, expect.stringContaining('Words alone have no last day.')]);
+    expect([ends.status, ends.text]).toEqual([400, expect.stringContaining('Only rules can have an end date.')]);
     expect((await (atMara as Browser).send('/proposals', { ...draft, until: '2147-02-28' })).text).toContain('It would end before it could begin.');
   });
 
@@ -70,6 +70,16 @@ test('words alone can be changed, too', async () => {
   const { html } = await (atMara as Browser).open(path);
   expect(await (atMara as Browser).send(path, { ...fieldsOn(html, path), prose: 'To each of you.' })).toMatchObject({ status: 303, location });
   expect((await (atMara as Browser).open(location as string)).text).toContain('To each of you.');
+});
+
+test('a change that comes too late is refused, and what was typed is kept', async () => {
+  const mara = atMara as Browser;
+  const { location } = await mara.send('/proposals', { title: 'Late', prose: 'To all.', 'clauses.0.kind': 'untouchable' });
+  const path = `${location}/revisions`;
+  const fields = fieldsOn((await mara.open(path)).html, path);
+  await mara.send(`${location}/withdrawal`);
+  const { html } = await mara.send(path, { ...fields, prose: 'An hour of work.' });
+  expect(html).toMatch(/role="alert".*An hour of work\./s);
 });
 
 describe('a text that is talked about', () => {

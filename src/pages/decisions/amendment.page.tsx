@@ -65,14 +65,21 @@ export interface AmendmentSeen {
 function Changes({ visit, amendment, before }: AmendmentSeen) {
   const { words: { decisions: { amendments: words, proposing } } } = visit;
   const does = (measure: unknown): string => saysOf(visit, measure as Measure).join('\n');
-  const parts = [[proposing.title, before.title, amendment.title], [proposing.why, before.prose, amendment.prose], [words.does, does(before.measure), does(amendment.measure)]] as const;
+  const ballot = (privacy: string | null): string => Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
+  const parts = [
+    [proposing.title, before.title, amendment.title],
+    [proposing.why, before.prose, amendment.prose],
+    [words.does, does(before.measure), does(amendment.measure)],
+    [words.topic, before.topic ?? '', amendment.topic ?? ''],
+    [visit.words.clauses.rules.privacy, ballot(before.privacy), ballot(amendment.privacy)],
+  ] as const;
   const shown = parts.filter(([, from, to]) => from !== to);
   const isMore = (['topic', 'privacy', 'requires'] as const).some((one) => JSON.stringify(before[one]) !== JSON.stringify(amendment[one]));
   return (
     <section class="amended">
       <h2>{words.changes}</h2>
       {shown.map(([label, from, to]) => <><h3 class="soft">{label}</h3><p class="big written"><Difference visit={visit} from={from} to={to} /></p></>)}
-      {isMore && <p>{words.more} <a href={`${visit.path}.json`}>{visit.words.readable.data}</a></p>}
+      {isMore && <p>{words.more}</p>}
       <p class="soft" aria-hidden="true"><del>{words.lost}</del> · <ins>{words.gained}</ins></p>
     </section>
   );

@@ -30,14 +30,15 @@ export function RewritingPage({ visit, row, how, may, text, custody, moved }: Re
     <>
       <a class="back" href={at}>{row.title}</a>
       <h1>{words.headline[0]} <b>{words.headline[1]}</b></h1>
-      {!may ? <p class="big">{words.notNow}</p> : (
+      {!may && <p class="big">{words.notNow}</p>}
+      <MendText visit={visit} text={text} />
+      {(may || visit.refused?.typed.has('prose')) && (
         <>
-          <MendText visit={visit} text={text} />
           {moved && <Moved visit={visit} {...moved} />}
           <TextForm visit={visit} text={text} action={`${at}/${how}`} {...(measure.kind === 'adopt-protocol' ? { clauses: { ...choicesIn(visit, custody), before: measure.clauses } } : {})}>
             <input type="hidden" name="textRevision:number" value={row.textRevision} />
             {how === 'rebase' && <input type="hidden" name="writtenAgainst:number" value={community?.charterRevision} />}
-            <div class="acts"><button class="btn">{words.act}</button></div>
+            <div class="acts"><button class="btn" disabled={!may}>{words.act}</button></div>
             <p class="soft">{measure.kind === 'adopt-protocol' ? words.next : `${words.next} ${rewriting.sameMatter}`}</p>
           </TextForm>
         </>

@@ -111,8 +111,10 @@ export class DefencePages {
     const refused = attemptsSince(attemptsCounted(defence, viewer), first?.before ?? []).reduce((sum, { all }) => sum + all, 0);
     const open = reports.filter(({ isConfirmed }) => !isConfirmed);
     const [one] = open;
+    const isOwn = !maySee(viewer, ['community']);
+    const none = isOwn ? words.noneOfYours : words.noneThisWeek;
     return [
-      refused === 0 ? words.noneThisWeek : words.thisWeek(refused, say.number(refused), !maySee(viewer, ['community'])),
+      refused === 0 ? none : words.thisWeek(refused, say.number(refused), isOwn),
       ...(one === undefined ? [] : open.length > 1 ? [situation.reports(linkTo(undefined), open.length)] : [situation.witnesses(linkTo(visit.to(`/sabotage/${one.sabotage}`)), one.missing, one.facility)]),
     ];
   }

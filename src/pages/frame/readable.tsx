@@ -1,6 +1,6 @@
 // Data that has no page of its own yet, in words that can be read: names for ids, days for instants, lists as tables.
 import type { ComponentChildren } from 'preact';
-import { INSTANT, isUuid } from '../../kernel/index.ts';
+import { INSTANT, isUuid, type Quantity } from '../../kernel/index.ts';
 import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 
@@ -11,7 +11,7 @@ const heading = (name: string): string => {
 };
 
 /** What only programs need. */
-const isForPrograms = (name: string): boolean => /(^since$|Hash$|Root$|^cursor$)/.test(name);
+const isForPrograms = (name: string): boolean => /^(since|cursor|names|position|version|passes)$|(Hash|Root|Revision)$/.test(name);
 const MOST_COLUMNS = 6;
 const DEEPEST = 5;
 /** Lists without a page of their own whose rows have an address. */
@@ -23,6 +23,15 @@ const isPlain = (value: unknown): boolean => !isFields(value) && !Array.isArray(
 const isShown = ([name, value]: readonly [string, unknown]): boolean =>
   !isForPrograms(name) && value !== null && value !== undefined && value !== '' && !(Array.isArray(value) && value.length === 0) && !(isFields(value) && Object.keys(value).length === 0);
 
+const hasQuantity = ({ words }: Visit, fields: Fields): fields is Fields & Quantity =>
+  typeof fields['amount'] === 'string' && typeof fields['unit'] === 'string' && Object.hasOwn(words.units, fields['unit']);
+
+/** Joins an amount and its unit code: `12 kg`. */
+const withUnits = (visit: Visit, fields: Fields): Fields =>
+  hasQuantity(visit, fields) ? { ...fields, amount: visit.amount(fields), unit: undefined } : fields;
+
+const isNamelessId = (visit: Visit, value: unknown): boolean => typeof value === 'string' && isUuid(value) && visit.nameOf(value) === undefined;
+
 function Value({ visit, value, depth }: { readonly visit: Visit; readonly value: unknown; readonly depth: number }): ComponentChildren {
   const { words: { readable }, say } = visit;
   if (typeof value === 'boolean') return value ? readable.yes : readable.no;
@@ -30,7 +39,7 @@ function Value({ visit, value, depth }: { readonly visit: Visit; readonly value:
   if (typeof value === 'string') return INSTANT.test(value) ? say.moment(value) : isUuid(value) ? (visit.nameOf(value) ?? value.slice(0, 8)) : value;
   if (depth > DEEPEST) return '…';
   if (Array.isArray(value)) return value.every(isPlain) ? say.list(value.map((one) => String(Value({ visit, value: one, depth })))) : <Rows visit={visit} rows={value} depth={depth + 1} />;
-  return isFields(value) ? <List visit={visit} fields={value} depth={depth + 1} /> : null;
+  return isFields(value) ? <List visit={visit} fields={withUnits(visit, value)} depth={depth + 1} /> : null;
 }
 
 function List({ visit, fields, depth }: { readonly visit: Visit; readonly fields: Fields; readonly depth: number }) {
@@ -39,8 +48,9 @@ function List({ visit, fields, depth }: { readonly visit: Visit; readonly fields
 
 /** Rows with a page of their own are linked to it. */
 function Rows({ visit, rows, depth, base }: { readonly visit: Visit; readonly rows: readonly unknown[]; readonly depth: number; readonly base?: string | undefined }) {
-  const fields = rows.filter(isFields);
-  const columns = [...new Set(fields.flatMap((row) => Object.entries(row).filter(isShown).filter(([, value]) => isPlain(value)).map(([name]) => name)))]
+  const fields = rows.filter(isFields).map((row) => withUnits(visit, row));
+  const fitsCell = ([, value]: readonly [string, unknown]): boolean => isPlain(value) && !isNamelessId(visit, value);
+  const columns = [...new Set(fields.flatMap((row) => Object.entries(row).filter(isShown).filter(fitsCell).map(([name]) => name)))]
     .filter((name) => name !== 'key').slice(0, MOST_COLUMNS);
   if (fields.length === 0) return <p>{visit.words.readable.nothing}</p>;
   return (

@@ -25,6 +25,12 @@ type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 const PATH = '/relinkings';
 
+/** The member whom the steward has just confirmed, unless they still have to wait. */
+function justConfirmed({ query: { confirmed }, people, viewer }: Visit): string | undefined {
+  if (typeof confirmed !== 'string' || !viewer.roles.includes('steward')) return undefined;
+  return people.member.get(confirmed)?.onPaper === false && !people.relinking.get(confirmed) ? confirmed : undefined;
+}
+
 @Controller()
 export class RelinkingPages {
   constructor(
@@ -52,7 +58,11 @@ export class RelinkingPages {
     const answers = recognisingIn(visit, { ...viewer, person: viewer.person as string });
     const told = [...answers.waiting, ...answers.own];
     await this.disclosures.record(viewer, 'relinking', [...rows, ...told].map(({ person }) => person));
-    if (told.length > 0 && visit.query['lost'] === undefined) return this.pages.show(visit, { title: words.register.recognise.title, section: 'people', main: RecognisingPage({ visit, seen: answers, lost: rows.length }) });
+    const confirmed = justConfirmed(visit);
+    if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
+      const main = RecognisingPage({ visit, seen: answers, lost: rows.length, confirmed });
+      return this.pages.show(visit, { title: words.register.recognise.title, section: 'people', main });
+    }
     return this.pages.show(visit, { title: words.standing.relinking.title, section: 'people', main: Relinkings({ visit, rows }) });
   }
 
@@ -80,7 +90,7 @@ export class RelinkingPages {
     // Who had no identity before is in at once.
     await this.obligations.settled(position);
     await this.visits.shown(this.log.head());
-    return new SeeOther(PATH);
+    return new SeeOther(`${PATH}?confirmed=${command.person}`);
   }
 
   @Form('persons/:person/relinking/end', 'all')

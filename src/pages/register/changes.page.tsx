@@ -78,10 +78,28 @@ function Votes({ visit, effect: { members, quorum } }: { readonly visit: Visit; 
   );
 }
 
-export function NothingNew({ visit }: { readonly visit: Visit }) {
+function Former({ visit, former }: { readonly visit: Visit } & Pick<Brought, 'former'>) {
+  const { words: { register }, say } = visit;
+  if (former.length === 0) return null;
+  return (
+    <section>
+      <h2>{register.former(say.number(former.length))}</h2>
+      <p>{register.formerHow}</p>
+      <NameList visit={visit} names={former.map(({ name }) => name)} />
+    </section>
+  );
+}
+
+export function NothingNew({ visit, former = [] }: { readonly visit: Visit } & Partial<Pick<Brought, 'former'>>) {
   const { register } = visit.words;
   const [it, nothing] = register.nobodyNew;
-  return <div class="slim"><h1>{it} <b>{nothing}</b></h1><p class="big">{register.nobodyNewWhy}</p><p><a class="btn line" href="/register">{register.otherFile}</a></p></div>;
+  return (
+    <div class="slim">
+      <h1>{it} <b>{nothing}</b></h1>
+      {former.length === 0 ? <p class="big">{register.nobodyNewWhy}</p> : <Former visit={visit} former={former} />}
+      <p><a class="btn line" href="/register">{register.otherFile}</a></p>
+    </div>
+  );
 }
 
 /** Before anybody else hears of it. */
@@ -93,7 +111,7 @@ export function Preview({ visit, says, sent, kept }: { readonly visit: Visit; re
       <h1><b>{who}</b> {become}</h1>
       {says.known > 0 && <p class="big">{register.known(say.number(says.known), says.known)}</p>}
       <div class="two">
-        <div>{says.names && <Names visit={visit} names={says.names} counts={says} />}</div>
+        <div>{says.names && <Names visit={visit} names={says.names} counts={says} />}<Former visit={visit} former={says.former} /></div>
         <div>
           <PostForm action="/register" enctype="multipart/form-data" class="yours">
             <Carried sent={sent} kept={kept} />

@@ -24,6 +24,17 @@ export function TypeCode({ visit, account }: { readonly visit: Visit; readonly a
   );
 }
 
+function NotYours({ visit }: { readonly visit: Visit }) {
+  const { register: { claim }, joining: { mine } } = visit.words;
+  return (
+    <details class="lead">
+      <summary>{claim.notYours}</summary>
+      <p>{claim.forAnother}</p>
+      <PostForm action="/sign-out"><button class="as-link">{mine.signOut}</button></PostForm>
+    </details>
+  );
+}
+
 export function AlmostIn({ visit, identity, name }: { readonly visit: Visit; readonly identity: string; readonly name: string }) {
   const { claim } = visit.words.register;
   const [who, missing] = claim.almost(name);
@@ -33,23 +44,20 @@ export function AlmostIn({ visit, identity, name }: { readonly visit: Visit; rea
       <section class="yours"><p>{claim.tell}</p><p class="check">{numberOf(identity)}</p></section>
       <p>{claim.why}</p>
       <p><a class="btn line" href="/letter">{claim.look}</a></p>
+      <NotYours visit={visit} />
     </div>
   );
 }
 
 export function IsIn({ visit }: { readonly visit: Visit }) {
-  const { register: { claim }, refused, joining: { mine } } = visit.words;
+  const { register: { claim }, refused } = visit.words;
   const [you, name] = claim.isIn(visit.name(visit.viewer.person ?? ''));
   return (
     <div class="slim">
       <h1>{you} <b>{name}</b></h1>
       <p class="big">{claim.canVote}</p>
       <p class="acts"><a class="btn" href="/">{refused.toToday}</a><a class="btn line" href="/my-page">{claim.addAddress}</a></p>
-      <details class="lead">
-        <summary>{claim.notYours}</summary>
-        <p>{claim.forAnother}</p>
-        <PostForm action="/sign-out"><button class="as-link">{mine.signOut}</button></PostForm>
-      </details>
+      <NotYours visit={visit} />
     </div>
   );
 }

@@ -61,7 +61,7 @@ function Letter({ visit, letter: { person, code, until }, contact, site }: { rea
         </div>
       </div>
       <p>{words.afterwards}</p>
-      <p>{words.until(say.date(until))} {words.paper}</p>
+      <p>{words.until(say.end.date(until))} {words.paper}</p>
       <p class="ask"><b>{words.questions}</b> {contact}</p>
     </article>
   );

@@ -23,12 +23,21 @@ function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit;
   );
 }
 
-export function RecognisingPage({ visit, seen: { waiting, own }, lost }: { readonly visit: Visit; readonly seen: Recognising; /** Members who have lost every device, and are told of apart. */ readonly lost: number }) {
+interface RecognisingSeen {
+  readonly visit: Visit;
+  readonly seen: Recognising;
+  /** How many members have lost every device: they have a separate page. */
+  readonly lost: number;
+  readonly confirmed: string | undefined;
+}
+
+export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingSeen) {
   const { recognise } = visit.words.register;
   const [who, wait] = recognise.headline(waiting.length);
   return (
     <div class="slim">
       <h1><b>{who}</b> {wait}</h1>
+      {confirmed !== undefined && <p class="big" role="status"><b>{recognise.done(visit.name(confirmed))}</b></p>}
       <Mend visit={visit} />
       {waiting.length > 0 && <><p class="big">{recognise.how}</p><ul class="claimants">{waiting.map((one) => <Claimant visit={visit} of={one} />)}</ul></>}
       {own.length > 0 && <section><p>{recognise.own}</p><ul class="names">{own.map(({ person }) => <li>{visit.name(person)}</li>)}</ul></section>}

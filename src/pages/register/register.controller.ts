@@ -49,7 +49,7 @@ export class RegisterPages {
       return this.show(visit, Preview({ visit, says, sent, kept: await keptOf(looked.bytes) }));
     } catch (error) {
       if (!(error instanceof Rejection)) throw error;
-      if (error.name === 'NobodyNew') return this.show(visit, NothingNew({ visit }));
+      if (error.name === 'NobodyNew') return this.show(visit, NothingNew({ ...error.details, visit }));
       if (error.name !== 'InvalidRegister') throw error;
       return this.faulty(visit, error, sent, looked.bytes);
     }

@@ -15,13 +15,19 @@ function Example({ visit }: { readonly visit: Visit }) {
   );
 }
 
+/** Only a register makes somebody a member without an application. That stays so after they have signed in or left. */
+function hasHadRegister({ people }: Visit): boolean {
+  if (people.registered.count() > 0 || people.import.count() > 0) return true;
+  for (const { as, appliedAt } of people.member.scan()) if (as === 'admitted' && appliedAt === null) return true;
+  return false;
+}
+
 /** Where nobody has come by a register yet, nobody can be missing on one. */
 function Choose({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
-  const isFirst = visit.people.registered.count() === 0 && visit.people.import.count() === 0 && visit.people.member.count({ status: 'member', onPaper: true }) === 0;
   return (
     <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
-      {!isFirst && (
+      {hasHadRegister(visit) && (
         <fieldset class="field"><legend>{register.whose}</legend>
           {([['true', register.everybody], ['false', register.some]] as const).map(([value, label]) => (
             <label class="tick-box"><input type="radio" name="whole:boolean" value={value} required />{label}</label>

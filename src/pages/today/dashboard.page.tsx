@@ -7,7 +7,7 @@ import { NoLetters } from '../kit/no-letters.tsx';
 import { Unconfirmed } from '../kit/unconfirmed.tsx';
 import type { Visit } from '../visit.ts';
 import { LastBackup, type BackupShown } from './backup.page.tsx';
-import { pathOf, type Runs } from './clocks.ts';
+import { pathOf, type Runs } from '../../my-page/index.ts';
 import type { DashboardShown } from './dashboard.ts';
 import { GateSection } from './gate.page.tsx';
 import { decidedInWords } from './news.ts';

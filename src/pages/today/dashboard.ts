@@ -9,7 +9,7 @@ import type { ReaderOf } from '../../runtime/index.ts';
 import { ruleNamed, type RuleNamed } from '../kit/rules.ts';
 import { what } from '../materials/naming.ts';
 import type { Visit } from '../visit.ts';
-import { clocksIn, pathOf, type Runs } from './clocks.ts';
+import { clocksIn, pathOf, type Runs } from '../../my-page/index.ts';
 import { gateOf, type Gate } from './gate.ts';
 import type { Lookups, StockShown } from './lookups.ts';
 import { decidedSince, type Decided } from './news.ts';

@@ -4,7 +4,7 @@ import type { Instant } from '../../kernel/index.ts';
 import type { ReaderOf } from '../../runtime/index.ts';
 import type { RollShown } from '../kit/roll.tsx';
 import type { Visit } from '../visit.ts';
-import { clocksIn, type Runs } from './clocks.ts';
+import { clocksIn, type Runs } from '../../my-page/index.ts';
 import { decidedSince, type Decided } from './news.ts';
 
 export interface InForce {
