@@ -285,7 +285,7 @@ export const materials = {
   request: {
     /** Who has to answer, after `from` and `by`. */
     holder: ({ is, name }: Who) => ({ us: 'our keepers', you: 'you', other: name })[is],
-    title: (party: string, what: string, isOpen: boolean): Sentence => [`${party} ${isOpen ? 'asks' : 'asked'} for `, strong(what), '.'],
+    title: (party: string, what: string, isOpen: boolean): Sentence => [`${party} ${isOpen ? 'is asking' : 'asked'} for `, strong(what), '.'],
     state: {
       open: (holder: string) => `Waiting for an answer from ${holder}`,
       offered: (holder: string) => `Offered by ${holder}`,
