@@ -40,6 +40,11 @@ describe.each([RegisterMaterial, FilledMaterial])('the waste code of %p', (comma
     expect(read(command, 'wasteCode', '200127')).toEqual(refused('write 200127*'));
     expect(read(command, 'wasteCode', '17 06 05')).toEqual(refused('write 170605*'));
   });
+
+  test('follows the list’s new entries for batteries', () => {
+    for (const code of ['160604', '160607', '200143']) expect(read(command, 'wasteCode', code)).toEqual(refused(`write ${code}*`));
+    expect(read(command, 'wasteCode', '20 01 44')).toBe('200144');
+  });
 });
 
 test('a community’s time zone has a name', () => {
