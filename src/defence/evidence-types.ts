@@ -12,6 +12,7 @@ const PASSIVE: Types = {
   avi: ['video/x-msvideo'], mkv: ['video/x-matroska'],
   pdf: ['application/pdf'], txt: ['text/plain'], csv: ['text/csv'], tsv: ['text/tab-separated-values'], rtf: ['application/rtf', 'text/rtf'],
   xls: ['application/vnd.ms-excel'], xlsx: ['application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'],
+  xlsm: ['application/vnd.ms-excel.sheet.macroenabled.12'], xlsb: ['application/vnd.ms-excel.sheet.binary.macroenabled.12'],
   doc: ['application/msword'], docx: ['application/vnd.openxmlformats-officedocument.wordprocessingml.document'],
   ppt: ['application/vnd.ms-powerpoint'], pptx: ['application/vnd.openxmlformats-officedocument.presentationml.presentation'],
   ods: ['application/vnd.oasis.opendocument.spreadsheet'], odt: ['application/vnd.oasis.opendocument.text'],

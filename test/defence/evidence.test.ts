@@ -130,6 +130,7 @@ describe('over HTTP', () => {
     { type: 'text/csv', ending: 'csv' },
     { type: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet', ending: 'xlsx' },
     { type: 'application/vnd.oasis.opendocument.spreadsheet', ending: 'ods' },
+    { type: 'application/vnd.ms-excel.sheet.macroenabled.12', ending: 'xlsm' },
     { type: 'text/html', ending: 'html', servedAs: BYTES },
     { type: 'image/svg+xml', ending: 'svg', servedAs: BYTES },
     { type: 'text/javascript', ending: 'bin', servedAs: BYTES },
