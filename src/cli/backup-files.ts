@@ -1,8 +1,8 @@
 // The files of a full backup: durable copies, and the manifest that lists them with their hashes.
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
-import { mkdir, open, readFile, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { INSTANT, type Instant } from '../kernel/index.ts';
 import { Failure, EXIT } from './failure.ts';
 
@@ -27,11 +27,18 @@ export async function syncDirectory(directory: string): Promise<void> {
   await handle.sync().finally(() => handle.close());
 }
 
-/** Only its owner can read the copy. Nothing is overwritten. */
+/** Only its owner can read the copy. It gets its name when it is whole, so a full disk leaves no half key behind. */
 export async function copyDurably(from: string, to: string): Promise<void> {
   await mkdir(dirname(to), { recursive: true, mode: 0o700 });
   const source = await open(from, 'r');
-  await writeFile(to, source.createReadStream(), { flag: 'wx', mode: 0o600, flush: true }).finally(() => source.close());
+  const draft = join(dirname(to), `.draft-${basename(to)}`);
+  try {
+    await writeFile(draft, source.createReadStream(), { mode: 0o600, flush: true });
+    await rename(draft, to);
+  } finally {
+    await source.close();
+    await rm(draft, { force: true });
+  }
   await syncDirectory(dirname(to));
 }
 

@@ -34,7 +34,8 @@ async function saveEverything(config: Config, target: string, progress: Progress
   const { directory, position, chain, damaged } = await backUpAll(config, target, shownBy(progress));
   say(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
   if (damaged.length > 0) {
-    throw new Failure('EvidenceDamaged', `the backup was made, but these files are damaged; copy them from an older one: ${damaged.join(', ')}`);
+    const advice = 'check --evidence, or copy them from an older backup';
+    throw new Failure('EvidenceDamaged', `the backup was made, but these files are missing or damaged; ${advice}: ${damaged.join(', ')}`);
   }
 }
 

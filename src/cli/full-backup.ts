@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import type { Config } from '../config.ts';
+import { evidenceEvents, type EvidenceEvent } from '../defence/index.ts';
 import { backupLog, logFileIn, restoreLog, TargetExists, type Verification, type VerificationProgress } from '../event-log/index.ts';
 import { instantOf, systemClock } from '../kernel/index.ts';
 import { recordBackup } from '../last-backup.ts';
@@ -20,7 +21,7 @@ type OnProgress = (progress: VerificationProgress) => void;
 
 export interface FullBackup extends Verification {
   readonly directory: string;
-  /** Evidence files whose content does not have the hash in their name. They do not keep the rest from being saved. */
+  /** Evidence files that are missing, or do not match the hash in their name. They do not keep the rest from being saved. */
   readonly damaged: readonly string[];
 }
 
@@ -44,6 +45,9 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
         if (EVIDENCE_FILE.test(path) && hashes.get(path) !== basename(path)) damaged.push(file);
       }
     }
+    for (const path of evidenceOnRecord(config, log)) {
+      if (!hashes.has(join('evidence', path))) damaged.push(join(config.evidence, path));
+    }
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
     await syncDirectory(target);
@@ -51,6 +55,17 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
     return { ...verified, directory, damaged };
   } finally {
     await rm(draft, { recursive: true, force: true });
+  }
+}
+
+/** The files that a log says were filed, as paths within the evidence directory. */
+function evidenceOnRecord(config: Config, file: string): string[] {
+  const log = openLogOf(config, file);
+  try {
+    const filed = log.readFacts([evidenceEvents.EvidenceFiled.wire], 0, log.head().position);
+    return filed.map(({ data }) => data as EvidenceEvent['data']).map(({ hash }) => join(hash.slice(0, 2), hash));
+  } finally {
+    log.close();
   }
 }
 

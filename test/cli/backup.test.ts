@@ -1,8 +1,8 @@
 // One command backs up everything beside a running service, one restores it, and stewards see how long ago that was.
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { copyDurably } from '../../src/cli/backup-files.ts';
 import { instantOf } from '../../src/kernel/index.ts';
 import { lastBackup, recordBackup } from '../../src/last-backup.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
@@ -33,7 +33,9 @@ beforeAll(async () => {
   files = temporaryDirectory();
   service = await startTestService();
   town = await Town.found(service);
-  const { hash } = await service.service.stores.blobs.put(Readable.from(['a cut fence']), 100);
+  const headers = { authorization: `Bearer ${town.zara.token}`, 'idempotency-key': 'fence' };
+  const filed = await fetch(`${service.url}/evidence`, { method: 'POST', headers, body: 'a cut fence' });
+  const { hash } = (await filed.json()) as { hash: string };
   photo = join('evidence', hash.slice(0, 2), hash);
   writeFileSync(join(service.data, 'evidence/incoming/half'), 'a cut');
   backup = (await backUp(at('nightly'))).stdout.split(': ')[0] as string;
@@ -79,6 +81,16 @@ test('damaged evidence is named, and the rest is saved', async () => {
   writeFileSync(join(copyOfBackup('rotten'), photo), 'noise');
   expect(await backUp(at('rest'), '--evidence', at('rotten/evidence'))).toMatchObject(failure(1, at('rotten', photo)));
   expect(readdirSync(at('rest'))).toEqual([expect.stringMatching(/Z$/)]);
+});
+
+test('evidence that is on record but gone from the disk is named', async () => {
+  rmSync(join(copyOfBackup('lost'), photo));
+  expect(await backUp(at('short'), '--evidence', at('lost/evidence'))).toMatchObject(failure(1, at('lost', photo)));
+});
+
+test('a copy that fails leaves nothing in the way of the next restore', async () => {
+  await expect(copyDurably(backup, at('interrupted/issuer.key'))).rejects.toMatchObject({ code: 'EISDIR' });
+  expect(readdirSync(at('interrupted'))).toEqual([]);
 });
 
 test('nothing is restored from a backup with a damaged key, from a directory of backups, or over a log', async () => {
