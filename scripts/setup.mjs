@@ -9,6 +9,8 @@ import { fileURLToPath } from 'node:url';
 /** The devDependencies that build.mjs uses. */
 const BUILD_TOOLS = ['@swc/core', 'esbuild', '@fontsource-variable/atkinson-hyperlegible-next'];
 const RUNTIME = 'node_modules/node/bin/node';
+/** npm passes its flags on to scripts. Those of `npm install --global` or `npm pack --dry-run` are not meant for this install. */
+const OUTER_FLAGS = /^npm_config_(global|location|dry_run)$/i;
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const has = (path) => existsSync(join(root, path));
@@ -42,7 +44,8 @@ async function installIn(directory, lean) {
   for (const file of ['package-lock.json', '.npmrc'].filter(has)) copyFileSync(join(root, file), join(directory, file));
   // Not `npm ci`: it refuses a lock whose optional packages for other platforms the registry in use does not have.
   const flags = ['--include=dev', '--no-progress', '--no-save', '--no-audit', '--no-fund', '--loglevel=error'];
-  const npm = spawn('npm', ['install', ...flags], { cwd: directory, stdio: ['ignore', process.stderr, process.stderr] });
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !OUTER_FLAGS.test(name)));
+  const npm = spawn('npm', ['install', ...flags], { cwd: directory, env, stdio: ['ignore', process.stderr, process.stderr] });
   const [status] = await once(npm, 'close');
   if (status !== 0) throw new Error('npm did not finish. Fix what it reports above, then try again.');
   if (!existsSync(join(directory, RUNTIME))) throw new Error('npm did not fetch Node. Turn off its ignore-scripts setting, then try again.');

@@ -52,6 +52,12 @@ describe('setup', () => {
     expect(stderr).not.toContain('"jest"');
   });
 
+  test('keeps npm’s settings, but not the flags of a global install or a dry run', () => {
+    write('tools/npm', '#!/bin/sh\necho "[$npm_config_global$npm_config_dry_run$npm_config_cache]"; exit 1');
+    const env = { PATH: `${checkout}/tools`, npm_config_global: 'true', npm_config_dry_run: 'true', npm_config_cache: 'kept' };
+    expect(spawnSync(process.execPath, ['scripts/setup.mjs'], { cwd: checkout, encoding: 'utf8', env }).stderr).toContain('[kept]');
+  });
+
   test('changes nothing when npm fails', () => {
     expect(run('setup')).toMatchObject({ status: 1, stderr: expect.stringContaining('The installation failed') });
     expect(read('node_modules/node/package.json')).toContain('1.0.0');
