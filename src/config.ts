@@ -1,4 +1,4 @@
-// Every option of the service in one table: environment, flags, `--help` and the README's table all come from it.
+// Every option of the service in one table: environment, flags, `--help` and the manual's table all come from it.
 import { isIP } from 'node:net';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -108,33 +108,33 @@ const networks = (text: string): readonly string[] => {
 export const OPTIONS = {
   host: option({ env: 'BIOLITHIC_HOST', flag: 'host', takes: 'ADDRESS', default: '127.0.0.1', help: 'Address to listen on.', parse: matching(/^[A-Za-z0-9.:_-]{1,253}$/, 'a host name or an IP address') }),
   port: option({ env: 'BIOLITHIC_PORT', flag: 'port', takes: 'PORT', default: '2147', help: 'Port to listen on; 0 takes a free one.', parse: wholeNumber(0, 65_535) }),
-  data: option({ env: 'BIOLITHIC_DATA', flag: 'data', takes: 'DIRECTORY', default: './data', help: 'Where log, views, secrets and evidence are kept.', parse: nonEmpty }),
-  example: option({ env: 'BIOLITHIC_EXAMPLE', flag: 'example', takes: '', default: 'false', help: 'Serves a community with a year behind it, to look around and try things out in. It is made at the first start, in `./data-example` unless `--data` names another directory. On loopback only.', parse: yesOrNo }),
-  eventLog: option({ env: 'BIOLITHIC_EVENT_LOG', flag: 'event-log', takes: 'sqlite | esdb://…', default: 'sqlite', secret: true, help: 'The log: a local file, or an EventStoreDB server or cluster by its connection string.', parse: eventLog }),
-  namespace: option({ env: 'BIOLITHIC_NAMESPACE', flag: 'namespace', takes: 'NAME', default: 'biolithic', help: 'Name of the community\'s log, fixed when the log is created; first part of its stream names on a server.', parse: matching(/^[a-z][a-z0-9-]{0,62}$/, '1 to 63 lower-case letters, digits and dashes, a letter first') }),
-  secrets: option({ env: 'BIOLITHIC_SECRETS', flag: 'secrets', takes: 'DIRECTORY', default: undefined, help: 'Where keys are kept; by default `secrets` in the data directory.', parse: nonEmpty }),
-  evidence: option({ env: 'BIOLITHIC_EVIDENCE', flag: 'evidence', takes: 'DIRECTORY', default: undefined, help: 'Where evidence files are kept; by default `evidence` in the data directory.', parse: nonEmpty }),
-  shared: option({ env: 'BIOLITHIC_SHARED', flag: 'shared', takes: '', default: 'false', help: 'Says that all replicas share the secrets and evidence directories; EventStoreDB asks for it.', parse: yesOrNo }),
-  issuer: option({ env: 'BIOLITHIC_ISSUER', flag: 'issuer', takes: 'TEXT', default: undefined, help: '`iss` of the tokens to accept. Absent: the local issuer, which this service signs for.', parse: nonEmpty }),
-  clientId: option({ env: 'BIOLITHIC_CLIENT_ID', flag: 'client-id', takes: 'TEXT', default: undefined, help: 'What the issuer knows this service by: people then sign in to the pages with their account there. Goes with `issuer`, which is a URL then.', parse: nonEmpty }),
-  clientSecret: option({ env: 'BIOLITHIC_CLIENT_SECRET', flag: 'client-secret', takes: 'TEXT', default: undefined, secret: true, help: 'What this service proves itself to the issuer with, if the issuer has given it a secret.', parse: nonEmpty }),
-  issuerName: option({ env: 'BIOLITHIC_ISSUER_NAME', flag: 'issuer-name', takes: 'TEXT', default: undefined, help: 'What people call the account that they sign in with; by default the issuer\'s host.', parse: nonEmpty }),
-  jwks: option({ env: 'BIOLITHIC_JWKS', flag: 'jwks', takes: 'URL', default: undefined, help: 'Key set of the issuer; goes with `issuer` and `audience`. With `client-id` the issuer says itself where it is.', parse: keySetUrl }),
-  audience: option({ env: 'BIOLITHIC_AUDIENCE', flag: 'audience', takes: 'TEXT', default: undefined, help: '`aud` that tokens must carry; by default `client-id`, and with the local issuer `urn:biolithic:` and the namespace.', parse: nonEmpty }),
-  operator: option({ env: 'BIOLITHIC_OPERATOR', flag: 'operator', takes: 'SUBJECT', default: undefined, help: '`sub` of the issuer\'s tokens that may see to the service: read where its views stand, and rebuild them. Goes with `issuer`; the local issuer\'s operator is who can read the secrets.', parse: nonEmpty }),
-  allowLocalIssuer: option({ env: 'BIOLITHIC_ALLOW_LOCAL_ISSUER', flag: 'allow-local-issuer', takes: '', default: 'false', help: 'Lets a service that others reach without HTTPS use the local issuer, or sign people in: whoever listens in on that network can act as they do. Not needed with `tls-cert` or `trust-proxy`.', parse: yesOrNo }),
-  tlsCert: option({ env: 'BIOLITHIC_TLS_CERT', flag: 'tls-cert', takes: 'FILE', default: undefined, help: 'Certificate, with those that vouch for it, as PEM: the service then speaks HTTPS. A renewed file is taken over without a restart. Goes with `tls-key`.', parse: nonEmpty }),
-  tlsKey: option({ env: 'BIOLITHIC_TLS_KEY', flag: 'tls-key', takes: 'FILE', default: undefined, help: 'Private key of the certificate, as PEM.', parse: nonEmpty }),
-  mail: option({ env: 'BIOLITHIC_MAIL', flag: 'mail', takes: 'URL', default: undefined, secret: true, help: 'How notices leave: `smtps://USER:PASSWORD@HOST?from=ADDRESS`, `smtp://…`, or `file:///DIRECTORY` for files that a mail program opens; by default `mail` in the data directory.', parse: mailUrl }),
-  publicUrl: option({ env: 'BIOLITHIC_PUBLIC_URL', flag: 'public-url', takes: 'URL', default: undefined, help: 'Where people reach the service: links in notices and calendar addresses begin with it. By default where it listens.', parse: publicUrl }),
-  clock: option({ env: 'BIOLITHIC_CLOCK', flag: 'clock', takes: 'system | simulated', default: 'system', help: 'A simulated clock moves only when told to; on a new log, for one service alone, and on loopback only.', parse: oneOf('system', 'simulated') }),
+  data: option({ env: 'BIOLITHIC_DATA', flag: 'data', takes: 'DIRECTORY', default: './data', help: 'Directory for the log, views, keys and evidence.', parse: nonEmpty }),
+  example: option({ env: 'BIOLITHIC_EXAMPLE', flag: 'example', takes: '', default: 'false', help: 'Serve an example town, on loopback only. Its data goes in `./data-example` unless `--data` is set.', parse: yesOrNo }),
+  eventLog: option({ env: 'BIOLITHIC_EVENT_LOG', flag: 'event-log', takes: 'sqlite | esdb://…', default: 'sqlite', secret: true, help: 'A local file, or an EventStoreDB connection string.', parse: eventLog }),
+  namespace: option({ env: 'BIOLITHIC_NAMESPACE', flag: 'namespace', takes: 'NAME', default: 'biolithic', help: 'Name of the log and prefix of its EventStoreDB streams. Cannot be changed later.', parse: matching(/^[a-z][a-z0-9-]{0,62}$/, '1 to 63 lower-case letters, digits and dashes, a letter first') }),
+  secrets: option({ env: 'BIOLITHIC_SECRETS', flag: 'secrets', takes: 'DIRECTORY', default: undefined, help: 'Directory for keys. Defaults to `secrets` in the data directory.', parse: nonEmpty }),
+  evidence: option({ env: 'BIOLITHIC_EVIDENCE', flag: 'evidence', takes: 'DIRECTORY', default: undefined, help: 'Directory for evidence. Defaults to `evidence` in the data directory.', parse: nonEmpty }),
+  shared: option({ env: 'BIOLITHIC_SHARED', flag: 'shared', takes: '', default: 'false', help: 'Confirm that all replicas share keys and evidence. Required with EventStoreDB.', parse: yesOrNo }),
+  issuer: option({ env: 'BIOLITHIC_ISSUER', flag: 'issuer', takes: 'TEXT', default: undefined, help: 'External token issuer (`iss`). Without one, the service signs its own tokens.', parse: nonEmpty }),
+  clientId: option({ env: 'BIOLITHIC_CLIENT_ID', flag: 'client-id', takes: 'TEXT', default: undefined, help: 'OpenID Connect client ID, for signing in to pages. Needs `--issuer` as a URL.', parse: nonEmpty }),
+  clientSecret: option({ env: 'BIOLITHIC_CLIENT_SECRET', flag: 'client-secret', takes: 'TEXT', default: undefined, secret: true, help: 'OpenID Connect client secret, if there is one.', parse: nonEmpty }),
+  issuerName: option({ env: 'BIOLITHIC_ISSUER_NAME', flag: 'issuer-name', takes: 'TEXT', default: undefined, help: 'Name on the sign-in button. Defaults to the issuer\'s host.', parse: nonEmpty }),
+  jwks: option({ env: 'BIOLITHIC_JWKS', flag: 'jwks', takes: 'URL', default: undefined, help: 'The issuer\'s key set. Needs `--issuer` and `--audience`; discovered automatically with `--client-id`.', parse: keySetUrl }),
+  audience: option({ env: 'BIOLITHIC_AUDIENCE', flag: 'audience', takes: 'TEXT', default: undefined, help: 'Required `aud` of tokens. Defaults to the client ID, or `urn:biolithic:` plus the namespace.', parse: nonEmpty }),
+  operator: option({ env: 'BIOLITHIC_OPERATOR', flag: 'operator', takes: 'SUBJECT', default: undefined, help: 'Subject (`sub`) allowed to inspect and rebuild views. Needs `--issuer`.', parse: nonEmpty }),
+  allowLocalIssuer: option({ env: 'BIOLITHIC_ALLOW_LOCAL_ISSUER', flag: 'allow-local-issuer', takes: '', default: 'false', help: 'Allow sign-ins and local tokens over plain HTTP beyond loopback. Eavesdroppers could then impersonate people.', parse: yesOrNo }),
+  tlsCert: option({ env: 'BIOLITHIC_TLS_CERT', flag: 'tls-cert', takes: 'FILE', default: undefined, help: 'PEM certificate chain for HTTPS, reloaded when renewed. Needs `--tls-key`.', parse: nonEmpty }),
+  tlsKey: option({ env: 'BIOLITHIC_TLS_KEY', flag: 'tls-key', takes: 'FILE', default: undefined, help: 'PEM private key for the certificate.', parse: nonEmpty }),
+  mail: option({ env: 'BIOLITHIC_MAIL', flag: 'mail', takes: 'URL', default: undefined, secret: true, help: '`smtps://USER:PASSWORD@HOST?from=ADDRESS`, `smtp://…` or `file:///DIRECTORY`. Add `&certificate=self-signed` to skip certificate checks. Defaults to `mail` in the data directory.', parse: mailUrl }),
+  publicUrl: option({ env: 'BIOLITHIC_PUBLIC_URL', flag: 'public-url', takes: 'URL', default: undefined, help: 'Base URL for links. Defaults to the listening address.', parse: publicUrl }),
+  clock: option({ env: 'BIOLITHIC_CLOCK', flag: 'clock', takes: 'system | simulated', default: 'system', help: 'A simulated clock moves only on request. It needs a new log and a single service on loopback.', parse: oneOf('system', 'simulated') }),
   bodyLimit: option({ env: 'BIOLITHIC_BODY_LIMIT', flag: 'body-limit', takes: 'SIZE', default: '256KiB', help: 'Largest JSON body.', parse: bytes(1024, 1024 ** 2) }),
   evidenceLimit: option({ env: 'BIOLITHIC_EVIDENCE_LIMIT', flag: 'evidence-limit', takes: 'SIZE', default: '25MiB', help: 'Largest evidence file.', parse: bytes(1024, 64 * 1024 ** 3) }),
-  rateLimit: option({ env: 'BIOLITHIC_RATE_LIMIT', flag: 'rate-limit', takes: 'NUMBER', default: '200', help: 'Requests per second for each person, and for each address without a token, or with ones that are refused; ten times as many in a burst; 0 for no limit.', parse: wholeNumber(0, 1_000_000) }),
-  trustProxy: option({ env: 'BIOLITHIC_TRUST_PROXY', flag: 'trust-proxy', takes: 'ADDRESSES', default: undefined, help: 'Proxies in front of the service, as addresses or networks separated by commas: only their X-Forwarded-For says from which address a request comes, and their X-Forwarded-Proto whether by HTTPS.', parse: networks }),
-  maxLag: option({ env: 'BIOLITHIC_MAX_LAG', flag: 'max-lag', takes: 'MILLISECONDS', default: '5000', help: 'How far the local copy of the log, or a view, may lag before the service is not ready.', parse: wholeNumber(100, 3_600_000) }),
-  cacheBytes: option({ env: 'BIOLITHIC_CACHE', flag: 'cache', takes: 'SIZE', default: '32MiB', help: 'Memory for the folded pasts of streams.', parse: bytes(1024 ** 2, 64 * 1024 ** 3) }),
-  logLevel: option({ env: 'BIOLITHIC_LOG_LEVEL', flag: 'log-level', takes: 'LEVEL', default: 'info', help: 'Least level of what is written to the service\'s own log: trace, debug, info, warn, error, fatal, silent.', parse: oneOf('trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent') }),
+  rateLimit: option({ env: 'BIOLITHIC_RATE_LIMIT', flag: 'rate-limit', takes: 'NUMBER', default: '200', help: 'Requests per second per person, or per address without a valid token. Bursts may be ten times that; 0 turns it off.', parse: wholeNumber(0, 1_000_000) }),
+  trustProxy: option({ env: 'BIOLITHIC_TRUST_PROXY', flag: 'trust-proxy', takes: 'ADDRESSES', default: undefined, help: 'Comma-separated addresses or networks whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.', parse: networks }),
+  maxLag: option({ env: 'BIOLITHIC_MAX_LAG', flag: 'max-lag', takes: 'MILLISECONDS', default: '5000', help: 'How far a view or the local copy of the log may lag while the service counts as ready.', parse: wholeNumber(100, 3_600_000) }),
+  cacheBytes: option({ env: 'BIOLITHIC_CACHE', flag: 'cache', takes: 'SIZE', default: '32MiB', help: 'Memory for cached stream states.', parse: bytes(1024 ** 2, 64 * 1024 ** 3) }),
+  logLevel: option({ env: 'BIOLITHIC_LOG_LEVEL', flag: 'log-level', takes: 'LEVEL', default: 'info', help: 'One of trace, debug, info, warn, error, fatal, silent.', parse: oneOf('trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent') }),
 };
 
 type Table = typeof OPTIONS;
@@ -294,7 +294,7 @@ export function optionsHelp(): string {
     .join('\n');
 }
 
-/** The options as a Markdown table, for the README. */
+/** The options as a Markdown table, for docs/operations.md. */
 export function optionsTable(): string {
   const cell = (text: string) => text.replaceAll('|', '\\|');
   const rows = entries.map(

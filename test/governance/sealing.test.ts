@@ -93,7 +93,7 @@ describe('a sealed ballot', () => {
   });
 
   test('is opened as the document’s test vector says', async () => {
-    const [, vector = '{}'] = /```json\n(\{[^`]*\})\n```/.exec(readFileSync(new URL('../../docs/sealed-ballots.md', import.meta.url), 'utf8')) ?? [];
+    const [, vector = '{}'] = /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8')) ?? [];
     const { vote, voter, length, threshold, privateKeys: secret, keys, ballot: text, contentKey, choice } = JSON.parse(vector) as Vector;
     expect(secret.map(publicKeyOf)).toEqual(keys);
     const sealing = { length, threshold, trustees: keys.map((key) => ({ trustee: '', key })) };

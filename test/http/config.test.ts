@@ -98,7 +98,7 @@ describe('the configuration', () => {
     ]);
   });
 
-  test('is told for people and for the README from the same table', () => {
+  test('lists every option in the help and in the manual', () => {
     for (const { flag, env } of Object.values(OPTIONS)) {
       expect(optionsHelp()).toContain(`--${flag}`);
       expect(optionsTable()).toContain(`\`${env}\``);

@@ -27,7 +27,7 @@ test('is the same each time, and no other statement fits its signature', () => {
 });
 
 test('of the documented format stays valid, also for who knows only the document', () => {
-  const [, shown = '{}'] = /```json\n([^`]+)```/.exec(readFileSync(new URL('../../docs/receipts.md', import.meta.url), 'utf8')) ?? [];
+  const [, shown = '{}'] = /```json\n(\{\s+"statement"[^`]+)```/.exec(readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8')) ?? [];
   const receipt = JSON.parse(shown) as Receipt;
   expect(isSigned(receipt)).toBe(true);
   expect(signedReceipt(receipt.statement, new Uint8Array(32).fill(7))).toEqual(receipt);

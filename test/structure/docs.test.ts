@@ -3,11 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
-import '../../src/app.module.ts';
 import { optionsTable } from '../../src/config.ts';
-import { MACHINE } from '../../src/governance/index.ts';
 import { Metrics } from '../../src/http/opening/index.ts';
-import { declaredRejections } from '../../src/kernel/index.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
@@ -16,47 +13,18 @@ const filesIn = (directory: string, ending: string): string[] =>
 
 const documents = ['README.md', ...filesIn('docs', '.md')];
 const source = filesIn('src', '.ts').map(read).join('\n');
-const domain = ['docs/domain.md', ...filesIn('docs/domain', '.md')].map(read).join('\n');
-/** What stands between backquotes. */
+/** The code spans of a text. */
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
 
-test('the README lists the options that there are', () => {
-  expect(read('README.md')).toContain(optionsTable());
+test('operations lists every option', () => {
+  expect(read('docs/operations.md')).toContain(optionsTable());
 });
 
-test('the README names every command of the command line', () => {
+test('operations names every command of the command line', () => {
   const commands = [...source.matchAll(/\.command\('([a-z]+)'\)/g)].map(([, name]) => name ?? '');
   expect(commands.length).toBeGreaterThan(5);
-  const named = codeIn(read('README.md')).filter((code) => code.startsWith('biolithic ')).map((code) => code.split(' '));
+  const named = codeIn(read('docs/operations.md')).filter((code) => code.startsWith('biolithic ')).map((code) => code.split(' '));
   expect(commands.filter((name) => !named.some((words) => words.includes(name)))).toEqual([]);
-});
-
-test('the journeys are those that are tested', () => {
-  const linked = [...read('docs/journeys.md').matchAll(/\]\(\.\.\/(test\/journeys\/[a-z-]+\.test\.ts)\)/g)].map(([, file]) => file);
-  expect(linked.toSorted()).toEqual(filesIn('test/journeys', '.test.ts').toSorted());
-});
-
-describe('the domain', () => {
-  test('names every rejection', () => {
-    const named = new Set(codeIn(domain));
-    // Tests declare some of their own.
-    const own = [...declaredRejections().keys()].filter((name) => source.includes(`  ${name}: [`));
-    expect(own.length).toBeGreaterThan(100);
-    expect(own.filter((name) => !named.has(name))).toEqual([]);
-  });
-
-  test('tells each one’s status', () => {
-    const rows = [...domain.matchAll(/^\| (`[A-Z].*?) \| (\d{3}) \| /gm)];
-    expect(rows.length).toBeGreaterThan(50);
-    const wrong = rows.flatMap(([, names = '', status]) => codeIn(names).filter((name) => declaredRejections().get(name)?.[0] !== Number(status)));
-    expect(wrong).toEqual([]);
-  });
-
-  test('draws the machine of a proposal as it is', () => {
-    const moves = Object.entries(MACHINE).flatMap(([from, by]) =>
-      from === 'absent' ? [] : Object.entries(by).flatMap(([event, to]) => [to].flat().filter((state) => state !== from).map((state) => `  ${from} -- ${event} --> ${state}`)));
-    expect(domain).toContain(`\`\`\`mermaid\nflowchart TD\n${moves.join('\n')}\n\`\`\``);
-  });
 });
 
 test('operations explains every metric of the program, and no other', () => {
@@ -77,7 +45,7 @@ describe.each(documents)('%s', (document) => {
     expect([...new Set(names)].filter((name) => !new RegExp(`\\b${name}\\b`).test(source))).toEqual([]);
   });
 
-  test('leads nowhere that is not there', () => {
+  test('has no broken links', () => {
     const links = [...text.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)];
     const broken = links.filter(([, file = '', section]) => {
       const target = file === '' ? document : join(dirname(document), file);

@@ -1,4 +1,4 @@
-// Sealed ballots, for whoever makes and opens them: voters' clients, trustees, and the service after the close. The format is told in docs/sealed-ballots.md.
+// Sealed ballots, for whoever makes and opens them: voters' clients, trustees, and the service after the close. The format is in docs/api.md.
 import { Aes256Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
 import { createCipheriv, createDecipheriv, createPrivateKey, createPublicKey, diffieHellman, hash, hkdfSync } from 'node:crypto';
 import { combine } from 'shamir-secret-sharing';

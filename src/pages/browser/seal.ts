@@ -1,4 +1,4 @@
-// Encrypts a ballot in the voter's browser, as docs/sealed-ballots.md tells the format. The key is forgotten at once: not even the voter can show what it says.
+// Encrypts a ballot in the voter's browser, in the format given in docs/api.md. The key is forgotten at once: not even the voter can show what it says.
 import { Aes256Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
 
 export interface Sealing {

@@ -1,13 +1,8 @@
-# A council's first votes
-
-A town tries out what its council will need, in a few minutes: on a clock that it moves by hand, in a directory that it throws away afterwards. In one bash, in
-this directory, with curl and jq; each part goes on from the one before. What is printed stands after `#→`. What the rules mean, and which others there are, tells the
-[domain](domain/community.md#charter).
-
-```bash
-export BIOLITHIC_PORT=${BIOLITHIC_PORT:-2148} BIOLITHIC_DATA=${BIOLITHIC_DATA:-/tmp/council}
+# A town's first votes, on a simulated clock. Run it with bash from the project's root; it needs curl and jq.
+# Lines starting with an arrow show the expected output, which tours.test.ts checks.
+export BIOLITHIC_PORT=${BIOLITHIC_PORT:-2148} BIOLITHIC_DATA=${BIOLITHIC_DATA:-$(mktemp -d)}
 up() { curl -sf http://127.0.0.1:$BIOLITHIC_PORT/health/ready > /dev/null; }
-up || { bin/biolithic start --clock simulated &> /tmp/council.log & until up; do sleep 1; done; }
+up || { bin/biolithic start --clock simulated &> /tmp/council.log & trap "kill $!" EXIT; until up; do sleep 1; done; }
 
 api() { # METHOD PATH [TOKEN [BODY]]
   curl -s "http://127.0.0.1:$BIOLITHIC_PORT$2" -X $1 ${3:+-H "Authorization: Bearer $3"} -H "Idempotency-Key: $RANDOM$RANDOM$RANDOM" \
@@ -18,7 +13,7 @@ look() { # PATH [TOKEN]: a read that waits for what has just happened
 }
 happened() { jq -rc 'if .events then [.events[].type] else "\(.name): \(.detail)" end'; }
 later() { api GET /clock | jq -c "{at: (.now[:19] + \"Z\" | fromdate + $1 * 3600 | todate)}" | bin/biolithic play - > /dev/null; } # HOURS
-propose() { # BODY: Nils drafts and submits it, Zara admits it: of its texts, the first
+propose() { # BODY: Nils drafts and submits it, and Zara admits it
   local id=$(api POST /proposals $nils "$1" | jq -r .id)
   api POST /proposals/$id/submission $nils > /dev/null; api POST /proposals/$id/admission $zara '{"textRevision":1}' > /dev/null; echo $id
 }
@@ -27,14 +22,8 @@ vote() { # PROPOSAL NAME:CHOICE …
   for each; do who=${each%%:*}; api PUT /proposals/$proposal/ballot ${!who} '{"choice":"'${each#*:}'"}' | jq -r --arg who $who 'select(.name) | "\($who): \(.name)"'; done
 }
 outcome() { look /proposals/$1 | jq -c '[.state, .outcome, (.certificate | .yes, .no)]'; }
-```
 
-## The town, and everybody in it
-
-Three stewards found it. Votes can be read for an hour and are open for a day; for two days afterwards papers are counted; then a vote can be disputed for two days, and what passed
-waits for three more, in which a guardian can stop it.
-
-```bash
+# Three stewards found the town and import its register.
 later $((24 * 365 * 30))
 rule() { echo '{"quorum":{"n":1,"d":3},"threshold":{"n":2,"d":3,"strict":false},"floor":{"n":0,"d":1}}'; }
 founded=$(api POST /community $(bin/biolithic token --first-founder 2> /dev/null) '{"name":"Ebbing","timeZone":"Europe/London","language":"en","founderName":"Zara","founders":3,
@@ -51,7 +40,7 @@ for who in $zara $oren $iva; do api POST /charter/acceptance $who | happened; do
 #→ ["CharterAccepted"]
 #→ ["CharterAccepted","CommunityInForce"]
 
-# Zara brings the register, as she could on the page /register. The other stewards look at it, and confirm it: it takes three.
+# An import needs three stewards: Zara uploads it, and the other two confirm.
 brought=$(TYPE=text/csv api POST /register/imports $zara 'number,name
 1,Nils Lind
 2,Mara Ito
@@ -67,7 +56,7 @@ for who in $oren $iva; do api POST /register/imports/$import/confirmation $who |
 #→ ["ImportSupported"]
 #→ ["ImportConfirmed"]
 
-# Who wants to vote on a screen shows a passport to two stewards, or answers a letter from /register/letters. The others vote on paper.
+# To vote online, people prove who they are to two stewards.
 number() { look "/register/person?number=$1" $zara | jq -r .person; }
 identity() { # NUMBER
   local person=$(number $1) claimed
@@ -78,13 +67,8 @@ identity() { # NUMBER
 nils=$(identity 1) mara=$(identity 2) pia=$(identity 3); later 0
 look /my-page $nils | jq -c '[.name, .status]'
 #→ ["Nils Lind","member"]
-```
 
-## A vote on a person
-
-It is secret, as nobody asks for anything else. Mara is to be a guardian, and Pia an arbiter.
-
-```bash
+# Votes on people are secret by default. Mara stands for guardian, and Pia for arbiter.
 guardian=$(propose '{"title":"Mara as guardian","prose":"She reads everything.","measure":{"kind":"grant-role","person":"'$(number 2)'","role":"guardian"}}')
 arbiter=$(propose '{"title":"Pia as arbiter","prose":"She counts well.","measure":{"kind":"grant-role","person":"'$(number 3)'","role":"arbiter"}}')
 for each in $guardian $arbiter; do api POST /proposals/$each/freeze $zara '{"textRevision":1}' | happened; done; later 1
@@ -95,13 +79,8 @@ look /proposals/$guardian/ballots $zara | jq -c '[.rows[].choice]'
 #→ [null,null,null]
 later $((24 * 7)); outcome $guardian
 #→ ["enacted","passed",2,1]
-```
 
-## Sealed for three trustees
-
-Nobody can read a ballot before the close, and then only two of the three together. `biolithic ballot` seals it on the voter's own machine.
-
-```bash
+# A sealed vote: any two of three trustees can open it after the close.
 sealed=$(propose '{"title":"Where we meet","prose":"In the school.","privacy":"sealed","measure":{"kind":"resolution"}}')
 as() { BIOLITHIC_CLIENT_TOKEN=${!1} bin/biolithic "${@:2}" 2> /dev/null; } # NAME COMMAND …
 trustee() { as $2 trustee $1 $sealed --keys $BIOLITHIC_DATA/keys-of-$2; }
@@ -118,13 +97,8 @@ trustee release iva; trustee release pia; later 0; outcome $sealed
 #→ Your key is released.
 #→ Your key is released.
 #→ ["contestable","passed",2,1]
-```
 
-## One of three, by ranking
-
-Iva lets Mara vote for her, in this vote alone. Rankings stand in quotes: the shell would take `>` for something else.
-
-```bash
+# A ranked vote, in which Iva delegates to Mara.
 option() { echo '{"option":"'$1'","title":"'$1'","prose":"The square is called so.","measure":{"kind":"resolution"}}'; }
 ranked=$(propose '{"title":"The square","prose":"What is it called?","measure":{"kind":"choose-one","method":"ranked","options":['"$(option oak),$(option elm),$(option ash)"']}}')
 api POST /proposals/$ranked/freeze $zara '{"textRevision":1}' | happened
@@ -134,13 +108,8 @@ api PUT /delegations/proposal.$ranked $iva '{"to":"'$(number 2)'"}' | happened; 
 vote $ranked 'mara:oak>elm' 'nils:elm>oak>ash' 'pia:oak'
 later 24; look /proposals/$ranked | jq -c '[.elected, .certificate.ballots, .certificate.delegation.carried]'
 #→ ["oak",4,1]
-```
 
-## On paper, disputed, and stopped
-
-Zara names Iva and Mara as the officers of a polling station, and Oren agrees. Kim votes there; both count her paper.
-
-```bash
+# A vote with a polling station, then a dispute and a veto.
 well=$(propose '{"title":"A well","prose":"In the market place.","measure":{"kind":"resolution"}}')
 api POST /proposals/$well/freeze $zara '{"textRevision":1}' | happened
 #→ ["ProposalFrozen"]
@@ -161,7 +130,7 @@ api POST /proposals/$well/canvass/closure $oren | happened; later 0; outcome $we
 #→ ["CanvassClosed"]
 #→ ["contestable","passed",3,2]
 
-# Nils has lost by one, and wants it counted again. The arbiter agrees; so does the count. Everybody with the log can do it.
+# Nils lost by one vote and asks for a recount.
 dispute=$(api POST /proposals/$well/disputes $nils '{"irregularity":"miscount","affected":1,"remedy":"recount","reasons":"It was so close."}' | jq -r .id); later 0
 look /my-page $pia | jq -c '[.waiting.disputes[].title]'
 #→ ["A well"]
@@ -172,19 +141,14 @@ look /proposals/$well/disputes/$dispute $nils | jq -c .recount.agrees
 bin/biolithic recount $well | tail -n 1
 #→ The certificate agrees.
 
-# The guardian stops it, and all are asked whether it is to stand nevertheless.
+# The guardian vetoes it, and the members override her.
 later 48
 api POST /proposals/$well/veto $mara '{"ground":"unlawful","reasons":"The market place is not ours to dig in."}' | happened
 #→ ["VetoCast","ProposalVetoed","OverrideVotingOpened"]
 vote $well nils:yes pia:yes zara:yes mara:no; later $((24 * 7)); outcome $well
 #→ ["enacted","passed",3,1]
-```
 
-## Within two hours
-
-An emergency session decides with those who come. What it decides ends after a week, unless an ordinary vote ratifies it.
-
-```bash
+# An emergency session raises a barrier within two hours.
 gate=$(propose '{"title":"Nothing leaves","prose":"Lorries stand at the gate.","measure":{"kind":"raise-barrier","scope":{"materials":"all","parties":"all-external"},
   "reasons":"Lorries at the gate.","until":"2099-01-01T00:00:00Z"}}')
 from=$(api GET /clock | jq -r '.now[:19] + "Z" | fromdate + 3600 | todate')
@@ -206,7 +170,3 @@ look /sessions/$session/minutes | grep -o 'Result: .*)\.'
 # Why does Pia have no ballot there?
 look /proposals/$gate/ballot $pia | jq -r .standing
 #→ not-present
-```
-
-The papers are under `/sessions/{session}/agenda` and `…/minutes`, deadlines under `/calendar`. Letters lie in the `mail` directory of the data, until `--mail` names a server. Ctrl-C
-does not reach a service in the background: `kill %1` ends it.

@@ -1,0 +1,36 @@
+// The shell examples that the manual offers print what they say they print.
+import { spawn, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from '@jest/globals';
+import { startTestService } from '../support/service.ts';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const read = (file: string): string => readFileSync(`${root}${file}`, 'utf8');
+const hasTools = ['bash', 'curl', 'jq'].every((tool) => spawnSync(tool, ['--version']).status === 0);
+const tour = hasTools ? test : test.skip;
+
+const promisedBy = (script: string) => [...script.matchAll(/^#→ (.*)$/gm)].map(([, line]) => line);
+
+async function printedBy(script: string): Promise<string[]> {
+  const here = await startTestService({ argv: ['--clock', 'simulated'] });
+  try {
+    const env = { PATH: process.env['PATH'], BIOLITHIC_PORT: new URL(here.url).port, BIOLITHIC_DATA: here.data };
+    const bash = spawn('bash', { cwd: root, env, stdio: ['pipe', 'pipe', 'ignore'] });
+    bash.stdin.end(script);
+    return (await text(bash.stdout)).trimEnd().split('\n');
+  } finally {
+    await here.close();
+  }
+}
+
+tour('the first requests of the API guide found a community', async () => {
+  const [, script = ''] = /^```bash\n(.*?)^```/ms.exec(read('docs/api.md')) ?? [];
+  expect(await printedBy(script)).toEqual(promisedBy(script));
+});
+
+tour('a town’s first votes come out as the council tour says', async () => {
+  const script = read('test/cli/council-tour.sh');
+  expect(await printedBy(script)).toEqual(promisedBy(script));
+});
