@@ -38,13 +38,19 @@ export const evidenceEvents = describeEvents<EvidenceEvent>({
 export type Evidence = { readonly status: 'absent' } | { readonly status: 'filed' };
 
 export const evidenceRejections = defineRejections({
-  MayNotFileEvidence: [403, 'the caller is no member', 'Evidence is filed by members in good standing.'],
-  EvidenceAlreadyFiled: [409, 'the file is on record already', 'A file is filed once, under the hash of its content, whoever brings it again.'],
-  MediaTypeNotTaken: [415, 'the Content-Type is not that of a file', 'Send the file with its own media type, such as image/jpeg, or as application/octet-stream.'],
-  EvidenceNotFiled: [422, 'evidence that is named is not on record', 'Evidence is filed first, and named by the hash of its content.'],
-  EvidenceEmpty: [422, 'the file is empty', 'Evidence shows something.'],
-  EvidenceIncomplete: [400, 'the file ended before it was whole', 'A file is filed whole or not at all.'],
-  EvidenceStoreUnavailable: [503, 'evidence cannot be stored or read now', 'Nothing is on record as filed that is not kept.'],
+  MayNotFileEvidence: [403, 'only members in good standing can file evidence', 'Ask one to file it for you.'],
+  EvidenceAlreadyFiled: [409, 'this file is already on record', 'You can refer to it without uploading it again.'],
+  MediaTypeNotTaken: [
+    415, 'the upload does not have a usable file type',
+    'Send it with its own Content-Type, such as image/jpeg, or as application/octet-stream.',
+  ],
+  EvidenceNotFiled: [422, 'a file you referred to is not on record', 'Upload it as evidence first.'],
+  EvidenceEmpty: [422, 'the file is empty', 'Choose another one.'],
+  EvidenceIncomplete: [400, 'only part of the file arrived', 'It was not saved. Upload it again.'],
+  EvidenceStoreUnavailable: [
+    503, 'evidence files cannot be saved or opened right now',
+    'Try again in a moment. If it keeps happening, tell whoever runs the service.',
+  ],
 });
 
 interface FilingContext extends Act {

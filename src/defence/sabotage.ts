@@ -53,13 +53,13 @@ export const sabotageEvents = describeEvents<SabotageEvent>({
 });
 
 export const sabotageRejections = defineRejections({
-  MayNotReport: [403, 'the caller is no member', 'Sabotage is reported and corroborated by members in good standing.'],
-  NotAFacility: [422, 'there is no such facility', 'A report is about a facility that the community has registered.'],
-  NotYetHappened: [422, 'the report dates what happened into the future', 'What is reported has happened.'],
-  NoSuchReport: [404, 'there is no such report', 'A report is on record from its filing on.'],
-  OwnReport: [403, 'the reporter cannot corroborate the own report', 'A report is corroborated by others than who filed it.'],
-  CorroboratedAlready: [409, 'the caller has corroborated this report', 'Each member corroborates a report once.'],
-  SabotageConfirmedAlready: [409, 'the report is confirmed', 'A report is open to corroboration until enough members have done so.'],
+  MayNotReport: [403, 'only members in good standing can report or confirm sabotage', 'Tell a member what you saw.'],
+  NotAFacility: [422, 'this is not a registered facility', 'Choose one that is, or ask a steward to register it.'],
+  NotYetHappened: [422, 'the time you entered is in the future', 'Enter when the incident happened.'],
+  NoSuchReport: [404, 'this report could not be found', 'Check the link, or look for it in the list.'],
+  OwnReport: [403, 'you cannot confirm your own report', 'Ask other members who saw what happened.'],
+  CorroboratedAlready: [409, 'you have already confirmed this report', 'You do not need to do anything else.'],
+  SabotageConfirmedAlready: [409, 'enough members have already confirmed this report', 'You do not need to do anything else.'],
 });
 
 /** reported, then confirmed by enough corroborations. */

@@ -6,10 +6,16 @@ import type { PublicUrl } from './ports.ts';
 import { edgeRejections } from './rejections.ts';
 
 export const issuerRejections = defineRejections({
-  SignInLapsed: [400, 'this sign-in was begun too long ago, or in another browser', 'Who leaves for the issuer comes back in the same browser, within ten minutes, once.'],
-  SignInDeclined: [403, 'the issuer was told not to say who this is', 'The issuer tells who somebody is only if that person agrees.'],
-  AccountNotTaken: [403, 'this account signs nobody in', 'Another account has taken its place, or it is the operator\'s, who is no person of the community.'],
-  IssuerUnfit: [502, 'the issuer and this service do not fit together', 'The issuer offers the authorization code flow, knows this service as its client, and signs what it tells it. The service\'s own log says what is wrong.'],
+  SignInLapsed: [
+    400, 'this sign-in has expired or was started in another browser',
+    'Start again, and finish in the same browser within ten minutes.',
+  ],
+  SignInDeclined: [403, 'you are not signed in, because permission was declined at your sign-in provider', 'Try again and allow access.'],
+  AccountNotTaken: [
+    403, 'you cannot sign in with this account',
+    'It has been replaced, or it is the operator’s. Use your current personal account.',
+  ],
+  IssuerUnfit: [502, 'this way of signing in is not set up correctly', 'Tell whoever runs this service: its log shows the cause.'],
 });
 
 export interface IssuerSettings {

@@ -31,8 +31,11 @@ export const AMOUNT = /^(0|[1-9][0-9]{0,14})(\.[0-9]{1,9})?$/;
 const Exact = Decimal.clone({ precision: 200, toExpNeg: -9e15, toExpPos: 9e15 });
 
 export const quantityRejections = defineRejections({
-  InvalidQuantity: [400, 'the quantity is not a plain decimal amount with a known unit', 'Quantities are decimal strings of up to 15 digits before and 9 after the point, with a UN/CEFACT unit.'],
-  UnitsDoNotAgree: [422, 'quantities of different dimensions cannot be added or compared', 'Mass, volume and count are kept apart; nothing is converted between them.'],
+  InvalidQuantity: [
+    400, 'the amount or its unit is not valid',
+    'Use a plain number with up to 15 digits before the decimal point and 9 after it, and a supported unit.',
+  ],
+  UnitsDoNotAgree: [422, 'mass, volume and pieces cannot be added or compared with each other', 'Use the same kind of unit throughout.'],
 });
 
 /** Normalises notation: `{ amount: '12.50', unit: 'KGM' }` → `12.5 KGM`. @throws InvalidQuantity */

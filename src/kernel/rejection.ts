@@ -8,7 +8,7 @@ export class Rejection extends Error {
   override readonly name: string;
   /** HTTP status: 400 malformed, 401/403, 404, 409 state, 412/428 preconditions, 422 a rule of the community, 503. */
   readonly status: number;
-  /** The rule that it rests on, as a sentence. */
+  /** Why it was refused and what to do now, in full sentences. */
   readonly rule: string;
   /** Facts of the case: plain JSON. */
   readonly details: Details;
@@ -52,7 +52,11 @@ export type Rejections<D> = { readonly [Name in keyof D]: (details?: Details) =>
 
 const declared = new Map<string, RejectionDeclaration>();
 
-/** Declares named rejections next to the rule: `{ VotingNotOpen: [409, reason, rule] }`. */
+/**
+ * Declares named rejections next to the rule: `{ VotingNotOpen: [409, reason, rule] }`. Pages show both texts.
+ * `reason` says what happened, starting in lower case and without a full stop. `rule` says why, and what the person can do now.
+ * Translations go in `pages/words/<language>/refusals`.
+ */
 export function defineRejections<const D extends Record<string, RejectionDeclaration>>(declarations: D): Rejections<D> {
   const made: Record<string, (details?: Details) => Rejection> = {};
   for (const [name, declaration] of Object.entries(declarations)) {

@@ -20,8 +20,8 @@ export const calendarAddressEvents = describeEvents<CalendarAddressEvent>({
 });
 
 export const calendarRejections = defineRejections({
-  TooManyCalendarAddresses: [409, 'there are as many calendar addresses as one can have', 'A person has ten calendar addresses at the most; others can be revoked.'],
-  NoSuchCalendarAddress: [404, 'there is no such calendar address', 'Only an own address that is in use can be revoked.'],
+  TooManyCalendarAddresses: [409, 'you have reached the limit of ten calendar addresses', 'Revoke one before creating another.'],
+  NoSuchCalendarAddress: [404, 'this is not one of your active calendar addresses', 'Reload to see where things stand.'],
 });
 
 const MOST = 10;

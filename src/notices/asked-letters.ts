@@ -38,6 +38,6 @@ const TEST: Readonly<Record<NoticeLanguage, (community: string) => Said>> = {
 export const testLetter = (language: NoticeLanguage, community: string): Said => TEST[language](community);
 
 export const testLetterRejections = defineRejections({
-  NoAddressToTest: [409, 'there is no address to send a test to', 'A steward sends a test letter to their own address.'],
-  LetterNotTaken: [409, 'the mail server did not take the letter', 'What it said is in the details: whoever runs the service can mend it.'],
+  NoAddressToTest: [409, 'there is no address to send the test to', 'Add your email address first.'],
+  LetterNotTaken: [409, 'the mail server did not accept the email', 'Pass the error on to whoever runs the service.'],
 });

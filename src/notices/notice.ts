@@ -99,7 +99,7 @@ export function partsOfLetter(id: string): { readonly letter: string; readonly k
 export const returnStream = (contact: string): string => `returned-${contact}`;
 
 export const returnRejections = defineRejections({
-  ReturnedBefore: [409, 'nothing more is sent to this address already', 'A letter that comes back ends the use of its address, once.'],
+  ReturnedBefore: [409, 'mail to this address has already been stopped', 'You do not need to do anything else.'],
 });
 
 /** Letters that a mail server took over, and that came back later. Whoever runs the service says so: a steward could keep somebody from hearing what it is up to. */
@@ -126,7 +126,10 @@ export const postEvents = describeEvents<PostEvent>({
 });
 
 export const postRejections = defineRejections({
-  PostHeldElsewhere: [409, 'another replica sends notices now', 'One replica at a time sends notices, so that nobody gets them twice.'],
+  PostHeldElsewhere: [
+    409, 'another replica is sending the notices right now',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
 });
 
 export interface Post {

@@ -3,46 +3,26 @@ import { defineRejections } from '../kernel/index.ts';
 
 export const runtimeRejections = defineRejections({
   IdempotencyKeyReused: [
-    422,
-    'this Idempotency-Key was used for another command or body',
-    'A key belongs to one command: a resend under it has the same body and gets the same answer.',
+    422, 'this form or Idempotency-Key was already used to send something different',
+    'Reload the form, or use a new key.',
   ],
-  NothingToDo: [
-    409,
-    'as things stand, the command changes nothing',
-    'An accepted command leaves an event in the log; what would leave none is refused, since it could not be remembered.',
-  ],
-  StreamChanged: [
-    412,
-    'something has happened here since the position given in If-Match',
-    'A command with If-Match is decided only if its stream has no event after that position.',
-  ],
-  CommandTooLarge: [413, 'the command makes more events than one append holds', 'The events of one command have at most 900 KiB.'],
-  TooMuchContention: [
-    503,
-    'others changed the same thing again and again while this was decided',
-    'A command is decided again when what it rests on has changed, a bounded number of times. Nothing was done; it may be sent again.',
-  ],
+  NothingToDo: [409, 'this would not change anything', 'It may already have been done. Reload to see where things stand.'],
+  StreamChanged: [412, 'this has changed since you last read it', 'Nothing was done. Read the latest version, then try again.'],
+  CommandTooLarge: [413, 'this is too much to record in one step', 'The limit is 900 KiB. Shorten it or split it up.'],
+  TooMuchContention: [503, 'the service is handling too many requests like this at once', 'Nothing was done. Try again in a moment.'],
   LogUnavailable: [
-    503,
-    'the log cannot be written now',
-    'What is not durable is not acknowledged. Nothing was done; the same request may be sent again.',
+    503, 'the service cannot save anything right now',
+    'Nothing was recorded. Try again in a moment. If it keeps happening, tell whoever runs the service.',
   ],
   OutcomeUnknown: [
-    503,
-    'the log did not say whether it took the command',
-    'Sent again under the same Idempotency-Key, the command is answered from the log and never done twice.',
+    503, 'the service cannot tell yet whether this was saved',
+    'Send the same form again, or the same request with the same Idempotency-Key. It will not be done twice.',
   ],
   ClockUntrusted: [
-    503,
-    'the clock has jumped',
-    'After the clock jumps, nothing is decided and no deadline fires until it has run steadily for a minute. Try again then.',
+    503, 'the service has paused because its clock may be wrong',
+    'This protects deadlines. Try again in a minute. If it keeps happening, tell whoever runs the service.',
   ],
-  PositionBeyondHead: [
-    422,
-    'the position lies beyond the log\'s head',
-    'Only what is in the log can be read; a read waits a bounded time for what is about to be.',
-  ],
-  ViewLagging: [503, 'the view has not got there yet', 'A read waits a bounded time for its view; the view goes on by itself.'],
-  ShuttingDown: [503, 'the service is stopping', 'A stopping service finishes what it accepted and takes nothing new.'],
+  PositionBeyondHead: [422, 'the log has not reached this position yet', 'Choose an earlier one, or try again later.'],
+  ViewLagging: [503, 'the service is still catching up with the latest changes', 'Try again in a moment.'],
+  ShuttingDown: [503, 'the service is shutting down', 'Try again once it is back.'],
 });

@@ -72,7 +72,7 @@ describe('play', () => {
     const { code, stdout, stderr } = await biolithic('play', path, ...there);
     expect([code, stdout]).toEqual([1, 'so far so good\n']);
     expect(stderr).toContain('CommunityAlreadyFounded: early.jsonl:3: POST /community was answered 409 CommunityAlreadyFounded');
-    expect(stderr).toContain('A log is one community.');
+    expect(stderr).toContain('Ask one of its stewards for an invitation.');
     expect(stderr).not.toMatch(STACK);
   });
 

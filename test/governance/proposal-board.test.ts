@@ -148,8 +148,8 @@ test('a cursor goes on where its page ended, and is good for that search alone',
   const { rows, next } = board.page(PUBLIC, { search: 'bridge', limit: 3 });
   expect(rows.map(({ key }) => key)).toEqual(['p6', 'p5', 'p4']);
   expect(board.found(PUBLIC, { search: 'bridge', limit: 3, after: next as string })).toEqual(['p3', 'p2', 'p1', 'p0']);
-  expect(() => board.page(PUBLIC, { search: 'bridges', after: next as string })).toThrow('the cursor is not one of this list');
-  expect(() => board.page(PUBLIC, { search: 'bridge', state: 'draft', after: next as string })).toThrow('the cursor is not one of this list');
+  expect(() => board.page(PUBLIC, { search: 'bridges', after: next as string })).toThrow('does not match the list');
+  expect(() => board.page(PUBLIC, { search: 'bridge', state: 'draft', after: next as string })).toThrow('does not match the list');
   board.close();
 });
 

@@ -172,7 +172,7 @@ describe('nobody is signed in', () => {
 
   test('with the account that runs the service', async () => {
     const browser = new Browser(here.url);
-    expect(await told(browser, await comesBack(browser, 'warden'))).toEqual([403, expect.stringContaining('This account signs nobody in here')]);
+    expect(await told(browser, await comesBack(browser, 'warden'))).toEqual([403, expect.stringContaining('You cannot sign in with this account')]);
   });
 
   test('by an answer that another browser has asked for', async () => {
@@ -186,7 +186,7 @@ describe('nobody is signed in', () => {
   test('when the issuer answers that it is busy', async () => {
     const browser = new Browser(here.url);
     const answer = (await comesBack(browser, 'zara', { says: 'no' })).replace('access_denied', 'temporarily_unavailable');
-    expect(await told(browser, answer)).toEqual([503, expect.stringContaining('does not answer right now')]);
+    expect(await told(browser, answer)).toEqual([503, expect.stringContaining('is not responding')]);
   });
 
   test('by a cookie that the service has not made', async () => {
@@ -221,7 +221,7 @@ describe('nobody is signed in', () => {
     const answer = await comesBack(browser, 'zara', { to: '/members' });
     issuer.faults.isDown = true;
     const { status, text, html } = await browser.open(answer);
-    expect([status, text]).toEqual([503, expect.stringContaining('does not answer right now')]);
+    expect([status, text]).toEqual([503, expect.stringContaining('is not responding')]);
     expect(html).toContain('href="/sign-in/issuer?to=%2Fmembers"');
     expect((await zara.open('/')).status).toBe(200);
     issuer.faults.isDown = false;
@@ -257,7 +257,7 @@ test('while the issuer is down a service starts all the same', async () => {
   const other = await startTestService({ argv: issuer.argv });
   try {
     const { status, text } = await new Browser(other.url).open('/sign-in/issuer');
-    expect([status, text]).toEqual([503, expect.stringContaining('does not answer right now')]);
+    expect([status, text]).toEqual([503, expect.stringContaining('is not responding')]);
   } finally {
     issuer.faults.isDown = false;
     await other.close();

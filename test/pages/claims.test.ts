@@ -26,7 +26,7 @@ test('who has a part in the vote reads the claim, and others are asked to decide
   const texts = await Promise.all([zara, iva, oren].map(read));
   for (const text of texts) expect(text).toMatch(/One person claims a vote\. .*“I was admitted at the spring meeting\.”/);
   expect(texts.map((text) => text.includes('Their vote should count'))).toEqual([true, true, false]);
-  expect(await read(hers)).toContain('Only a steward may do this');
+  expect(await read(hers)).toContain('Only a steward can do this');
 });
 
 test('without a reason nothing is decided; when two find the same, the vote counts', async () => {

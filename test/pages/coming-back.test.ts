@@ -40,7 +40,7 @@ describe('an address', () => {
     await until(() => lettersTo(address).length === 1);
     const [, code = ''] = /\/my-page#([0-9a-f]{12})/.exec(lettersTo(address)[0] ?? '') ?? [];
     const wrong = await zara.send('/my-page/contact/confirmation', { code: '0'.repeat(12) });
-    expect([wrong.status, wrong.text]).toEqual([403, expect.stringContaining('This is not the code from the letter.')]);
+    expect([wrong.status, wrong.text]).toEqual([403, expect.stringContaining('This is not the code we sent you.')]);
     expect((await zara.send('/my-page/contact/confirmation', { code })).status).toBe(303);
     expect((await zara.open('/my-page')).text).toContain(`They go to ${address}`);
   });

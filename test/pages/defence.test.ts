@@ -87,7 +87,7 @@ describe('a report of sabotage', () => {
     expect(after.text).toContain('“I heard it.”');
     expect(after.text).toContain('You have confirmed this.');
     const again = await as('oren').send(`${page}/corroborations`, { statement: 'Still.' });
-    expect([again.status, again.text.includes('You have confirmed this report already. It counts once.')]).toEqual([409, true]);
+    expect([again.status, again.text.includes('You have already confirmed this report.')]).toEqual([409, true]);
   });
 
   test('is not for outsiders', async () => {

@@ -34,7 +34,7 @@ test('the link signs the first founder in, once', async () => {
   expect(await zara.send('/sign-in', fieldsOfLink(printed))).toMatchObject({ status: 303, location: '/founding' });
   expect((await zara.open('/founding')).text).toContain('Name of the community');
   const again = await new Browser(here.url).send('/sign-in', fieldsOfLink(printed));
-  expect([again.status, again.text]).toEqual([410, expect.stringContaining('has signed somebody in already')]);
+  expect([again.status, again.text]).toEqual([410, expect.stringContaining('has already been used')]);
 });
 
 test('a form that misses something comes back with what was typed', async () => {

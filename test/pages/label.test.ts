@@ -74,7 +74,7 @@ test('brings a refused form back to the lot, in words, and takes one that is rig
   const refused = await send(`/lots/${lot}/offers`, { to: town.oren.person, passes: 'custody' }, keeper);
   expect(refused.status).toBe(409);
   const text = await refused.text();
-  expect(text).toContain('It is offered to somebody already. Take that offer back first.');
+  expect(text).toContain('This lot is already on offer. Withdraw that offer before making another.');
   expect(text).toContain(`action="/lots/${lot}"`);
   const { transfer } = (await done(service.url, 'GET', `/lots/${lot}`, { token: keeper.token })).body as { transfer: string };
   const declined = await send(`/lots/${lot}/offers/${transfer}/refusal`, { 'on-behalf-of': meridian }, lucan);

@@ -97,5 +97,5 @@ test('who holds a role lays it down, unless the community cannot do without', as
   expect((await oren.open(own)).text).toContain('Oren is a member.');
   await (await browserOf(here, town.iva.person)).send('/roles/steward/resignation');
   const refused = await zara.send('/roles/steward/resignation');
-  expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('The community cannot do without this role')]);
+  expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('too few people in a role the community needs')]);
 });

@@ -38,7 +38,7 @@ test('only stewards bring one, and nobody who is not signed in', async () => {
 test('a file that cannot be read is told about in words', async () => {
   expect(await sends(zara, '/register/look', {}, 'PK\u0003\u0004…')).toMatchObject({ status: 422, html: expect.stringContaining('This is a workbook or a document.') });
   expect((await sends(zara, '/register/look', {}, '')).html).toContain('The file has nobody in it.');
-  expect((await sends(zara, '/register/look', { kept: 'bm90IHBhY2tlZA==' })).html).toContain('The file did not arrive whole.');
+  expect((await sends(zara, '/register/look', { kept: 'bm90IHBhY2tlZA==' })).html).toContain('Only part of the file arrived.');
 });
 
 test('the page keeps a large file for the next step, and the service nothing', async () => {
@@ -54,7 +54,7 @@ test('the page keeps a large file for the next step, and the service nothing', a
   expect((await zara?.open(once.location ?? ''))?.text).toContain('Two more stewards have to confirm it.');
   const to = (once.location ?? '').replace('/persons', '');
   expect((await mara?.open(once.location ?? ''))?.status).toBe(403);
-  expect((await zara?.send(`${to}/confirmation`))?.text).toContain('You have brought or confirmed this register already.');
+  expect((await zara?.send(`${to}/confirmation`))?.text).toContain('You have already uploaded or confirmed this register.');
   expect(await oren?.send(`${to}/rejection`, { reason: 'Last year’s.' })).toMatchObject({ status: 303, location: '/register' });
 });
 
@@ -82,9 +82,9 @@ test('a letter is seen by the steward who made it alone, and opens one place', a
   const numberOn = async (browser: Browser): Promise<string> => /class="check">([^<]+)/.exec((await browser.open('/letter')).html)?.[1] ?? '';
   expect(await numberOn(pia)).not.toBe(await numberOn(other));
   const [, action = '', identity = ''] = new RegExp(`action="(/persons/[^"]+/relinking/confirmation)"(?:(?!</form>).)*?name="identity" value="([^"]+)"(?:(?!</form>).)*?>${await numberOn(pia)}<`, 's').exec(waiting?.html ?? '') ?? [];
-  expect((await zara?.send(action, { identity }))?.text).toContain('Another steward has to confirm it.');
+  expect((await zara?.send(action, { identity }))?.text).toContain('You started this, so you cannot also confirm it.');
   expect(await oren?.send(action, { identity })).toMatchObject({ status: 303, location: '/relinkings' });
   expect((await pia.open('/members')).text).toContain('Zara');
   expect((await other.open('/members')).text).not.toContain('Zara');
-  expect((await new Browser(here.url).send('/letter', { code: codes[0] as string })).text).toContain('This code does not fit, was used already');
+  expect((await new Browser(here.url).send('/letter', { code: codes[0] as string })).text).toContain('This code is wrong, has been used');
 });

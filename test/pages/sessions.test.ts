@@ -51,7 +51,7 @@ describe('an ordinary session', () => {
     expect(missing.html).toContain('value="Spring council"');
     expect(missing.html).toMatch(new RegExp(`name="proposals.${bridge}:boolean"[^>]* checked`));
     const past = await (steward as Browser).send('/sessions', { ...filled, beginsAt: local(commons.place.in({ days: -1 })) });
-    expect([past.status, past.text]).toEqual([422, expect.stringContaining('This is too soon, or has passed already.')]);
+    expect([past.status, past.text]).toEqual([422, expect.stringContaining('This start time has passed or gives members too little notice.')]);
     const called = await (steward as Browser).send('/sessions', { ...filled, beginsAt: local(commons.place.in({ days: 3 })) });
     expect(called).toMatchObject({ status: 303, location: expect.stringMatching(/^\/sessions\/[\da-f-]{36}$/) });
     at = called.location as string;

@@ -47,7 +47,7 @@ describe('a proposal of several rules', () => {
     expect(text).toContain('2 things to correct');
     const ends = await (atMara as Browser).send('/proposals', { title: 'Thanks', prose: 'To all.', 'clauses.0.kind': 'untouchable', until: '2147-12-31' });
     expect([ends.status, ends.text]).toEqual([400, expect.stringContaining('Only rules can have an end date.')]);
-    expect((await (atMara as Browser).send('/proposals', { ...draft, until: '2147-02-28' })).text).toContain('It would end before it could begin.');
+    expect((await (atMara as Browser).send('/proposals', { ...draft, until: '2147-02-28' })).text).toContain('The measure would end before it could take effect.');
   });
 
   test('shows in words all that it would do, and until when', async () => {

@@ -56,10 +56,13 @@ export const contactEvents = describeEvents<ContactEvent>({
 });
 
 export const contactRejections = defineRejections({
-  TooManyAddresses: [409, 'as many addresses as a day allows were entered', 'Each new address gets a letter that its owner may not have asked for: five a day at the most.'],
-  NothingToConfirm: [409, 'no address waits to be confirmed', 'An address is entered, and confirmed within seven days.'],
-  WrongCode: [403, 'this is not the code that was sent to the address', 'An address is confirmed by who reads what is sent there.'],
-  NoContact: [409, 'there is no address to withdraw', 'What was entered can be withdrawn.'],
+  TooManyAddresses: [
+    409, 'you have entered five addresses in one day',
+    'That is the limit, because each one gets an email. Try again tomorrow.',
+  ],
+  NothingToConfirm: [409, 'no address is waiting to be confirmed', 'Codes last seven days. Enter your address again to get a new one.'],
+  WrongCode: [403, 'this is not the code we sent you', 'Check the latest email, or ask for a new code.'],
+  NoContact: [409, 'we have no email address for you', 'There is nothing to remove.'],
 });
 
 const A_DAY = 86_400_000;

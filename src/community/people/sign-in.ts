@@ -31,11 +31,11 @@ export const signInEvents = describeEvents<SignInEvent>({
 });
 
 export const signInRejections = defineRejections({
-  NotOnesSignIn: [403, 'only you can sign yourself in', 'Everybody signs in for themselves.'],
-  SignInLinkNotValid: [403, 'this link does not sign anybody in', 'The link is incomplete, or was made for another community. Open it again, or ask for a new one.'],
-  SignInLinkExpired: [410, 'this link has expired', 'Links that sign people in hold for a short time. Ask for a new one.'],
-  SignInLinkUsed: [410, 'this link was used before', 'A link signs in once. Ask for a new one for another device.'],
-  NotSignedIn: [404, 'there is no such sign-in any more', 'It has ended already.'],
+  NotOnesSignIn: [403, 'you cannot manage another person’s sign-in', 'Ask them to do it themselves.'],
+  SignInLinkNotValid: [403, 'this link is incomplete or not valid here', 'Open it again from the original message, or ask for a new one.'],
+  SignInLinkExpired: [410, 'this link has expired', 'Ask for a new one.'],
+  SignInLinkUsed: [410, 'this link has already been used', 'Each link works only once. Ask for a new one.'],
+  NotSignedIn: [404, 'that browser is already signed out', 'You do not need to do anything else.'],
 });
 
 /** Purpose of the service-wide key that cookies and links are made with. */

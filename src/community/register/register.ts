@@ -87,15 +87,34 @@ export const registerEvents = describeEvents<RegisterEvent>({
 });
 
 export const registerRejections = defineRejections({
-  InvalidRegister: [422, 'the register has faults', 'A register is taken in whole or not at all: each person once, with a number and a name.'],
-  EmptyRegister: [422, 'the register has nobody on it', 'Below the head line there is a line for each person. A file that is sent without its line breaks is all head line: `curl` keeps them with `--data-binary`, and not with `-d`.'],
-  RegisterTooLarge: [413, 'the register is too large', 'A register has at most 64 MiB and half a million persons.'],
-  RegisterIncomplete: [400, 'the file ended before it was whole', 'A register is taken in whole or not at all.'],
-  NobodyNew: [409, 'the register changes nothing: everybody on it is or was a member, under the same name', 'An import brings persons who are not members yet, new names, or numbers of members that are not known. It does not readmit former members.'],
-  ImportUnderWay: [409, 'another import is proposed or being entered', 'Imports are decided on one after the other.'],
-  NoSuchImport: [409, 'there is no such import that waits for this', 'An import is proposed by one steward, and confirmed or rejected until it is entered.'],
-  OwnImport: [403, 'an import is confirmed by another steward', 'Who has brought a register in, or confirmed it, counts once.'],
-  RegisterBeingEntered: [409, 'members are being entered from a register', 'A roll has all of an import, or nothing of it.'],
+  InvalidRegister: [
+    422, 'the register contains errors, so nothing was imported',
+    'It must be a CSV file that lists each person once, with a number and a name. Correct it and upload it again.',
+  ],
+  EmptyRegister: [
+    422, 'the file has nobody in it',
+    'Upload one with a line for each person below the headings. If you send it with curl, use `--data-binary` to keep the line breaks.',
+  ],
+  RegisterTooLarge: [
+    413, 'this file is too large',
+    'A register can hold up to half a million people and 64 MiB. Remove the columns or rows you do not need.',
+  ],
+  RegisterIncomplete: [400, 'only part of the file arrived', 'Nothing was imported. Upload it again.'],
+  NobodyNew: [
+    409, 'this register would change nothing',
+    'Everyone on it is or was a member under the same name, and an import does not readmit former members. ' +
+    'Check that it is the right file.',
+  ],
+  ImportUnderWay: [409, 'another import is still in progress', 'Confirm or reject that one first, or wait for it to finish.'],
+  NoSuchImport: [
+    409, 'this import is not waiting for a decision',
+    'It may already have been confirmed or rejected. Reload to see where things stand.',
+  ],
+  OwnImport: [403, 'you have already uploaded or confirmed this register', 'Ask another steward to confirm it.'],
+  RegisterBeingEntered: [
+    409, 'members are still being imported from a register',
+    'The roll must include all of them, so try again when the import has finished.',
+  ],
 });
 
 /** An import, or a part of one: what its stream says of it. */

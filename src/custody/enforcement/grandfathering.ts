@@ -65,7 +65,10 @@ export const grandfatheringEvents = describeEvents<GrandfatheringEvent>({
 });
 
 export const grandfatheringRejections = defineRejections({
-  ReviewedAlready: [409, 'the enactment has been looked at', 'What stands against a protocol is listed once, when it comes into force.'],
+  ReviewedAlready: [
+    409, 'existing lots have already been checked against this protocol',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
 });
 
 /** Lot up to which it was looked at; `whole` when there are no more. */

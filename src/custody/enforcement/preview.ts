@@ -16,7 +16,7 @@ import type { LotEvent } from '../lots/lot.events.ts';
 import type { RequestEvent } from '../lots/request.events.ts';
 
 export const previewRejections = defineRejections({
-  NothingToPreview: [422, 'the proposal would put no clauses in force', 'What clauses would have refused is asked of a proposal that adopts a protocol.'],
+  NothingToPreview: [422, 'this proposal has no clauses to preview', 'Choose one that adopts a protocol.'],
 });
 
 /** `stay`: a lot's time with somebody, over or not. */

@@ -32,8 +32,14 @@ export const accountEvents = describeEvents<AccountEvent>({
 });
 
 export const accountRejections = defineRejections({
-  TakingNotReserved: [409, 'what the party may take could not be reserved for this transfer', 'What a quota limits is reserved before it is taken over.'],
-  NothingToReserve: [409, 'there is nothing to reserve, or to settle', 'A reservation is for an open offer, made once, and settled once.'],
+  TakingNotReserved: [
+    409, 'this amount could not be reserved within the recipient’s quota',
+    'Another transfer may have used it first. Check what is left and try again.',
+  ],
+  NothingToReserve: [
+    409, 'there is no reservation to make or settle',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
 });
 
 export interface Drawn extends Taking {

@@ -37,8 +37,11 @@ export const reportEvents = describeEvents<ReportEvent>({
 });
 
 export const reportRejections = defineRejections({
-  NotTheParty: [403, 'the caller does not act for the party', 'A party reports by itself: the member, or a representative for transfers.'],
-  NothingToReport: [409, 'the clause asks no report of the party', 'Who holds or has got what a clause is about reports on it.'],
+  NotTheParty: [
+    403, 'you cannot report for this party',
+    'Ask the holder, or someone who represents them for transfers, to file the report.',
+  ],
+  NothingToReport: [409, 'this party owes no report under that clause', 'Check that you chose the right party, protocol and clause.'],
 });
 
 interface Owed {

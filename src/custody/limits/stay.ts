@@ -5,7 +5,10 @@ import { lotFold, type Lot, type LotEvent } from '../lots/lot.events.ts';
 import type { JudgeStay } from './stay.commands.ts';
 
 export const stayRejections = defineRejections({
-  NothingToJudge: [409, 'there is no such lot', 'A stay is judged by the service, when its time is over or another text is in force.'],
+  NothingToJudge: [
+    409, 'there is no time limit to check for this lot',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
 });
 
 export const staying = decider<LotEvent, Lot>()({

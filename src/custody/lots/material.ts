@@ -6,9 +6,12 @@ import type { RegisterMaterial } from './material.commands.ts';
 export { materialEvents, materialStream, type Material, type MaterialCode, type MaterialEvent } from '../../community/index.ts';
 
 export const materialRejections = defineRejections({
-  MaterialAlreadyRegistered: [409, 'the catalogue has a material of this code', 'A code of the catalogue names one material, for good.'],
-  NotClassified: [400, 'a material has either a waste code or a product class', 'What is waste has a six-digit code of the list of waste; what is not has a product class; nothing has both.'],
-  NotACataloguer: [403, 'the caller is neither keeper nor steward', 'The catalogue is kept by keepers and stewards.'],
+  MaterialAlreadyRegistered: [409, 'the catalogue already has a material with this code', 'Use that material, or choose another code.'],
+  NotClassified: [
+    400, 'a material needs either a waste code or a product class, but not both',
+    'Enter the six-digit code for waste, or a product class for anything else.',
+  ],
+  NotACataloguer: [403, 'only keepers and stewards can add to the catalogue', 'Ask one of them to add the material.'],
 });
 
 interface CatalogueContext extends Act {

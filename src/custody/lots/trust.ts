@@ -24,8 +24,11 @@ export const holdingsEvents = describeEvents<HoldingsEvent>({
 });
 
 export const trustRejections = defineRejections({
-  HoldingsListedAlready: [409, 'what the person holds has been listed', 'Holdings are listed once for each change of standing.'],
-  NotYourLot: [403, 'the caller does not own the lot', 'A person gives up what is the person’s own.'],
+  HoldingsListedAlready: [
+    409, 'this person’s lots have already been listed',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
+  NotYourLot: [403, 'you can only give up a lot that you own, and only in your own name', 'Check who owns this lot.'],
 });
 
 /** What one event lists at most. */

@@ -13,10 +13,13 @@ import type { Certificate, Frozen, Aftermath } from '../voting/certificate.ts';
 import { comesAnew, watchedAs } from '../voting/vote.ts';
 
 export const vetoRejections = defineRejections({
-  NoVeto: [409, 'this proposal cannot be vetoed', 'Where the charter has no veto there is none, and none on what a vote has carried over a veto.'],
-  GroundNotListed: [422, 'the charter does not have this ground for a veto', 'A veto has one of the grounds that the charter lists.'],
-  VetoedAlready: [409, 'this guardian has vetoed the proposal already', 'Each guardian counts once.'],
-  VetoWindowOver: [409, 'the time for a veto is over', 'A veto is time-boxed: the charter says how long guardians have.'],
+  NoVeto: [
+    409, 'this proposal cannot be vetoed',
+    'The charter allows no veto on it, it concerns the guardians, or a vote has overridden the veto. You can propose reversing it instead.',
+  ],
+  GroundNotListed: [422, 'the charter does not allow a veto on this ground', 'Choose one of the grounds it lists.'],
+  VetoedAlready: [409, 'you have already vetoed this proposal', 'You do not need to do anything else.'],
+  VetoWindowOver: [409, 'the deadline for a veto has passed', 'You can propose reversing the decision instead.'],
 });
 
 const longer = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);

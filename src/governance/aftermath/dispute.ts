@@ -96,18 +96,34 @@ export const disputeEvents = describeEvents<DisputeEvent>({
 });
 
 export const disputeRejections = defineRejections({
-  NotContestable: [409, 'this vote cannot be disputed now', 'A vote can be disputed from its certificate until the end of its contest, where the charter had one, and arbiters, at the freeze; in an emergency for as long as its effect lasts without ratification.'],
-  NoStanding: [403, 'only whom the vote concerned may dispute it', 'A dispute is for who was on the roll of the vote, was struck off it or claimed to be on it, for who proposed it, whom its measure is about, and who represents a party that it is about.'],
-  DisputedAlready: [409, 'this person has disputed the vote already', 'Everybody disputes a vote once.'],
-  TooManyDisputes: [409, 'as many disputes as there can be on a vote are on record', 'Who says the same as others is heard with them; arbiters are drawn at most 100 times for a vote.'],
-  RecountedAlready: [409, 'the vote was recounted, or is to be', 'A recount is for everybody: a second one would count the same.'],
-  CouldNotChangeOutcome: [422, 'so few ballots could not have changed the outcome', 'A vote is annulled only where the irregularity could have changed its outcome, shown by count.'],
-  NoSuchDispute: [404, 'there is no such dispute', 'A dispute is opened before anything else; what has joined one is ruled on there.'],
-  NotTheDisputant: [403, 'only who has claimed this may correct it', 'Everybody speaks for the own claim.'],
-  HeardAlready: [409, 'an arbiter has found on this already', 'What is claimed can be corrected until an arbiter has given an opinion on it.'],
-  NotAnArbiter: [403, 'only an arbiter drawn for this dispute may do this', 'Disputes are ruled on by who was drawn by lot.'],
-  OpinionGivenAlready: [409, 'this arbiter has given an opinion already', 'Each arbiter has one voice, and can change what it says until there is a ruling.'],
-  DisputeSettled: [409, 'the dispute is settled', 'A dispute is ruled on once, by its deadline; without a ruling the decision stands.'],
+  NotContestable: [
+    409, 'this vote cannot be disputed now',
+    'Where the charter allows disputes, they are open for a limited time after the result is certified. Check the proposal’s deadlines.',
+  ],
+  NoStanding: [
+    403, 'only people affected by this vote can dispute it',
+    'That means its proposer, anyone it is about, and anyone who was on its roll, was struck off it or claimed a place on it. ' +
+    'Raise your concern with one of them.',
+  ],
+  DisputedAlready: [409, 'you have already disputed this vote', 'You can correct your claim until an arbiter gives an opinion.'],
+  TooManyDisputes: [409, 'this vote has reached the limit of 100 disputes', 'You can join an open dispute by making the same claim.'],
+  RecountedAlready: [
+    409, 'a recount has already been held or ordered',
+    'A second would count the same ballots. See the vote’s disputes for the result.',
+  ],
+  CouldNotChangeOutcome: [
+    422, 'too few ballots are affected to change the outcome',
+    'The vote cannot be annulled for that. Check the number, or ask for a recount.',
+  ],
+  NoSuchDispute: [404, 'this dispute could not be found', 'It may have been joined to another one. Check the vote’s list of disputes.'],
+  NotTheDisputant: [403, 'only the person who made this claim can correct it', 'Get in touch with them.'],
+  HeardAlready: [409, 'an arbiter has already given an opinion, so the claim can no longer be corrected', 'Wait for the ruling.'],
+  NotAnArbiter: [403, 'only serving arbiters who were drawn for this dispute can do this', 'Leave the ruling to them.'],
+  OpinionGivenAlready: [409, 'you have already given this opinion', 'You can change it until there is a ruling.'],
+  DisputeSettled: [
+    409, 'this dispute is not open for this step',
+    'It may have been decided, or its deadline may have passed. Reload to see where things stand.',
+  ],
 });
 
 /** Offices whose holders rule on disputes: stewards where there is no arbiter who could. */

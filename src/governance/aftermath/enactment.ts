@@ -17,9 +17,9 @@ import { requirementsOf, type Required } from '../proposal/requirements.ts';
 import { faultInEmergency } from '../session/limits.ts';
 
 export const enactmentRejections = defineRejections({
-  NotPassed: [409, 'the proposal has not passed', 'Only what was certified as passed is enacted.'],
-  AwaitsAnother: [409, 'what it requires is not enacted yet', 'What requires another proposal is enacted after it, or not at all.'],
-  AlreadyConcluded: [409, 'the charter has dealt with this proposal already', 'A proposal is enacted once.'],
+  NotPassed: [409, 'this proposal is not ready to be enacted', 'It must first be certified as passed. Reload to see where things stand.'],
+  AwaitsAnother: [409, 'this proposal depends on another that has not been enacted yet', 'Wait for the outcome of that one.'],
+  AlreadyConcluded: [409, 'this proposal has already been dealt with', 'Reload to see where things stand.'],
 });
 
 const NOT_IN_TIME = 'NotEnactedInTime';

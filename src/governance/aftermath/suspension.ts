@@ -12,9 +12,15 @@ import type { EndSuspension, SuspendClause } from './suspension.commands.ts';
 const LONGEST = { hours: 72 };
 
 export const suspensionRejections = defineRejections({
-  NoSuchClause: [422, 'the protocol in force has no clause of this id', 'What is suspended is a clause of a text in force.'],
-  SuspendedBefore: [409, 'the clause was suspended before', 'A clause of a text is suspended by a guardian once, and for 72 hours in all: after that, a vote decides.'],
-  SuspensionTooLong: [422, 'the suspension would be over already, or last longer than 72 hours', 'A suspension lasts 72 hours at most.'],
+  NoSuchClause: [422, 'the protocol in force has no such clause', 'Choose a clause from its current text.'],
+  SuspendedBefore: [
+    409, 'this clause has already been suspended',
+    'Each guardian can suspend it once, within 72 hours in total. Propose a vote to go further.',
+  ],
+  SuspensionTooLong: [
+    422, 'the suspension would end in the past or last too long',
+    'Choose a future time within 72 hours of when the clause is first suspended.',
+  ],
 });
 
 interface Suspending {

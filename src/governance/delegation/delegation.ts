@@ -38,12 +38,12 @@ export const delegationEvents = describeEvents<DelegationEvent>({
 });
 
 export const delegationRejections = defineRejections({
-  DelegationOff: [409, 'the charter allows no delegation', 'Delegation is off until the charter says otherwise.'],
-  NoSuchTopic: [422, 'the charter has no such topic', 'Topics are a list of the charter.'],
-  OwnDelegate: [422, 'nobody is the own delegate', 'Who votes in person delegates nothing.'],
-  DelegateNoMember: [422, 'the delegate is no member', 'One member carries another one’s vote.'],
-  SameDelegation: [409, 'this delegation is on record already', 'A delegation is replaced by another one.'],
-  NoDelegation: [409, 'there is no such delegation', 'Only a delegation on record can be revoked.'],
+  DelegationOff: [409, 'the charter does not allow votes to be delegated', 'Cast your own ballot, or propose changing the rules.'],
+  NoSuchTopic: [422, 'the charter does not list this topic', 'Choose one that it lists, or leave the topic out.'],
+  OwnDelegate: [422, 'you cannot delegate your vote to yourself', 'Choose another member, or cast your own ballot.'],
+  DelegateNoMember: [422, 'you can only delegate to a member in good standing', 'Choose someone else.'],
+  SameDelegation: [409, 'you have already delegated your vote to this person', 'You do not need to do anything else.'],
+  NoDelegation: [409, 'there is no such delegation to revoke', 'Reload to see where things stand.'],
 });
 
 interface Given {

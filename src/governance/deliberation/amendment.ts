@@ -31,10 +31,13 @@ export const amendmentEvents = describeEvents<AmendmentEvent>({
 });
 
 export const amendmentRejections = defineRejections({
-  NoSuchAmendment: [404, 'there is no such amendment of this proposal', 'An amendment belongs to the proposal whose text it would change.'],
-  AmendmentOutdated: [409, 'the amendment is against another text than the present one', 'An amendment changes the text that it was written against; when that is another one, it has lapsed.'],
-  AmendmentSettled: [409, 'the amendment was withdrawn or rejected', 'An amendment is settled once.'],
-  NotTheAmender: [403, 'only who proposed the amendment may do this', 'An amendment is withdrawn by its author.'],
+  NoSuchAmendment: [404, 'this proposal has no such amendment', 'Check the link, or look for it in the list.'],
+  AmendmentOutdated: [
+    409, 'the text has changed since this amendment was written',
+    'Read the current text to see whether the change is still needed.',
+  ],
+  AmendmentSettled: [409, 'this amendment has already been answered or withdrawn', 'Reload to see where things stand.'],
+  NotTheAmender: [403, 'only the person who suggested this amendment can withdraw it', 'Get in touch with them.'],
 });
 
 export type Amendment =

@@ -43,15 +43,21 @@ export const commentEvents = describeEvents<CommentEvent>({
 });
 
 export const commentRejections = defineRejections({
-  NoSuchComment: [404, 'there is no such comment on this proposal', 'A comment belongs to the proposal that it was made on, and so does what answers it.'],
-  NotTheAuthor: [403, 'only who wrote it may do this', 'A comment is edited and withdrawn, and its hiding appealed, by its author.'],
-  CommentIsWithdrawn: [409, 'the comment was withdrawn', 'What its author has withdrawn is over.'],
-  CommentIsHidden: [409, 'the comment is hidden', 'What is hidden stays as it is, so that an appeal is about what was hidden.'],
-  CommentNotHidden: [409, 'the comment is not hidden', 'An appeal is against a hiding.'],
-  AppealedAlready: [409, 'the hiding was appealed already', 'A hiding is appealed once, and decided once.'],
-  NoAppeal: [409, 'there is no open appeal', 'What is decided is an appeal of the author.'],
-  RestoredOnAppeal: [409, 'the comment was restored on appeal', 'What was restored stays, as long as its text is the same.'],
-  NotImpartial: [403, 'the steward has a part in this', 'Recusal: a steward hides nothing on the own proposal, on one about the own person, and none of the own words, and never judges an appeal against the own hiding.'],
+  NoSuchComment: [404, 'this proposal has no such comment', 'Check the link, or look for it in the list.'],
+  NotTheAuthor: [403, 'only the person who wrote this comment can do this', 'Get in touch with them.'],
+  CommentIsWithdrawn: [409, 'this comment was withdrawn by its author', 'Write a new one if there is more to say.'],
+  CommentIsHidden: [409, 'a steward has hidden this comment, so it cannot be changed', 'Its author can appeal once.'],
+  CommentNotHidden: [409, 'this comment is not hidden', 'There is no need to appeal.'],
+  AppealedAlready: [409, 'you have already appealed, and can only do so once', 'Check the comment for the outcome.'],
+  NoAppeal: [409, 'there is no open appeal on this comment', 'Reload to see where things stand.'],
+  RestoredOnAppeal: [
+    409, 'this comment was restored on appeal',
+    'It cannot be hidden again unless its text changes. You can reply to it instead.',
+  ],
+  NotImpartial: [
+    403, 'you cannot moderate this comment, because you are involved',
+    'You wrote it or hid it, or the proposal is yours or concerns you. Ask another steward.',
+  ],
 });
 
 /** restored: shown, and not to be hidden again as it is · upheld: hidden for good. */

@@ -24,8 +24,14 @@ export const contributionEvents = describeEvents<ContributionEvent>({
 });
 
 export const contributionRejections = defineRejections({
-  TooManyComments: [409, 'this member has commented on the proposal as often as anybody may', 'A member makes at most 100 comments on a proposal, withdrawn ones included; each can be edited.'],
-  TooManyAmendments: [409, 'this member has amended this text as often as anybody may', 'A member proposes at most 10 amendments of one text, withdrawn ones included; another text begins anew.'],
+  TooManyComments: [
+    409, 'you have reached the limit of 100 comments on this proposal',
+    'Withdrawn ones count too. Edit an earlier comment instead.',
+  ],
+  TooManyAmendments: [
+    409, 'you have reached the limit of ten amendments to this text',
+    'Withdrawn ones count too. Write a comment, or wait until the text is revised.',
+  ],
 });
 
 const MOST_COMMENTS = 100;

@@ -32,8 +32,8 @@ export const sponsorEvents = describeEvents<SponsorEvent>({
 });
 
 export const sponsorRejections = defineRejections({
-  SponsoredAlready: [409, 'the caller sponsors this text already', 'Each member sponsors a text once.'],
-  NoSponsorship: [409, 'the caller does not sponsor this text', 'Only what was declared can be withdrawn.'],
+  SponsoredAlready: [409, 'you already sponsor this text', 'You do not need to do anything else.'],
+  NoSponsorship: [409, 'you are not a sponsor of the current text', 'There is nothing to withdraw.'],
 });
 
 export interface Sponsors {

@@ -12,8 +12,11 @@ import type { Sponsors } from './sponsoring.ts';
 const SPONSORS_FIRST = { days: 7 };
 
 export const takingOverRejections = defineRejections({
-  ProposerIsMember: [409, 'the proposer is a member still', 'A proposal is taken over when its proposer has left, was struck off or expelled; who is suspended comes back.'],
-  SponsorsFirst: [409, 'those who sponsored it come first', 'For a week a proposal without a proposer waits for one of its sponsors.'],
+  ProposerIsMember: [
+    409, 'you cannot take over this proposal while its proposer is still a member',
+    'Suggest an amendment, or write your own proposal.',
+  ],
+  SponsorsFirst: [409, 'for the first week, only its sponsors can take over this proposal', 'Try again after that.'],
 });
 
 interface Context {

@@ -37,7 +37,10 @@ export const undertakingsEvents = describeEvents<UndertakingsEvent>({
 });
 
 export const undertakingsRejections = defineRejections({
-  UndertakingsListedAlready: [409, 'what the person had begun has been listed', 'Undertakings are listed once, when a membership ends.'],
+  UndertakingsListedAlready: [
+    409, 'this former member’s unfinished business has already been listed',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
 });
 
 /** What one event lists at most of proposals, and as many of delegations. */

@@ -10,7 +10,10 @@ import type { PaperDifference } from '../voting/certificate.ts';
 import { comesAnew } from '../voting/vote.ts';
 
 export const canvassRejections = defineRejections({
-  CanvassIncomplete: [409, 'something is still to be counted or decided', 'A canvass ends before its time only when all is counted: as many papers as marks at every polling station, no correction that waits for a second officer, and every claim decided.'],
+  CanvassIncomplete: [
+    409, 'the count cannot be closed early yet',
+    'First make sure the papers match the marked voters at every station, and that all corrections and claims are settled.',
+  ],
 });
 
 interface Context {

@@ -34,8 +34,11 @@ export const claimEvents = describeEvents<ClaimEvent>({
 });
 
 export const claimRejections = defineRejections({
-  NoSuchClaim: [404, 'this person has no provisional ballot in this vote', 'Who claims a place on the roll casts a provisional ballot.'],
-  ClaimIsSettled: [409, 'the claim is decided, or this steward has found so already', 'A claim is decided when two stewards find the same.'],
+  NoSuchClaim: [404, 'this person has no provisional ballot in this vote', 'Check the list of claims.'],
+  ClaimIsSettled: [
+    409, 'this claim has been decided, or you have already given the same answer',
+    'It takes two stewards who agree. Reload to see where things stand.',
+  ],
 });
 
 type Judged = Readonly<Record<string, ClaimFinding>>;

@@ -31,9 +31,12 @@ export const markEvents = describeEvents<MarkEvent>({
 });
 
 export const markRejections = defineRejections({
-  OwnMark: [403, 'an officer does not mark the own vote', 'Who has voted on paper is said by two others.'],
-  NotMarked: [409, 'the person is not marked at this polling station', 'A mark is struck where it was made.'],
-  MarksStand: [409, 'the polls are closed, and marks stand as they are', 'Two officers strike a mark until the polls close. Whoever was marked by mistake, and has lost a ballot by it, can dispute the vote once it is certified, for as long as it can be contested.'],
+  OwnMark: [403, 'you cannot record or remove the mark for your own vote', 'Ask two other polling officers.'],
+  NotMarked: [409, 'this person is not marked as having voted at this station', 'Check the name and the polling station.'],
+  MarksStand: [
+    409, 'the polls have closed, so marks can no longer be removed',
+    'Anyone who lost their vote through a wrong mark can dispute the result once it is certified.',
+  ],
 });
 
 export interface Mark {

@@ -38,14 +38,29 @@ export const objectionEvents = describeEvents<ObjectionEvent>({
 });
 
 export const objectionRejections = defineRejections({
-  NoObjections: [409, 'the charter has no time for objections', 'A roll is laid open where the charter says for how long.'],
-  RollLiesOpen: [409, 'the roll has been laid open, and can still be fixed as it was found', 'A roll is laid open anew when it was not fixed in time: else objections could be wiped off.'],
-  RollNotLaidOpen: [409, 'the roll does not lie open, or not any more', 'Where the charter has a time for objections, a roll is laid open before it is fixed.'],
-  ObjectionsOpen: [409, 'objections can still be made, or wait to be decided', 'A roll is fixed when objections to it have had their time.'],
-  ObjectedAlready: [409, 'this is on record about this person already', 'Everything is objected to once, and by others anew where it was rejected.'],
-  TooManyObjections: [409, 'as many objections as there can be to a roll are on record, or as many of this member', 'A member makes at most 20 objections to a roll, whatever becomes of them; there are at most 5000.'],
-  NoSuchObjection: [404, 'there is no such objection', 'An objection is made before anything is found on it.'],
-  ObjectionIsSettled: [409, 'the objection is decided, or this steward has found so already', 'An objection is decided when two stewards find the same.'],
+  NoObjections: [409, 'the charter sets no period for objections to the roll', 'You can freeze the proposal without this step.'],
+  RollLiesOpen: [
+    409, 'the roll has already been opened for inspection',
+    'Reopening it would wipe out the objections. Freeze the proposal once they have been dealt with.',
+  ],
+  RollNotLaidOpen: [
+    409, 'the roll is not open for inspection',
+    'The period has either not started or already ended. Ask a steward whether it will be opened.',
+  ],
+  ObjectionsOpen: [
+    409, 'objections to the roll can still be made, or have yet to be decided',
+    'Wait until that is over before freezing the proposal.',
+  ],
+  ObjectedAlready: [409, 'the same objection has already been made about this person', 'Check the list of objections for the outcome.'],
+  TooManyObjections: [
+    409, 'the limit on objections to this roll has been reached',
+    'It is 20 per member and 5,000 in total. Tell a steward about any other errors.',
+  ],
+  NoSuchObjection: [404, 'this objection could not be found', 'Check the link, or look for it in the list.'],
+  ObjectionIsSettled: [
+    409, 'this objection has been decided, or you have already given the same answer',
+    'It takes two stewards who agree. Reload to see where things stand.',
+  ],
 });
 
 /** Together with the next, so that nobody keeps others from objecting by making so many, nor strikes off many with the help of two. */

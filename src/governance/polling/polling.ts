@@ -74,17 +74,38 @@ export const pollingEvents = describeEvents<PollingEvent>({
 });
 
 export const pollingRejections = defineRejections({
-  NoPaperVote: [409, 'this vote has no canvass', 'Papers are counted after the close, where the charter had a canvass at the freeze.'],
-  OfficerIsParty: [422, 'an officer is no member, is an arbiter, has a part in the matter, or is who opens the polling station', 'Officers are members whom the matter is not about, and no arbiters, who rule on disputes about the count; a steward names others, not oneself.'],
-  OfficersStay: [409, 'the officers of an open polling station are not replaced once people vote', 'Whoever hands out the papers counts them. Others are named beside who is left alone, so that there are two again.'],
-  NoSuchStation: [404, 'there is no such polling station', 'Two stewards open a polling station, and name its officers.'],
-  NotAnOfficer: [403, 'only an officer of this polling station may do this', 'Voters are marked and papers counted by the officers of the polling station.'],
-  CanvassOver: [409, 'papers are not counted now', 'Papers are counted from the close of the vote until the end of its canvass.'],
-  InvalidFigures: [422, 'these figures do not fit the vote', 'A batch has papers, each choice fits what is voted on, and none is named twice.'],
-  BatchSettled: [409, 'two officers have agreed on this batch, or on another one with the same scan', 'A paper is counted once; what was counted wrongly is corrected.'],
-  BatchNotAgreed: [409, 'two officers have not agreed on this batch', 'What two have agreed on is corrected; before that it is entered anew.'],
-  SecondOfficerNeeded: [409, 'this officer has said so already', 'What is done on paper takes two officers of the same polling station.'],
-  MorePapersThanMarks: [422, 'there would be more papers than persons marked as having voted on paper', 'One person, one vote: papers beyond the number of marks are drawn by lot, unread, and not counted.'],
+  NoPaperVote: [
+    409, 'this vote does not take paper ballots',
+    'No time was set aside to count them when the proposal was frozen. Ask members to vote online.',
+  ],
+  OfficerIsParty: [
+    422, 'someone you named cannot be a polling officer',
+    'Choose members other than yourself who are not arbiters and are not involved in the matter.',
+  ],
+  OfficersStay: [
+    409, 'polling officers cannot be replaced once voting has started',
+    'Keep those who remain, and add others only to bring the number back to two.',
+  ],
+  NoSuchStation: [404, 'this vote has no such polling station', 'Check the name, or ask two stewards to open it.'],
+  NotAnOfficer: [403, 'you are not a polling officer here', 'Ask one of the station’s officers to do this.'],
+  CanvassOver: [409, 'the period for counting papers and deciding claims has ended or not yet begun', 'Check the proposal’s deadlines.'],
+  InvalidFigures: [
+    422, 'these figures do not match the vote',
+    'Enter at least one paper, use only the choices on the ballot, and list each choice once.',
+  ],
+  BatchSettled: [
+    409, 'two officers have already agreed on this batch, or on one with the same scan',
+    'If the figures are wrong, correct that batch.',
+  ],
+  BatchNotAgreed: [
+    409, 'this batch cannot be corrected, because two officers have not agreed on it yet',
+    'Enter its figures again instead.',
+  ],
+  SecondOfficerNeeded: [409, 'you have already entered this', 'Ask a second officer at the same station to confirm it.'],
+  MorePapersThanMarks: [
+    422, 'there would be more papers than people marked as having voted',
+    'Count again. If there are still too many, remove the surplus at random without reading them.',
+  ],
 });
 
 export interface Station {

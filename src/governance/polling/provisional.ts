@@ -19,8 +19,11 @@ export const provisionalEvents = describeEvents<ProvisionalEvent>({
 });
 
 export const provisionalRejections = defineRejections({
-  NoProvisionalBallots: [409, 'provisional ballots are not taken in this vote', 'They are where the charter had a canvass at the freeze, and ballots are not sealed for trustees.'],
-  OnRollAlready: [409, 'the person is on the roll, or has a ballot on record', 'Who is on the roll casts a ballot like everybody.'],
+  NoProvisionalBallots: [
+    409, 'this vote does not take provisional ballots',
+    'It is sealed, or has no period for checking them. Tell a steward if you should be on the roll.',
+  ],
+  OnRollAlready: [409, 'you do not need a provisional ballot', 'You are on the roll or have already voted. Use the ordinary ballot.'],
 });
 
 /** The last one of a person. */

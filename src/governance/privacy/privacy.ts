@@ -4,9 +4,18 @@ import { defineRejections, type Rejection } from '../../kernel/index.ts';
 import { personsConcernedBy, type ProposedText } from '../proposal/measure.ts';
 
 export const privacyRejections = defineRejections({
-  PrivacyNotAllowed: [422, 'the charter does not allow votes of this privacy', 'A proposal asks for a privacy that the charter allows, or for none: then its vote is as private as such votes usually are. No vote on a person is less private than that.'],
-  CountsNotTold: [409, 'of this vote nothing is told but its certificate', 'Whoever sees how a secret vote stands, and who has just voted, knows what the ballot said.'],
-  BallotsKeyNeeded: [422, 'these ballots are read with the service’s own key', 'Nobody but the service can read a secret ballot, and a log by itself cannot be made to tell. A key that was lost is restored from a backup.'],
+  PrivacyNotAllowed: [
+    422, 'the charter does not allow this level of privacy for this vote',
+    'Choose another, or leave it out to use the default.',
+  ],
+  CountsNotTold: [
+    409, 'these figures are not published for this vote',
+    'They could reveal how someone voted. See the result once it is certified.',
+  ],
+  BallotsKeyNeeded: [
+    422, 'these ballots cannot be read without the service’s own key',
+    'Ask whoever runs the service to supply it, or to restore it from a backup.',
+  ],
 });
 
 /** Privacy of a vote whose ballots are not for everybody to read at once; a frozen vote that names none is open. */

@@ -30,10 +30,13 @@ export const trusteeEvents = describeEvents<TrusteeEvent>({
 });
 
 export const trusteeRejections = defineRejections({
-  KeyNotUsable: [422, 'ballots cannot be sealed for this key', 'A trustee’s key is an X25519 public key in its usual form.'],
-  KeyUsedBefore: [409, 'this key was brought before', 'A key is made for one vote: once it is released, everything that was ever sealed for it can be read.'],
-  NotTheTrustee: [403, 'this is no key of yours that the vote waits for', 'A sealed vote is opened by its trustees, each with the own key for that vote.'],
-  KeyReleasedAlready: [409, 'this key is on record already', 'Each trustee releases the own key once.'],
+  KeyNotUsable: [422, 'ballots cannot be encrypted with this key', 'Create a new X25519 key pair and submit its public key.'],
+  KeyUsedBefore: [
+    409, 'this key has already been submitted',
+    'Releasing a key opens everything sealed with it, so create a new one for each vote.',
+  ],
+  NotTheTrustee: [403, 'this is not your trustee key for this vote', 'If you are one of its trustees, use the key you created for it.'],
+  KeyReleasedAlready: [409, 'you have already released this key', 'You do not need to do anything else.'],
 });
 
 export type TrusteeKey = { readonly status: 'absent' } | (OfTrustee & { readonly status: 'brought' | 'released'; readonly privateKey?: string });

@@ -10,7 +10,11 @@ import type { Frozen } from '../voting/certificate.ts';
 import { SERVICE } from './sealing.ts';
 
 export const trusteesRejections = defineRejections({
-  InvalidTrustees: [422, 'a vote cannot be frozen with these trustees', 'A sealed vote has trustees who brought keys for it, each one, and so many of them open it together as the charter asks for at the least. One more is named than it takes, or several: nobody alone keeps it closed.'],
+  InvalidTrustees: [
+    422, 'this vote cannot use these trustees',
+    'Only sealed votes have trustees, each with one key submitted for that vote. ' +
+    'Require at least as many keys as the charter does, and name at least one spare trustee.',
+  ],
 });
 
 export interface Sealers {

@@ -7,8 +7,11 @@ import { proposal, proposalStream, type Proposal } from './proposal.ts';
 import type { ProposalState } from './machine.ts';
 
 export const requirementRejections = defineRejections({
-  CannotBeRequired: [422, 'there is no such proposal to wait for, or it will not be enacted', 'A proposal can require what can still be enacted, or was.'],
-  RequiredInACircle: [422, 'what it requires would require it', 'Of two proposals at most one waits for the other.'],
+  CannotBeRequired: [
+    422, 'this proposal depends on one that does not exist or can no longer be enacted',
+    'Remove that requirement, or choose another proposal.',
+  ],
+  RequiredInACircle: [422, 'these proposals would wait for each other forever', 'Remove one of the requirements.'],
 });
 
 /** By ProposalId: what a text requires, and what that requires in turn. `isDisputed`: of what would not be enacted otherwise. */

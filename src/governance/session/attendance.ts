@@ -8,9 +8,9 @@ import { sessionIn, type Sessions } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
 
 export const presenceRejections = defineRejections({
-  PresentAlready: [409, 'the person is present already', 'Everybody is present once.'],
-  CameTooOften: [409, 'the person has come to this session as often as anybody may', 'A person comes to a session at most 100 times.'],
-  NotPresent: [409, 'the person is not present', 'Who has checked in checks out.'],
+  PresentAlready: [409, 'you have already checked in', 'You do not need to do anything else.'],
+  CameTooOften: [409, 'you have reached the limit of 100 check-ins for this session', 'You can still follow it without checking in.'],
+  NotPresent: [409, 'you are not checked in', 'There is no need to check out.'],
 });
 
 /** Positions of coming and going that are kept of a person: of a hundred times. */

@@ -2,23 +2,49 @@
 import { defineRejections } from '../../kernel/index.ts';
 
 export const sessionRejections = defineRejections({
-  NoSuchSession: [409, 'the session is over, or never was', 'A session is convened, opened and closed once; what is closed or called off stays so.'],
-  SessionNotBegun: [409, 'the session has not begun yet', 'People check in, and a session is opened, from the time on for which it was convened.'],
-  SessionNotOpen: [409, 'the session is not open', 'A session deals with its agenda between its opening and its close.'],
-  SessionIsOpen: [409, 'the session is open already', 'A session is opened once, and called off before that only.'],
-  MayNotConvene: [403, 'the caller may not convene or lead this session', 'Stewards convene and lead sessions; those of an emergency whom the charter names.'],
-  NotTheConvener: [403, 'another one has convened this emergency session', 'An emergency session is called off, or closed before its time, by who has convened it and nobody else.'],
-  InvalidSessionTime: [422, 'the session would end before it begins, or last too long', 'A session lasts at most 7 days, one in an emergency at most 1 day, and begins within a year.'],
-  NoEmergencySessions: [409, 'the charter has no emergency sessions', 'Emergency sessions are held within limits that the charter sets; where it sets none there are none.'],
-  NoticeTooShort: [422, 'the notice is too short', 'Between the call and an emergency session there is the time that the charter says.'],
-  EmergencyTooSoon: [409, 'another emergency session is under way, or was too short a time ago', 'Emergency sessions are as rare as the charter says.'],
-  NothingToDecide: [422, 'the agenda has no proposal', 'An emergency session is convened for what it is to decide.'],
-  AgendaIsCalled: [409, 'the agenda of an emergency session stays as its call said', 'People come, or do not, for what the call of an emergency session names.'],
-  AgendaUnchanged: [409, 'the agenda would stay as it is', 'A revision changes something.'],
-  NoSuchItem: [422, 'the agenda has no item of this number', 'Noted is what came of an item of the agenda.'],
-  NotOnAgenda: [409, 'the call did not name the proposal with this text', 'An emergency session decides what its call has named, as it stood then, and nothing else.'],
-  VotedOnHere: [409, 'this session has voted on the proposal already', 'An emergency session votes on a proposal once: nobody calls vote after vote until those who are left agree.'],
-  NotForEmergency: [422, 'an emergency session cannot decide this', 'An emergency may raise or lift a barrier, mandate a rally, or adopt clauses of a new protocol for a time. Rules, roll, roles and parties are never touched, nor what is in force.'],
-  AwaitsRatification: [409, 'this matter was decided in an emergency before', 'The same matter is decided by an emergency session, and ordered by a guardian, once, until an ordinary vote has ratified that. What a decision does counts, not its name.'],
-  NothingToRatify: [422, 'there is no such decision to ratify', 'Ratified is what an emergency session has decided, or a guardian ordered, once.'],
+  NoSuchSession: [409, 'this session is over, was called off or does not exist', 'Check the list of sessions.'],
+  SessionNotBegun: [409, 'the session has not begun yet', 'Try again at its start time.'],
+  SessionNotOpen: [409, 'the session is not open', 'If it has yet to start, open it first.'],
+  SessionIsOpen: [409, 'the session is already open', 'You can close it, but you cannot call it off.'],
+  MayNotConvene: [
+    403, 'you cannot call or chair this session',
+    'Stewards run ordinary sessions, and the charter says who runs emergency ones. Ask a steward.',
+  ],
+  NotTheConvener: [403, 'only the person who called this emergency session can cancel it or end it early', 'Get in touch with them.'],
+  InvalidSessionTime: [
+    422, 'the session cannot be held at these times',
+    'Choose a start within a year and an end up to seven days later. ' +
+    'An emergency session must start within two weeks and last a day at most.',
+  ],
+  NoEmergencySessions: [
+    409, 'emergency procedure is not available here',
+    'The charter does not allow it, or this is an ordinary session. Use an ordinary session or vote.',
+  ],
+  NoticeTooShort: [422, 'this start time has passed or gives members too little notice', 'Choose a later time.'],
+  EmergencyTooSoon: [
+    409, 'another emergency session is planned, under way or too recent',
+    'Choose a later time, or call an ordinary session.',
+  ],
+  NothingToDecide: [422, 'an emergency session needs something to decide', 'Add a proposal to the agenda.'],
+  AgendaIsCalled: [
+    409, 'the agenda of an emergency session cannot be changed',
+    'Members rely on it when deciding whether to come. Take other business to another session.',
+  ],
+  AgendaUnchanged: [409, 'the agenda is the same as before', 'There is nothing to save.'],
+  NoSuchItem: [422, 'this item is not on the agenda', 'Reload to see where things stand.'],
+  NotOnAgenda: [409, 'this text was not on the agenda when the emergency session was called', 'Put it to an ordinary vote instead.'],
+  VotedOnHere: [409, 'this session has already voted on the proposal, and can only do so once', 'Put it to an ordinary vote instead.'],
+  NotForEmergency: [
+    422, 'an emergency session cannot decide this',
+    'It can only raise or lift a barrier, call a rally or adopt a temporary new protocol. ' +
+    'The vote must be open and not wait on another proposal. Use an ordinary vote instead.',
+  ],
+  AwaitsRatification: [
+    409, 'emergency powers have already been used for this matter',
+    'Propose an ordinary vote to ratify that decision first.',
+  ],
+  NothingToRatify: [
+    422, 'this is not an emergency decision awaiting ratification',
+    'Check that you chose the right one, and that it has not been ratified already.',
+  ],
 });

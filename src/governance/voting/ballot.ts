@@ -36,17 +36,36 @@ export const ballotEvents = describeEvents<BallotEvent>({
 });
 
 export const ballotRejections = defineRejections({
-  VotingNotOpen: [409, 'the proposal is not open for voting', 'Ballots are cast, and an outlook is given, from the opening of the vote until its closing time; afterwards there is the certificate.'],
-  NotOnRoll: [403, 'the voter was not on the roll when the proposal was frozen', 'Who may vote is fixed by the freeze: members at its own position, for as long as the charter asks; in an emergency session those who were present.'],
-  VotesOnPaper: [403, 'the voter had no identity when the proposal was frozen', 'Who is on the roll by a register alone votes on paper, and on a screen where a proposal is frozen after the own identity was confirmed.'],
-  VotesInOwnName: [403, 'a ballot is cast in one’s own name', 'One member, one vote.'],
-  SameChoice: [409, 'this is the choice on record already', 'A ballot is replaced by another choice.'],
-  InvalidChoice: [422, 'the choice does not fit what is voted on', 'A ballot says yes, no or abstain; where several options are voted on, it names those that it approves, or ranks them.'],
-  HasVotedOnPaper: [409, 'the person has voted on paper', 'One person, one vote: whoever was marked at a polling station has voted there, and not otherwise.'],
-  NotSealed: [422, 'the ballot is not sealed as this vote’s ballots are', 'In a sealed vote each voter seals the own ballot, so that nobody can read it before the close: `biolithic ballot` does.'],
-  BallotNotTried: [422, 'a ballot that others may not read cannot be tried out', 'What a secret or sealed ballot would look like on record is told to nobody: it could be compared with the one that is.'],
-  BallotCastTooOften: [409, 'the person has cast a ballot in this vote as often as anybody may', 'A ballot is cast at most 1000 times in a vote: the last one stands, and can still be withdrawn.'],
-  NoBallot: [409, 'there is no ballot to withdraw', 'Only a ballot on record can be withdrawn.'],
+  VotingNotOpen: [
+    409, 'this proposal is not open for voting',
+    'Voting has either not started or already closed. See the proposal for its dates or result.',
+  ],
+  NotOnRoll: [
+    403, 'this voter is not on the roll for this vote',
+    'It lists the members who were eligible when the proposal was frozen, and in an emergency only those present. ' +
+    'If this seems wrong, ask a steward.',
+  ],
+  VotesOnPaper: [
+    403, 'you cannot vote online this time',
+    'Your account was not yet confirmed when the proposal was frozen. Ask a steward about voting on paper.',
+  ],
+  VotesInOwnName: [403, 'you cannot vote on behalf of a party', 'Cast your ballot in your own name.'],
+  SameChoice: [409, 'you have already voted this way, and your ballot is on record', 'You do not need to do anything else.'],
+  InvalidChoice: [
+    422, 'this is not a valid choice in this vote',
+    'Choose yes, no or abstain. If the ballot lists options, select or rank them, each only once.',
+  ],
+  HasVotedOnPaper: [
+    409, 'this voter is already marked as having voted on paper',
+    'If that is a mistake, tell the polling station’s officers before the polls close.',
+  ],
+  NotSealed: [
+    422, 'your ballot was not encrypted for this sealed vote',
+    'Vote again on the proposal’s page with JavaScript turned on, or use `biolithic ballot`.',
+  ],
+  BallotNotTried: [422, 'a confidential ballot cannot be sent as a dry run', 'That could reveal how you voted. Cast it for real instead.'],
+  BallotCastTooOften: [409, 'you have reached the limit of 1,000 ballots in this vote', 'Your last one stands unless you withdraw it.'],
+  NoBallot: [409, 'you have no ballot on record in this vote', 'There is nothing to withdraw.'],
 });
 
 /** Whoever cast ballots without end would keep everybody waiting who opens or counts them. */

@@ -15,8 +15,8 @@ import type { Certificate, Counted, DelegatedVotes, PaperVotes, ProvisionalVotes
 import { resultOf, certifiedCounts, type Tally } from './result.ts';
 
 export const recountRejections = defineRejections({
-  NotCertified: [409, 'the vote has not been certified yet', 'What has been certified can be recounted, and what delegates carried in it read.'],
-  NotAnElection: [422, 'there were no options to approve or rank', 'A vote between options can be counted by approval and as a ranking; one of yes and no only as what it is.'],
+  NotCertified: [409, 'the vote has not been certified yet', 'Try again once the result is in.'],
+  NotAnElection: [422, 'a yes-or-no vote cannot be counted by approval or ranking', 'Recount it without choosing a method.'],
 });
 
 export interface RecountAsked {

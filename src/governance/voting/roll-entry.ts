@@ -7,7 +7,10 @@ import { entryOf, rollAt, treeOf, type RollEntry, type RollTree } from './roll.t
 import { frozenIn, type RollSealAsked } from './roll-seal.ts';
 
 export const rollEntryRejections = defineRejections({
-  RollDiffers: [409, 'the roll that the log gives is not the one that was sealed', 'A proof leads to the root that was sealed before the vote, or is none.'],
+  RollDiffers: [
+    409, 'the roll in the log does not match the one sealed before the vote',
+    'No proof can be given. Tell an auditor and whoever runs the service.',
+  ],
 });
 
 /** As of the freeze. */

@@ -25,7 +25,7 @@ function Kept({ visit, url, typed }: { readonly visit: Visit; readonly url: stri
 
 export function Refused({ visit, request, rejection }: { readonly visit: Visit; readonly request: FastifyRequest; readonly rejection: Rejection }) {
   const { words: { refused }, viewer } = visit;
-  const { status, message, rule } = rejection;
+  const { status } = rejection;
   // What another site has sent is never offered to be sent again.
   const asksToSignIn = rejection.name !== 'ForeignOrigin' && (status === 401 || (status === 403 && viewer.person === undefined));
   if (asksToSignIn) {
@@ -38,16 +38,18 @@ export function Refused({ visit, request, rejection }: { readonly visit: Visit; 
       </>
     );
   }
-  const why = status === 404 ? refused.nothingHere : status === 503 ? refused.unavailable : status >= 500 ? refused.failed : undefined;
   return (
     <>
       <h1><b>{refused.title(status)}</b></h1>
-      <p class="big">{why ?? `${sentence(message)} ${rule}`}</p>
+      <p class="big">{refusalText(visit, rejection)}</p>
       {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
       <p><a href="/">{refused.toToday}</a></p>
     </>
   );
 }
 
-/** Reasons are written as parts of a sentence. */
-export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
+/** A refusal in the reader's language. Only a fault of the service has no text of its own. */
+export function refusalText({ words }: Visit, { name }: Rejection): string {
+  // Someone who mistyped an address has no use for a pointer to the API's routes.
+  return name === 'NoSuchRoute' ? words.refused.nothingHere : (words.refusals(name) ?? words.refused.failed);
+}

@@ -1,7 +1,7 @@
 // Forms: they work without script, can be sent twice without doing anything twice, and come back with what was typed.
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
-import { sentence } from '../frame/refused.tsx';
+import { refusalText } from '../frame/refused.tsx';
 import type { Visit } from '../visit.ts';
 
 interface Problem {
@@ -24,13 +24,6 @@ export function faultIn(visit: Visit, property: string): string | undefined {
   return problem && faultOf(visit, problem);
 }
 
-/** What a refusal says to its reader: in the reader's words where there are any. */
-export function wordsOfRefusal({ words: { refusals }, refused }: Visit): string {
-  if (!refused) return '';
-  const { name, message, rule } = refused.rejection;
-  return (refusals as Readonly<Record<string, string>>)[name] ?? `${sentence(message)} ${rule}`;
-}
-
 /** Sent with POST. A key of its own makes a double tap one act. */
 export function PostForm({ action, onBehalfOf, children, ...rest }: { readonly action: string; readonly onBehalfOf?: string | undefined; readonly children: ComponentChildren } & Omit<FormHTMLAttributes, 'action'>) {
   return (
@@ -48,7 +41,7 @@ export function Mend({ visit, labels = {} }: { readonly visit: Visit; readonly l
   const problems = problemsOf(visit);
   return (
     <div class="wrong" role="alert" tabindex={-1} id="mend" autofocus>
-      {problems.length === 0 ? <p><b>{wordsOfRefusal(visit)}</b></p> : (
+      {problems.length === 0 ? <p><b>{refusalText(visit, visit.refused.rejection)}</b></p> : (
         <>
           <h2>{visit.words.refused.mend(problems.length)}</h2>
           <ul>{problems.map((one) => <li><a href={`#${idOf(one.property)}`}>{labels[one.property] ?? one.property}</a>: {faultOf(visit, one)}</li>)}</ul>

@@ -3,7 +3,10 @@ import { defineRejections } from '../../kernel/index.ts';
 import { hash53 } from './columns.ts';
 
 export const cursorRejections = defineRejections({
-  InvalidCursor: [400, 'the cursor is not one of this list', 'A cursor continues the list that gave it: same view, filter, order and history.'],
+  InvalidCursor: [
+    400, 'this link to the next page does not match the list',
+    'A cursor only works with the filter and order it came from. Start again from the first page.',
+  ],
 });
 
 /** The view whose lists are read, and the history that it is of. */

@@ -6,7 +6,7 @@ import { example, faults, frame, people, readable, refused, time, units } from '
 import { materials } from './materials.ts';
 import { parties } from './parties.ts';
 import { joining, signIn } from './people.ts';
-import { refusals } from './refusals.ts';
+import { refusals } from './refusals/index.ts';
 import { sessions } from './sessions.ts';
 import { standing } from './standing.ts';
 import { register } from './register.ts';
