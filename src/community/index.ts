@@ -45,6 +45,7 @@ export * from './register/register.ts';
 export * from './register/staged-persons.ts';
 export * from './rejections.ts';
 export * from './people/relinking-code.ts';
+export * from './people/relinking.schemas.ts';
 export * from './people/relinking.ts';
 export * from './parties/representation.ts';
 export * from './charter/rules.ts';

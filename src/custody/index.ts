@@ -31,3 +31,4 @@ export * from './limits/yield.process.ts';
 export * from './limits/yield.ts';
 export * from './lots/trust.process.ts';
 export * from './lots/trust.ts';
+export * from './columns.schemas.ts';

@@ -41,75 +41,124 @@ import { receiveEvidence } from './evidence-upload.ts';
 import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
 import { CorroborateSabotage, ReportSabotage } from './sabotage.commands.ts';
 import { SABOTAGE_STATES, type SabotageState } from './sabotage.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 
 type Schema = Record<string, unknown>;
 
 const { tables: shapes } = defenceLog;
 const list = (items: object): Schema => ({ type: 'array', items });
-const pageOf = (row: Schema): Schema => ({ type: 'object', properties: { rows: list(row), next: { type: 'string' } }, required: ['rows'] });
+const pageOf = (row: Schema): Schema => ({
+  type: 'object',
+  properties: { rows: { ...list(row), description: 'The entries on this page.' }, next: { type: 'string' } },
+  required: ['rows'],
+});
 const id = { format: 'uuid' };
 const text = { type: 'string' };
 const decided: Readonly<Record<keyof DecidingClause, Schema>> = { protocol: text, clause: text, words: text };
 const standing: Readonly<Record<keyof DecidingBarrier, Schema>> = { barrier: { ...text, ...id }, words: text };
 const REFUSED = {
-  key: { ...id, description: 'AttemptId.' },
+  key: { ...id, description: 'Id of the refused attempt.' },
   unit: { enum: UNITS },
-  passes: { enum: ['custody', 'ownership-and-custody'] },
-  clauses: { ...list({ type: 'object', properties: decided, required: Object.keys(decided) }), description: 'Every clause that denied it.' },
-  barriers: { ...list({ type: 'object', properties: standing, required: Object.keys(standing) }), description: 'Every barrier that stood in its way.' },
+  passes: { enum: ['custody', 'ownership-and-custody'], description: 'Whether custody alone or ownership too would have passed.' },
+  clauses: {
+    ...list({ type: 'object', properties: decided, required: Object.keys(decided) }),
+    description: 'Every clause that denied it.',
+  },
+  barriers: {
+    ...list({ type: 'object', properties: standing, required: Object.keys(standing) }),
+    description: 'Every barrier that stood in its way.',
+  },
 };
-const REPORT = { key: { ...id, description: 'SabotageId.' }, state: { enum: SABOTAGE_STATES }, evidence: { ...list(text), description: 'Hashes of files.' } };
-const OPENED = { statement: { type: ['string', 'null'], description: 'In the clear; null where there is none or its key was destroyed.' } };
+const REPORT = {
+  key: { ...id, description: 'The report’s id.' },
+  state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
+  evidence: { ...list(text), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
+  reporter: 'Id of the person who filed the report.',
+  occurredAt: 'When the sabotage happened, if known.',
+  needed: 'How many corroborations it takes to confirm the report.',
+  corroborations: 'How many members have corroborated it.',
+  reportedAt: 'When the report was filed.',
+  confirmedAt: 'When the report was confirmed; null until then.',
+};
+const OPENED = { statement: { type: ['string', 'null'], description: 'The person’s statement; null if there is none or it was erased.' } };
 const refusedRow = rowOf(
   shapes.attempt,
-  { ...REFUSED, kind: { enum: ['automatic'] }, act: { enum: ['request', 'acceptance'] } },
-  { called: { const: CALLED, description: 'What it is called until it is upheld.' } },
+  {
+    ...REFUSED,
+    kind: { enum: ['automatic'], description: 'How it was recorded: `automatic` means by the service itself.' },
+    act: { enum: ['request', 'acceptance'], description: 'Whether the party requested the lot or tried to accept an offer.' },
+    party: 'Id of the party that was refused the lot.',
+    transfer: 'Id of the offer the party tried to accept; null for a request.',
+    charterRevision: 'The charter revision in force at the time.',
+    actor: 'Id of the person who acted for the party.',
+    at: 'When it was refused.',
+  },
+  { called: { const: CALLED, description: 'The neutral term to use for this record.' } },
 );
 const NAMED = ['party', 'actor'] as const;
 const namedRefusal = withProperties(refusedRow, { names: namesOf(NAMED) });
-const deniedRow = rowOf(shapes.deniedOffer, REFUSED);
+const deniedRow = rowOf(shapes.deniedOffer, {
+  ...REFUSED,
+  from: 'Id of the party that held the lot when it was offered.',
+  intendedReceiver: 'Id of the party the offer was meant for.',
+  request: 'Id of the request that the offer answers, if any.',
+  charterRevision: 'The charter revision in force at the time.',
+  actor: 'Id of the person who made the offer.',
+  at: 'When it was refused.',
+});
 const reportRow = rowOf(shapes.sabotage, REPORT, OPENED);
-const reportPage = rowOf(shapes.sabotage, REPORT, { ...OPENED, corroborators: pageOf(rowOf(shapes.corroboration, {}, OPENED)) });
+const reportPage = rowOf(shapes.sabotage, REPORT, {
+  ...OPENED,
+  corroborators: {
+    ...pageOf(rowOf(shapes.corroboration, {
+      by: 'Id of the member who corroborated it.',
+      at: 'When they corroborated it.',
+      key: '`<report id>/<person id>`.',
+    }, OPENED)),
+    description: 'A page of the report’s corroborations.',
+  },
+});
 
 /** Where a file is on record. */
 class FiledEvidence {
-  /** SHA-256 of the bytes: what reports name it by. */
+  @Doc('The file’s SHA-256 hash, which reports use to refer to it.')
   @Matches(/^[0-9a-f]{64}$/)
   readonly hash!: string;
 
-  /** Bytes. */
+  @Doc('The file’s size in bytes.')
   @IsInt()
   @Min(1)
   readonly size!: number;
 
-  /** As it was filed first. */
+  @Doc('The media type given when it was first filed.')
   @IsString()
   readonly mediaType!: string;
 
-  /** Position of the filing. */
+  @Doc('Position of the filing.')
   @IsInt()
   @Min(1)
   readonly position!: number;
 }
 
 class AttemptListing extends Paging {
-  /** PartyId whose requests and acceptances were refused. */
+  @Doc('Only requests from the party with this id.')
   @Optional()
   @IsUUID()
   readonly party?: string;
 
+  @Doc('Only requests for the lot with this id.')
   @Optional()
   @IsUUID()
   readonly lot?: string;
 }
 
 class SabotageListing extends Paging {
-  /** PartyId of the facility. */
+  @Doc('Only reports about the facility with this id.')
   @Optional()
   @IsUUID()
   readonly facility?: string;
 
+  @Doc('Only reports in this state.')
   @Optional()
   @IsIn(SABOTAGE_STATES)
   readonly state?: SabotageState;
@@ -128,7 +177,7 @@ export class EvidenceController {
   @Post()
   @ForLinkedPersons()
   @TakesFile()
-  @Describes('File evidence', 'The body is the file. By members. A file that is on record already, whoever filed it, is answered with its first filing.')
+  @Describes('File evidence', 'Members only. Send the file as the body. If anyone has filed it before, you get the original record.')
   @Answers(FiledEvidence)
   @Rejects('MayNotFileEvidence', 'MediaTypeNotTaken', 'EvidenceEmpty', 'EvidenceIncomplete', 'EvidenceStoreUnavailable')
   async file(@FileContent() file: FileContent, @Acting() acting: Acting, @Viewing() viewer: Viewer): Promise<FiledEvidence> {
@@ -154,7 +203,7 @@ export class EvidenceController {
   @Header('cache-control', 'private, no-cache')
   @Header('vary', 'authorization')
   async content(
-    @PathId('hash') hash: string,
+    @PathId('hash', 'The file’s SHA-256 hash, in hex.') hash: string,
     @Reading() at: Reading,
     @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
@@ -186,7 +235,7 @@ export class SabotageController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Report sabotage of a facility', 'By members. Evidence is filed first and named by its hashes; the statement is kept encrypted.')
+  @Describes('Report sabotage of a facility', 'Members only. File any evidence first. The statement is stored encrypted.')
   @Rejects('MayNotReport', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
   report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -194,7 +243,7 @@ export class SabotageController {
 
   @Post(':sabotage/corroborations')
   @ForLinkedPersons()
-  @Describes('Corroborate a report', 'By members other than the reporter, each once; enough of them confirm it.')
+  @Describes('Corroborate a report', 'Any member but the reporter can do this once. Enough corroborations confirm the report.')
   @Rejects('MayNotReport', 'NoSuchReport', 'OwnReport', 'CorroboratedAlready', 'SabotageConfirmedAlready')
   corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -202,7 +251,7 @@ export class SabotageController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Reports of sabotage, newest first', 'For members, and for who represents the facility.')
+  @Describes('Reports of sabotage, newest first', 'For members and the facility’s representatives.')
   @Answers(reportRow, 'page')
   async list(@Reading() at: Reading, @Listing(SabotageListing) { cursor, ...filter }: SabotageListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
@@ -211,7 +260,7 @@ export class SabotageController {
 
   @Get(':sabotage')
   @ForLinkedPersons()
-  @Describes('One report, with a page of who corroborates it')
+  @Describes('One sabotage report, with its corroborations')
   @Answers(reportPage)
   async one(@PathId('sabotage') sabotage: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
@@ -228,7 +277,10 @@ export class RefusedRequestController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Refused requests, newest first', 'A party’s own requests and acceptances that a protocol denied. Members see all; a party sees its own.')
+  @Describes(
+    'Refused requests, newest first',
+    'A party’s own requests and acceptances that a protocol denied. Members see all; a party sees its own.',
+  )
   @Answers(namedRefusal, 'counted page')
   async list(@Reading() at: Reading, @Listing(AttemptListing) { cursor, ...filter }: AttemptListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
@@ -238,7 +290,7 @@ export class RefusedRequestController {
 
   @Get(':attempt')
   @ForLinkedPersons()
-  @Describes('One refused request, with the clauses that decided')
+  @Describes('One refused request, with the clauses that denied it')
   @Answers(namedRefusal)
   async one(@PathId('attempt') attempt: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
@@ -252,7 +304,7 @@ export class DeniedOfferController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Offers that a protocol denied, newest first', 'The community’s own matter: whom an offer was meant for has attempted nothing. For members.')
+  @Describes('Offers that a protocol denied, newest first', 'For members. A denied offer is not held against its intended recipient.')
   @Answers(deniedRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(defenceLog, at);
@@ -272,7 +324,11 @@ export class DefenceLogController {
   @Describes('The defence log at a glance', 'The newest of each kind; their own routes have the rest.')
   @Answers({
     type: 'object',
-    properties: { refusedRequests: pageOf(refusedRow), deniedOffers: pageOf(deniedRow), sabotage: pageOf(reportRow) },
+    properties: {
+      refusedRequests: { ...pageOf(refusedRow), description: 'The latest refused requests.' },
+      deniedOffers: { ...pageOf(deniedRow), description: 'The latest denied offers.' },
+      sabotage: { ...pageOf(reportRow), description: 'The latest sabotage reports.' },
+    },
     required: ['refusedRequests', 'deniedOffers', 'sabotage'],
   })
   async glance(@Reading() at: Reading, @Viewing() viewer: Viewer) {

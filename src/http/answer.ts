@@ -5,7 +5,7 @@ import type { Event } from '../kernel/index.ts';
 import { derivedId } from '../kernel/index.ts';
 import type { Acknowledgement as Executed } from '../runtime/index.ts';
 import { edgeRejections } from './rejections.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 
 /** A body with the position that it is as of: sets ETag and Biolithic-Position. */
 export class Answer {
@@ -34,46 +34,50 @@ export function notFound(what: string, id: string): never {
 }
 
 export class AcknowledgedEvent {
-  /** Code name. */
+  @Doc('The event’s name, such as `PartyRegistered`.')
   @IsString()
   readonly type!: string;
 
+  @Doc('The event’s position in the log.')
   @IsInt()
   @Min(1)
   readonly position!: number;
 
-  /** What happened, as the log holds it: who did it may know it. Personal texts are sealed. */
+  @Doc('The event’s contents. Personal text is encrypted.')
   @IsObject()
   readonly data!: unknown;
 }
 
 /** What an accepted command did, as told to whoever sent it. A resent command is answered equal. */
 export class Acknowledgement {
+  @Doc('The command’s id, which stays the same if you resend it.')
   @IsUUID()
   readonly commandId: string;
 
-  /** Id of what the command made, where it made something. */
+  @Doc('Id of whatever the command created, if anything.')
   @Optional()
   @IsUUID()
   readonly id?: string;
 
-  /** Position of the last event: to read what the command did, `waitFor` it. */
+  @Doc('The log position of the command’s last event. Pass it as `waitFor` to read the result.')
   @IsInt()
   @Min(1)
   readonly position: number;
 
+  @Doc('The stream the events were added to.')
   @IsString()
   readonly stream: string;
 
-  /** Revision of the command's last event in its stream. */
+  @Doc('Revision of the command’s last event in its stream.')
   @IsInt()
   @Min(0)
   readonly revision: number;
 
-  /** Log time of the last event. */
+  @Doc('When the last event was recorded.')
   @IsISO8601()
   readonly time: string;
 
+  @Doc('The events that the command recorded.')
   @IsArray()
   @ValidateNested({ each: true })
   @Type(() => AcknowledgedEvent)

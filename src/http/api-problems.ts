@@ -54,14 +54,18 @@ const PROBLEM: Schema = {
   description: 'A refusal (RFC 9457).',
   properties: {
     type: { type: 'string', description: '`urn:biolithic:rejection:` and the name.' },
-    title: { type: 'string' },
-    status: { type: 'integer' },
-    detail: { type: 'string' },
-    instance: { type: 'string', description: 'Names the request in the service\'s own log.' },
-    name: { type: 'string', description: 'Name of the rejection.' },
-    rule: { type: 'string', description: 'The rule that the refusal rests on.' },
-    details: { type: 'object', description: 'Facts of the case.' },
-    position: { type: 'integer', minimum: 1, description: 'Where the refusal is on record, if it is: to read the record, `waitFor` it.' },
+    title: { type: 'string', description: 'A short summary of this kind of refusal.' },
+    status: { type: 'integer', description: 'The refusal’s HTTP status code.' },
+    detail: { type: 'string', description: 'An explanation for people to read.' },
+    instance: { type: 'string', description: 'Identifies the request in the service’s own log.' },
+    name: { type: 'string', description: 'The refusal’s name, for programs to match on.' },
+    rule: { type: 'string', description: 'The rule behind the refusal.' },
+    details: { type: 'object', description: 'Facts about this case. The properties depend on the refusal.' },
+    position: {
+      type: 'integer',
+      minimum: 1,
+      description: 'The refusal’s log position, if it was recorded. Pass it as `waitFor` to read the record.',
+    },
   },
   required: ['type', 'title', 'status', 'detail', 'instance', 'name', 'rule', 'details'],
 };
@@ -88,13 +92,13 @@ export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): 
   }
   const problem = schemas.put('Problem', PROBLEM);
   const contentOf = (ofStatus: readonly string[]): Content => ({
-    'application/problem+json': { schema: { allOf: [problem, { properties: { name: { enum: ofStatus } } }] } },
+    'application/problem+json': { schema: { allOf: [problem, { properties: { name: { enum: ofStatus, description: 'The refusal’s name.' } } }] } },
   });
   const responses: Record<string, ApiAnswer> = { [FAULT.status]: { description: FAULT.description, content: contentOf([FAULT.name]) } };
   for (const [status, ofStatus] of byStatus) {
     responses[status] = {
       description: ofStatus.map((name) => `\`${name}\`: ${(declared.get(name) as readonly [number, string, string])[1]}.`).join(' '),
-      ...(status === 503 || status === 429 ? { headers: { 'Retry-After': { schema: { type: 'integer' }, description: 'Seconds.' } } } : {}),
+      ...(status === 503 || status === 429 ? { headers: { 'Retry-After': { schema: { type: 'integer' }, description: 'How many seconds to wait.' } } } : {}),
       content: contentOf(ofStatus),
     };
   }

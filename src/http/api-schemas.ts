@@ -2,7 +2,8 @@
 import { createRequire } from 'node:module';
 import { IS_ISO8601, ValidationTypes } from 'class-validator';
 import { targetConstructorToSchema } from 'class-validator-jsonschema';
-import type { TypeOfKind } from '../validation/index.ts';
+import { docOf, type TypeOfKind } from '../validation/index.ts';
+import { withTerms } from './api-terms.ts';
 
 export interface Schema {
   readonly type?: string | readonly string[];
@@ -61,8 +62,9 @@ export class ApiSchemas {
         [IS_ISO8601]: { type: 'string', format: 'date-time' },
       },
     }) as object as Schema;
+    const described = Object.entries(properties).map(([name, property]) => [name, { ...property, description: docOf(of, name) }]);
     // Unknown properties are refused, and the schema says so.
-    const schema = { type, properties, ...rest, additionalProperties: false };
+    const schema = { type, properties: withTerms(Object.fromEntries(described)), ...rest, additionalProperties: false };
     this.collect(schema);
     return schema;
   }
@@ -72,9 +74,9 @@ export class ApiSchemas {
     return this.put(of.name, this.ofClass(of));
   }
 
-  /** A schema with references in the place of the classes in it. */
+  /** A schema with its classes replaced by references, and its shared terms described. */
   resolved(schema: unknown): Schema {
-    const resolved = this.withoutClasses(schema) as Schema;
+    const resolved = this.resolve(schema) as Schema;
     this.collect(resolved);
     return resolved;
   }
@@ -117,11 +119,12 @@ export class ApiSchemas {
     return { $ref: PREFIX + of.name };
   }
 
-  private withoutClasses(value: unknown): unknown {
+  private resolve(value: unknown): unknown {
     if (typeof value === 'function') return this.ref(value as Class);
-    if (Array.isArray(value)) return value.map((item) => this.withoutClasses(item));
+    if (Array.isArray(value)) return value.map((item) => this.resolve(item));
     if (typeof value !== 'object' || value === null) return value;
-    return Object.fromEntries(Object.entries(value).map(([keyword, inside]) => [keyword, this.withoutClasses(inside)]));
+    const schema: Schema = Object.fromEntries(Object.entries(value).map(([keyword, inside]) => [keyword, this.resolve(inside)]));
+    return schema.properties ? { ...schema, properties: withTerms(schema.properties) } : schema;
   }
 
   /** Remembers what a schema refers to. */

@@ -7,6 +7,7 @@ import { Command } from './command.ts';
 import { Answers, Describes, Rejects } from './describe.ts';
 import { LogReader } from './ports.ts';
 import { edgeRejections } from './rejections.ts';
+import { Doc } from '../validation/index.ts';
 
 /** Moves the service's clock. */
 export abstract class ClockDial {
@@ -16,7 +17,7 @@ export abstract class ClockDial {
 }
 
 class MoveClock {
-  /** Instant in UTC, not before the clock's. */
+  @Doc('The new time, in UTC. The clock cannot go back.')
   @Matches(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d{1,3})?Z$/)
   readonly to!: string;
 }
@@ -24,13 +25,21 @@ class MoveClock {
 const MOVED = {
   type: 'object',
   properties: {
-    now: { type: 'string', format: 'date-time' },
-    position: { type: 'integer', minimum: 1, description: 'Of the log, with everything that fell due: to read what became of it, `waitFor` it.' },
+    now: { type: 'string', format: 'date-time', description: 'The simulated time.' },
+    position: {
+      type: 'integer',
+      minimum: 1,
+      description: 'The log position after all due work. Pass it as `waitFor` to read the results.',
+    },
   },
   required: ['now', 'position'],
 };
 
-const READING = { type: 'object', properties: { now: { type: 'string', format: 'date-time' } }, required: ['now'] };
+const READING = {
+  type: 'object',
+  properties: { now: { type: 'string', format: 'date-time', description: 'The simulated time.' } },
+  required: ['now'],
+};
 
 @Controller('clock')
 export class ClockController {

@@ -50,31 +50,35 @@ type Words = Readonly<Record<string, unknown>>;
 function orNull(schema: object): object {
   if (typeof schema === 'function') return { anyOf: [schema, { type: 'null' }] };
   const { type, enum: listed } = schema as { readonly type?: string; readonly enum?: readonly unknown[] };
-  if (type === undefined) return { anyOf: [schema, { type: 'null' }] };
+  if (type === undefined) {
+    const { description, ...shape } = schema as Words;
+    return { anyOf: [shape, { type: 'null' }], description };
+  }
   return { ...schema, type: [type, 'null'], ...(listed ? { enum: [...listed, null] } : {}) };
 }
 
 /** What the column's type says, and what is said of it besides. */
-function schemaOfColumn(column: Column, said: object = {}): object {
+function schemaOfColumn(column: Column, said: object | string = {}): object {
+  if (typeof said === 'string') return schemaOfColumn(column, { description: said });
   const nullable = column.endsWith('?');
   const schema = typeof said === 'function' ? said : { ...SCHEMAS[nullable ? column.slice(0, -1) : column], ...said };
   return nullable ? orNull(schema) : schema;
 }
 
 /**
- * JSON schema of a view table's rows, as reads give them. `columns` says what their types leave open: which texts a column knows, what is
- * in its JSON. `more` has the properties that a read adds to each row.
+ * JSON schema of a view table's rows, as reads give them. `columns` gives each column a description, or a schema where its type
+ * leaves something open. `more` has the properties that a read adds to each row.
  */
 export function rowOf<C extends Columns>(
   table: TemporalTable<C> | FactTable<C>,
-  columns: { readonly [K in keyof C | 'key']?: object } = {},
+  columns: { readonly [K in keyof C | 'key']?: object | string } = {},
   more: Words = {},
 ): Record<string, unknown> {
-  const said: Readonly<Record<string, object | undefined>> = columns;
+  const said: Readonly<Record<string, object | string | undefined>> = columns;
   const properties: Record<string, unknown> = {};
   for (const [name, column] of Object.entries(table.columns)) properties[name] = schemaOfColumn(column, said[name]);
   properties['key'] = schemaOfColumn('text', said['key']);
-  properties['since'] = { type: 'integer', minimum: 1, description: 'Position of the event that the row is valid from.' };
+  properties['since'] = { type: 'integer', minimum: 1, description: 'The log position of the event that last changed this row.' };
   Object.assign(properties, more);
   return { type: 'object', properties, required: Object.keys(properties) };
 }

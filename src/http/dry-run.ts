@@ -5,7 +5,7 @@ import type { FastifyReply } from 'fastify';
 import { maySee, type Viewer } from '../community/index.ts';
 import type { Rejection } from '../kernel/index.ts';
 import type { Rehearsal } from '../runtime/index.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 import { edgeRejections } from './rejections.ts';
 import { POSITION_HEADER } from './responses.ts';
 
@@ -23,60 +23,62 @@ export function isDryRun(header: string | readonly string[] | undefined): boolea
 }
 
 export class ForetoldEvent {
-  /** Code name. */
+  @Doc('The event’s name, such as `PartyRegistered`.')
   @IsString()
   readonly type!: string;
 
-  /** What would be on record; absent where the caller could not read it. */
+  @Doc('What the event would contain. Absent if you could not read it.')
   @Optional()
   @IsObject()
   readonly data?: unknown;
 }
 
 export class ForetoldRefusal {
-  /** Name of the rejection. */
+  @Doc('The refusal’s name, for programs to match on.')
   @IsString()
   readonly name!: string;
 
+  @Doc('The refusal’s HTTP status code.')
   @IsInt()
   readonly status!: number;
 
+  @Doc('An explanation for people to read.')
   @IsString()
   readonly detail!: string;
 
-  /** The rule that it rests on. */
+  @Doc('The rule behind the refusal.')
   @IsString()
   readonly rule!: string;
 
-  /** Facts of the case. */
+  @Doc('Facts about this case. The properties depend on the refusal.')
   @IsObject()
   readonly details!: unknown;
 }
 
 /** What a command would come to if it were sent now. */
 export class DryRun {
-  /** Whether it would be accepted. */
+  @Doc('Whether the command would be accepted.')
   @IsBoolean()
   readonly accepted: boolean;
 
-  /** Position of the log that it was decided on: later, it may come to something else. */
+  @Doc('The log position the command was checked at. The result may differ later.')
   @IsInt()
   @Min(0)
   readonly asOf: number;
 
-  /** What would be on record, of a refusal too where it leaves one. What the service does because of it comes after that. */
+  @Doc('The events it would record, including any record of a refusal. Follow-up work by the service is not shown.')
   @IsArray()
   @ValidateNested({ each: true })
   @Type(() => ForetoldEvent)
   readonly events: readonly ForetoldEvent[];
 
-  /** Why it would be refused. */
+  @Doc('Why it would be refused.')
   @Optional()
   @ValidateNested()
   @Type(() => ForetoldRefusal)
   readonly refusal?: ForetoldRefusal;
 
-  /** Position at which this very command was done, under this Idempotency-Key. */
+  @Doc('The command’s log position, if it has already run with this Idempotency-Key.')
   @Optional()
   @IsInt()
   @Min(1)

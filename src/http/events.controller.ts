@@ -20,12 +20,15 @@ import { edgeRejections } from './rejections.ts';
 import { POSITION_HEADER } from './responses.ts';
 import { Standing } from './standing.ts';
 import { reached } from './waiting.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 
 const asList = ({ value }: { value: unknown }): unknown => (typeof value === 'string' ? value.split(',') : value);
 
 class FeedFilter {
-  /** Position after which to begin; the default is now. `Last-Event-ID` goes before it. */
+  @Doc(
+    'Start after this log position. By default `/events` starts at the beginning and `/feed` starts now. '
+      + 'On the feed, `Last-Event-ID` takes precedence.',
+  )
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -33,7 +36,7 @@ class FeedFilter {
   @Max(Number.MAX_SAFE_INTEGER)
   readonly after?: number;
 
-  /** Wire names of events, separated by commas; the default is all. */
+  @Doc('Only these event types, separated by commas, such as `community.party-registered.v1`.')
   @Optional()
   @Transform(asList)
   @ArrayMaxSize(100)
@@ -42,7 +45,7 @@ class FeedFilter {
 }
 
 class FollowFilter extends FeedFilter {
-  /** `true`: only how far the log is, and nothing of what happened. */
+  @Doc('Set this to receive only log positions, without the events.')
   @Optional()
   @Transform(({ value }: { value: unknown }) => (value === 'true' ? true : value))
   @Equals(true)
@@ -50,7 +53,7 @@ class FollowFilter extends FeedFilter {
 }
 
 class EventsFilter extends FeedFilter {
-  /** Most events to answer with. */
+  @Doc('The maximum number of events to return. Default: 1000.')
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -63,15 +66,15 @@ class EventsFilter extends FeedFilter {
 const PUBLISHED_EVENT = {
   type: 'object',
   properties: {
-    position: { type: 'integer', minimum: 1 },
-    type: { type: 'string', description: 'Wire name.' },
-    stream: { type: 'string' },
-    revision: { type: 'integer', minimum: 0 },
-    time: { type: 'string', format: 'date-time' },
-    actor: { type: 'string' },
-    onBehalfOf: { type: 'string' },
-    commandId: { type: 'string', format: 'uuid' },
-    data: { type: 'object', description: 'What happened. Personal texts are sealed.' },
+    position: { type: 'integer', minimum: 1, description: 'The event’s position in the log.' },
+    type: { type: 'string', description: 'The event’s type, such as `community.party-registered.v1`.' },
+    stream: { type: 'string', description: 'The stream the event belongs to.' },
+    revision: { type: 'integer', minimum: 0, description: 'The event’s number within its stream, counting from 0.' },
+    time: { type: 'string', format: 'date-time', description: 'When the event was recorded.' },
+    actor: { type: 'string', description: 'Who acted: a person’s id, or the service or its operator.' },
+    onBehalfOf: { type: 'string', description: 'Id of the party they acted for, if any.' },
+    commandId: { type: 'string', format: 'uuid', description: 'Id of the command that caused the event.' },
+    data: { type: 'object', description: 'The event’s contents. Personal text is encrypted.' },
   },
   required: ['position', 'type', 'stream', 'revision', 'time', 'actor', 'commandId', 'data'],
 };
@@ -96,7 +99,10 @@ export class EventsController {
   @Get('feed')
   @Public()
   @Resumes()
-  @Describes('Live feed', 'Server-Sent Events with log positions as ids, of what the caller may see. A lost connection resumes with Last-Event-ID.')
+  @Describes(
+    'Live feed',
+    'Streams the events you may see as Server-Sent Events, with log positions as ids. Reconnect with `Last-Event-ID` to resume.',
+  )
   @Answers(PUBLISHED_EVENT, 'one', { mediaType: 'text/event-stream' })
   @Rejects('InvalidLastEventId', 'PositionBeyondHead', 'TooManyListeners')
   async follow(@Listing(FollowFilter) { after, types, positions = false }: FollowFilter, @Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
@@ -135,8 +141,8 @@ export class EventsController {
   @Get('events')
   @Public()
   @Describes(
-    'Events of the log',
-    'JSON lines, in log order, of what the caller may see after a position. A `Link` header with rel="next" leads on while there is more.',
+    'Events in the log',
+    'The events you may see, as JSON lines in log order. A `Link` header with rel="next" points to the next page.',
   )
   @Answers(PUBLISHED_EVENT, 'one', { mediaType: 'application/jsonl' })
   @Rejects('PositionBeyondHead')

@@ -6,7 +6,8 @@ export interface RouteMetadata {
   acting?: boolean;
   reading?: boolean;
   listing?: new () => object;
-  pathIds?: readonly string[];
+  /** Path parameters of a read, each with its description if it has one of its own. */
+  pathIds?: Readonly<Record<string, string | undefined>>;
   summary?: string;
   description?: string;
   answers?: ResponseShape;
@@ -43,7 +44,7 @@ export function describeRoute(prototype: object, name: string | symbol, more: Ro
     {
       ...before,
       ...more,
-      pathIds: [...(before.pathIds ?? []), ...(more.pathIds ?? [])],
+      pathIds: { ...before.pathIds, ...more.pathIds },
       rejects: [...(before.rejects ?? []), ...(more.rejects ?? [])],
     },
     handler,

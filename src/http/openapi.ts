@@ -4,6 +4,7 @@ import type { INestApplication } from '@nestjs/common';
 import type { Access } from './access.ts';
 import { apiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
+import { withTerm, withTerms } from './api-terms.ts';
 import { Acknowledgement } from './answer.ts';
 import { DRY_RUN_TYPE, DryRun } from './dry-run.ts';
 import type { ResponseShape, RouteMetadata } from './metadata.ts';
@@ -36,8 +37,9 @@ export interface Operation {
 
 export type OpenApi = ReturnType<typeof describeApi>;
 
+const PATH_ID = { type: 'string', pattern: '^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$' };
 const POSITION = { type: 'integer', minimum: 0 };
-const parameter = (name: string, place: 'query' | 'header' | 'path', schema: Schema, description: string, required = false) => ({
+const parameter = (name: string, place: 'query' | 'header' | 'path', schema: Schema, description = '', required = false) => ({
   name,
   in: place,
   required: required || place === 'path',
@@ -46,23 +48,49 @@ const parameter = (name: string, place: 'query' | 'header' | 'path', schema: Sch
 });
 
 const AS_OF = parameter('asOf', 'query', { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
-  'Position, past instant, or day (its end, in the community’s time zone) to read as of. Default: now.');
-const WAIT_FOR = parameter('waitFor', 'query', POSITION, 'Position that must be visible in the answer; waited for, within bounds.');
-const IF_NONE_MATCH = parameter('If-None-Match', 'header', { type: 'string' }, 'ETag of an earlier answer: 304 when nothing has happened since, unless the answer depends on the time.');
-const IDEMPOTENCY_KEY = parameter('Idempotency-Key', 'header', { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' }, 'A text of your own, new for every command and the same for every resend of it.', true);
-const IF_MATCH = parameter('If-Match', 'header', { type: 'string' }, 'ETag of what the command rests on: refused when its subject has changed since. Weak tags, lists and * are accepted.');
-const LAST_EVENT_ID = parameter('Last-Event-ID', 'header', POSITION, 'Id of the last event received: the feed goes on after it.');
-const ON_BEHALF_OF = parameter('Biolithic-On-Behalf-Of', 'header', { type: 'string', format: 'uuid' }, 'PartyId in whose name the caller acts.');
-const DRY_RUN = parameter('Biolithic-Dry-Run', 'header', { type: 'string', enum: ['true', 'false', '?1', '?0'] }, 'true: tells what the command would come to, and does nothing.');
-const POSITION_HEADERS = { 'Biolithic-Position': { schema: POSITION, description: 'Position that the answer is as of.' } };
+  'Read the past: a log position, a time, or the end of a day in the community’s time zone. Default: now.');
+const WAIT_FOR = parameter('waitFor', 'query', POSITION, 'Wait briefly until the answer reflects this log position.');
+const IF_NONE_MATCH = parameter(
+  'If-None-Match',
+  'header',
+  { type: 'string' },
+  'The ETag of an earlier answer. You get 304 if nothing has happened since, unless the answer depends on the time.',
+);
+const IDEMPOTENCY_KEY = parameter(
+  'Idempotency-Key',
+  'header',
+  { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' },
+  'A unique key that you choose for each command. Reuse it when you resend the command.',
+  true,
+);
+const IF_MATCH = parameter(
+  'If-Match',
+  'header',
+  { type: 'string' },
+  'The ETag of your last read. The command is refused if its subject has changed since. Weak tags, lists and * are accepted.',
+);
+const LAST_EVENT_ID = parameter('Last-Event-ID', 'header', POSITION, 'Id of the last event received. The feed resumes after it.');
+const ON_BEHALF_OF = parameter(
+  'Biolithic-On-Behalf-Of',
+  'header',
+  { type: 'string', format: 'uuid' },
+  'Id of the party you are acting for.',
+);
+const DRY_RUN = parameter(
+  'Biolithic-Dry-Run',
+  'header',
+  { type: 'string', enum: ['true', 'false', '?1', '?0'] },
+  'Set to `true` to see what the command would do, without doing it.',
+);
+const POSITION_HEADERS = { 'Biolithic-Position': { schema: POSITION, description: 'The log position this answer reflects.' } };
 const READ_HEADERS = { ...POSITION_HEADERS, ETag: { schema: { type: 'string' }, description: 'The position in quotes.' } };
 
 const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
-  public: () => 'Open to everybody.',
-  identified: () => 'For whoever has a valid token.',
-  linked: () => 'For persons linked to this community.',
-  operator: () => 'For the operator of the service.',
-  roles: (access) => `For roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
+  public: () => 'No token is required.',
+  identified: () => 'Requires a valid token.',
+  linked: () => 'Requires the token of a person known to this community.',
+  operator: () => 'Requires the operator’s token.',
+  roles: (access) => `Requires one of these roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
 };
 
 const DESCRIPTION = 'Governance and custody for communities that reclaim waste and mean to keep it. '
@@ -105,8 +133,8 @@ function operationOf(route: ApiRoute, schemas: ApiSchemas): Operation {
 
 function parametersOf(pathNames: readonly string[], metadata: RouteMetadata, command: Schema | undefined, schemas: ApiSchemas): Parameter[] {
   const found = pathNames.map((name) => {
-    const { description, ...schema } = command?.properties?.[name] ?? { type: 'string', pattern: '^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$' };
-    return parameter(name, 'path', schema, description ?? `Id: ${name}.`);
+    const { description, ...schema } = command?.properties?.[name] ?? withTerm(name, PATH_ID);
+    return parameter(name, 'path', schema, metadata.pathIds?.[name] ?? description);
   });
   if (metadata.reading) found.push(AS_OF, WAIT_FOR);
   if (isConditional(metadata)) found.push(IF_NONE_MATCH);
@@ -114,7 +142,7 @@ function parametersOf(pathNames: readonly string[], metadata: RouteMetadata, com
     const listing = schemas.ofClass(metadata.listing);
     for (const [name, { description, ...schema }] of Object.entries(listing.properties ?? {})) {
       const listed = schema.type === 'array' ? { style: 'form', explode: false } : {};
-      found.push({ ...parameter(name, 'query', schema, description ?? `Filter: ${name}.`, listing.required?.includes(name)), ...listed });
+      found.push({ ...parameter(name, 'query', schema, description, listing.required?.includes(name)), ...listed });
     }
   }
   if (metadata.resumes) found.push(LAST_EVENT_ID);
@@ -176,11 +204,11 @@ function shapeOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schema {
   if (as === 'one') return one;
   return {
     type: 'object',
-    properties: {
-      rows: { type: 'array', items: one },
-      next: { type: 'string', description: 'Cursor of the next page; absent on the last.' },
+    properties: withTerms({
+      rows: { type: 'array', items: one, description: 'The entries on this page.' },
+      next: { type: 'string' },
       ...(as === 'counted page' ? { total: TOTAL } : {}),
-    },
+    }),
     required: ['rows'],
   };
 }

@@ -9,7 +9,7 @@ import { isForbiddenName } from './body.ts';
 import { describeRoute, routeMetadata } from './metadata.ts';
 import { edgeRejections } from './rejections.ts';
 import { checked } from './validation.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 
 export interface Reading extends ReadAt {
   /** Position that the read is as of; absent = now. */
@@ -20,13 +20,13 @@ export interface Reading extends ReadAt {
 
 /** Query properties of every list; filters extend it. */
 export class Paging {
-  /** Where the last page ended: its `next`. */
+  @Doc('The `next` value from the previous page.')
   @Optional()
   @IsString()
   @MaxLength(1024)
   readonly cursor?: string;
 
-  /** Rows per page. */
+  @Doc('The maximum number of rows per page.')
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -131,10 +131,10 @@ const pathId = createParamDecorator((name: string, context: ExecutionContext): s
   return id;
 });
 
-/** A path parameter of a read: 1 to 128 letters, digits, `.`, `_`, `:`, `-`. */
+/** A path parameter of a read: 1 to 128 letters, digits, `.`, `_`, `:`, `-`. Describe it unless `api-terms.ts` does. */
 export const PathId =
-  (parameter: string): ParameterDecorator =>
+  (parameter: string, description?: string): ParameterDecorator =>
   (target, name, index) => {
-    describeRoute(target, name as string, { pathIds: [parameter] });
+    describeRoute(target, name as string, { pathIds: { [parameter]: description } });
     pathId(parameter)(target, name, index);
   };

@@ -7,7 +7,7 @@ import { ForOperator } from './access.ts';
 import { Command } from './command.ts';
 import { Answers, Describes, Rejects } from './describe.ts';
 import { edgeRejections } from './rejections.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 
 /** Where a view stands; `progress` while it is being built. */
 export interface ViewStanding {
@@ -29,7 +29,7 @@ export abstract class ViewKeeping {
 }
 
 class RebuildViews {
-  /** Names of views; absent: all. */
+  @Doc('Names of the views to rebuild. Default: all.')
   @Optional()
   @IsArray()
   @ArrayNotEmpty()
@@ -42,27 +42,27 @@ const count = { type: 'integer', minimum: 0 };
 
 const PROGRESS: Readonly<Record<keyof BuildProgress, object>> = {
   views: { type: 'array', items: { type: 'string' }, description: 'Views that are built in the same pass.' },
-  position: count,
-  head: { ...count, description: 'Where the log is.' },
-  eventsPerSecond: { type: 'number', minimum: 0 },
-  secondsLeft: { type: 'number', minimum: 0, description: 'Absent until a rate is known.' },
+  position: { ...count, description: 'The log position the build has reached.' },
+  head: { ...count, description: 'The latest position in the log.' },
+  eventsPerSecond: { type: 'number', minimum: 0, description: 'The speed of the build.' },
+  secondsLeft: { type: 'number', minimum: 0, description: 'The estimated seconds remaining. Absent until the speed is known.' },
 };
 
 /** Schema of where a view stands. */
 export const VIEW_STANDING = {
   type: 'object',
   properties: {
-    name: { type: 'string' },
-    version: { type: 'integer' },
-    state: { enum: ['live', 'building', 'failed'] },
+    name: { type: 'string', description: 'The view’s name.' },
+    version: { type: 'integer', description: 'The version of the view’s definition.' },
+    state: { enum: ['live', 'building', 'failed'], description: 'The view’s status.' },
     reason: { type: 'string', description: 'Why it failed.' },
-    position: count,
-    lag: { ...count, description: 'Events behind the log.' },
+    position: { ...count, description: 'The log position the view has reached.' },
+    lag: { ...count, description: 'How many events the view is behind the log.' },
     progress: {
       type: 'object',
       properties: PROGRESS,
       required: ['views', 'position', 'head', 'eventsPerSecond'],
-      description: 'While it is being built, also beside a live one.',
+      description: 'The progress of a build or rebuild, while one is running.',
     },
   },
   required: ['name', 'version', 'state', 'position', 'lag'],
@@ -70,13 +70,21 @@ export const VIEW_STANDING = {
 
 const REBUILD = {
   type: 'object',
-  properties: { running: { type: 'boolean' }, views: { type: 'array', items: { type: 'string' } }, failure: { type: 'string' } },
+  properties: {
+    running: { type: 'boolean', description: 'Whether the rebuild is still running.' },
+    views: { type: 'array', items: { type: 'string' }, description: 'Names of the views in the rebuild.' },
+    failure: { type: 'string', description: 'Why the rebuild failed, if it did.' },
+  },
   required: ['running', 'views'],
 };
 
 const KEPT = {
   type: 'object',
-  properties: { position: { ...count, description: 'Last one of the log.' }, views: { type: 'array', items: VIEW_STANDING }, rebuild: { ...REBUILD, description: 'The last rebuild since the start.' } },
+  properties: {
+    position: { ...count, description: 'The latest position in the log.' },
+    views: { type: 'array', items: VIEW_STANDING, description: 'The status of each view.' },
+    rebuild: { ...REBUILD, description: 'The latest rebuild since the service started.' },
+  },
   required: ['position', 'views'],
 };
 
@@ -103,7 +111,7 @@ export class ViewsController {
   ) {}
 
   @Get()
-  @Describes('Where the views stand', 'With the progress of a rebuild, and how the last one ended.')
+  @Describes('The status of the views', 'Includes the progress or result of the latest rebuild.')
   @Answers(KEPT)
   @Header('cache-control', 'no-store')
   read(): KeptViews {
@@ -113,7 +121,7 @@ export class ViewsController {
 
   @Post('rebuild')
   @HttpCode(202)
-  @Describes('Build views anew from the log', 'Beside the live ones, which serve until the new ones have got as far. `GET /views` shows the progress.')
+  @Describes('Rebuild views from the log', 'The current views keep serving until the new ones catch up. `GET /views` shows the progress.')
   @Answers(REBUILD, 'one', { status: 202 })
   @Rejects('RebuildUnderWay', 'NotFound')
   rebuild(@Command(RebuildViews) { views: chosen }: RebuildViews): Rebuild {

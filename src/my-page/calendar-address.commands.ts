@@ -1,10 +1,10 @@
 // Commands on secret addresses of the own calendar.
 import { IsUUID } from 'class-validator';
 import { Personal } from '../runtime/index.ts';
-import { IsText, Optional } from '../validation/index.ts';
+import { Doc, IsText, Optional } from '../validation/index.ts';
 
 export class GiveCalendarAddress {
-  /** What it is for, to tell it from others: kept encrypted. */
+  @Doc('A label to tell this address from your others. Stored encrypted.')
   @Optional()
   @IsText(60)
   @Personal()
@@ -12,6 +12,7 @@ export class GiveCalendarAddress {
 }
 
 export class RevokeCalendarAddress {
+  @Doc('Id of the calendar address.')
   @IsUUID()
   readonly address!: string;
 }

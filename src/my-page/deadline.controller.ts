@@ -30,8 +30,9 @@ export class DeadlineController {
   @Get()
   @Public()
   @Describes(
-    'What runs out next, the soonest first',
-    'The next deadline of each frozen proposal and the ends of protocols, barriers and rallies, up to 50 of each kind; and offers to the caller that lapse.',
+    'Upcoming deadlines, soonest first',
+    'The next deadline of each frozen proposal and the end dates of protocols, barriers and rallies, up to 50 of each kind. '
+      + 'Also lists expiring offers to you.',
   )
   @Answers(DEADLINE, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {

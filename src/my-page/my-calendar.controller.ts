@@ -11,12 +11,13 @@ import {
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
 import { calendarAddressesView, calendarCode, CALENDAR_KEY, ownerOf, type CalendarAddressEvent } from './calendar-address.ts';
 import { myDeadlines } from './my-calendar.ts';
+import { Doc } from '../validation/index.ts';
 
 type Given = Extract<CalendarAddressEvent, { type: 'CalendarAddressGiven' }>;
 
 /** Of a new address: its URL is told here, and nowhere else. */
 export class CalendarAddressAnswer extends Acknowledgement {
-  /** To subscribe to. Whoever has it can read the calendar. */
+  @Doc('The URL to subscribe to. Anyone who has it can read the calendar.')
   @IsString()
   readonly url: string;
 
@@ -27,8 +28,8 @@ export class CalendarAddressAnswer extends Acknowledgement {
 }
 
 const ADDRESS = shown(rowOf(calendarAddressesView.tables.address, {}), ['person', 'codeHash', 'label', 'given'], {
-  address: { type: 'string', format: 'uuid' },
-  label: { type: ['string', 'null'] },
+  address: { type: 'string', format: 'uuid', description: 'Id of the calendar address.' },
+  label: { type: ['string', 'null'], description: 'A label to tell this address from your others. Stored encrypted.' },
 });
 
 @Controller()
@@ -44,7 +45,7 @@ export class MyCalendarController {
 
   @Get('my-page/calendar')
   @ForLinkedPersons()
-  @Describes('My calendar', 'iCalendar: the deadlines that I may see, until when my ballots are awaited, and until when offers to me stand.')
+  @Describes('Your calendar', 'The deadlines you may see, including those for your ballots and for offers to you, in iCalendar format.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   mine(@Reading() at: Reading, @Viewing() viewer: Somebody): Promise<Answer> {
     return this.calendarOf(viewer, at);
@@ -52,7 +53,10 @@ export class MyCalendarController {
 
   @Post('my-page/calendar/addresses')
   @ForLinkedPersons()
-  @Describes('Make a secret address of my calendar', 'For calendar programs, which can send no token. Whoever has its URL can read the calendar, and nothing else.')
+  @Describes(
+    'Create a secret address for your calendar',
+    'For calendar apps, which cannot send a token. The URL gives access to the calendar and nothing else.',
+  )
   @Answers(CalendarAddressAnswer)
   @Rejects('TooManyCalendarAddresses')
   async give(@Command(GiveCalendarAddress) command: GiveCalendarAddress, @Acting() acting: Acting): Promise<CalendarAddressAnswer> {
@@ -63,7 +67,7 @@ export class MyCalendarController {
 
   @Get('my-page/calendar/addresses')
   @ForLinkedPersons()
-  @Describes('Secret addresses of my calendar that are in use', 'Without their codes, which are not kept.')
+  @Describes('Your calendar’s secret addresses', 'The secret codes are not stored, so they are not shown.')
   @Answers(ADDRESS, 'list')
   async addresses(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(calendarAddressesView, at);
@@ -73,7 +77,7 @@ export class MyCalendarController {
 
   @Delete('my-page/calendar/addresses/:address')
   @ForLinkedPersons()
-  @Describes('Revoke a secret address of my calendar', 'From then on it opens nothing.')
+  @Describes('Revoke a secret calendar address', 'The URL stops working at once.')
   @Rejects('NoSuchCalendarAddress')
   revoke(@Command(RevokeCalendarAddress) command: RevokeCalendarAddress, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -81,9 +85,9 @@ export class MyCalendarController {
 
   @Get('calendars/:secret')
   @Public()
-  @Describes('Somebody’s calendar, by its secret address', 'What `/my-page/calendar` shows to who made the address.')
+  @Describes('A personal calendar, by its secret address', 'The same calendar that its owner gets from `/my-page/calendar`.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
-  async bySecret(@PathId('secret') secret: string): Promise<Answer> {
+  async bySecret(@PathId('secret', 'The last part of the calendar’s secret URL.') secret: string): Promise<Answer> {
     // As of now: what was revoked opens nothing any more.
     const { position } = this.log.head();
     const { tables } = await this.views.read(calendarAddressesView, { waitFor: position });

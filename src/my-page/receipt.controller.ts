@@ -6,14 +6,14 @@ import { RECEIPT_KEY, signedReceipt, statementOf, type Receipt, type Statement }
 
 const text = { type: 'string' };
 const statement = objectOf<Statement>({
-  format: { const: 'biolithic-receipt-1' },
+  format: { const: 'biolithic-receipt-1', description: 'The receipt’s format and version.' },
   community: { ...text, description: 'Id of the community.' },
-  position: { type: 'integer', minimum: 1, description: 'Of the entry in the log.' },
-  hash: { ...text, description: 'Chain hash of the log at that position: over the entry and all before it.' },
-  time: { ...text, format: 'date-time' },
+  position: { type: 'integer', minimum: 1, description: 'The entry’s position in the log.' },
+  hash: { ...text, description: 'The log’s chain hash at that position, covering this entry and all earlier ones.' },
+  time: { ...text, format: 'date-time', description: 'When the event was recorded.' },
 });
 const receipt = objectOf<Receipt>({
-  statement,
+  statement: { ...statement, description: 'The statement that the service signed.' },
   key: { ...text, description: 'Ed25519 public key, base64url.' },
   signature: { ...text, description: 'Ed25519 signature over the canonical JSON (RFC 8785) of the statement, base64url.' },
 });
@@ -28,9 +28,16 @@ export class ReceiptController {
 
   @Get(':position')
   @ForLinkedPersons()
-  @Describes('A receipt for something that I did', 'The service’s signed word that an entry of mine is in the log. What it says is not in it: a ballot’s receipt proves that one voted, and not how.')
+  @Describes(
+    'A receipt for something you did',
+    'Signed proof that your entry is in the log, without its contents. A ballot’s receipt shows that you voted, but not how.',
+  )
   @Answers(receipt)
-  async one(@PathId('position') position: string, @Reading() at: Reading, @Viewing() { person }: Somebody) {
+  async one(
+    @PathId('position', 'The log position of your entry.') position: string,
+    @Reading() at: Reading,
+    @Viewing() { person }: Somebody,
+  ) {
     const { position: asOf, tables } = await this.views.read(communityView, at);
     const { community = '' } = tables.community.get(SELF) ?? {};
     const stated = /^[1-9]\d{0,14}$/.test(position) ? statementOf(this.log, community, Number(position), person) : undefined;

@@ -2,6 +2,7 @@
 import { Matches } from 'class-validator';
 import type { Instant } from '../kernel/index.ts';
 import type { Means, NoticeEvent, NoticeKind } from './notice.ts';
+import { Doc } from '../validation/index.ts';
 
 export class RecordNotice {
   readonly notice!: string;
@@ -31,11 +32,11 @@ export class RecordReturn {
 }
 
 export class ReturnLetter {
-  /** Message-ID of the letter, as what came back quotes it. */
+  @Doc('The Message-ID of the email, as quoted in the bounce.')
   @Matches(/^<?[a-z-]{1,32}-[0-9a-f]{12}\.[\w-]{22}(@[^\s<>@]{1,255}>?)?$/)
   readonly letter!: string;
 
-  /** Why, as the mail server says it: an enhanced status code like 5.1.1. */
+  @Doc('The mail server’s enhanced status code, such as 5.1.1.')
   @Matches(/^5\.\d{1,3}\.\d{1,3}$/)
   readonly status!: string;
 }

@@ -7,7 +7,7 @@ import {
   Acting, Answers, Command, Commands, Describes, Disclosures, ForOperator, ForLinkedPersons, ForRoles, Listing, LogReader, Paging, Reading, Rejects, Secrets, Viewing, Views, answer, notFound, objectOf, rowOf,
 } from '../http/index.ts';
 import { provesNoMailbox } from '../runtime/index.ts';
-import { Optional } from '../validation/index.ts';
+import { Doc, Optional } from '../validation/index.ts';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';
 import { noticesOf, noticesOnRecord, returned, CONTACT_PROPERTIES, type MyNotices } from './notices.queries.ts';
 import { noticesView, SERVICE_STATES } from './notices.view.ts';
@@ -16,23 +16,34 @@ const list = (items: object) => ({ type: 'array', items });
 const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'];
 
 const service = rowOf(noticesView.tables.service, {
-  kind: { enum: KINDS },
-  subject: { description: 'Id of what it was about.' },
-  state: { enum: SERVICE_STATES },
-  cause: { description: 'Why it did not arrive: `NoAddress`, `AddressRefused`, `Unavailable`, or the status that a mail server gave.' },
-  by: { enum: ['smtp', 'file'] },
-  letter: { description: 'Its Message-ID, but for what follows the @.' },
+  kind: { enum: KINDS, description: 'The kind of notice.' },
+  subject: 'Id of the notice’s subject, such as a proposal.',
+  state: { enum: SERVICE_STATES, description: 'The delivery status.' },
+  cause: 'Why it did not arrive: `NoAddress`, `AddressRefused`, `Unavailable`, or the status that a mail server gave.',
+  by: { enum: ['smtp', 'file'], description: 'Whether it went out by SMTP or was written to a file.' },
+  letter: 'The part of its Message-ID before the @.',
+  person: 'The recipient’s id.',
+  at: 'When the delivery status was recorded.',
+  key: '`<notice id>/<person id>`.',
 });
 const mine = objectOf<MyNotices>({
   ...CONTACT_PROPERTIES,
-  language: { type: ['string', 'null'], enum: [...NOTICE_LANGUAGES, null] },
-  off: list({ type: 'string', enum: OPTIONAL_NOTICES }),
-  optional: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'What can be switched off.' },
-  binding: { ...list({ type: 'string', enum: BINDING_NOTICES }), description: 'What cannot: the validity of something hangs on it.' },
-  onRecord: { ...list(service), description: 'The newest notices that are on record by name.' },
+  language: {
+    type: ['string', 'null'],
+    enum: [...NOTICE_LANGUAGES, null],
+    description: 'The language you chose for notices; null for the default.',
+  },
+  off: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you have turned off.' },
+  optional: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you can turn off.' },
+  binding: {
+    ...list({ type: 'string', enum: BINDING_NOTICES }),
+    description: 'The notices you cannot turn off, because a decision’s validity depends on them.',
+  },
+  onRecord: { ...list(service), description: 'Your latest individually recorded notices.' },
 });
 
 class NoticeFilter extends Paging {
+  @Doc('Only notices with this delivery status.')
   @Optional()
   @IsIn(SERVICE_STATES)
   readonly state?: (typeof SERVICE_STATES)[number];
@@ -50,7 +61,7 @@ export class NoticesController {
 
   @Get('my-page/notices')
   @ForLinkedPersons()
-  @Describes('Where I am written to, and of what', 'The address is kept encrypted and shown to nobody else.')
+  @Describes('Your email address and notice settings', 'The address is stored encrypted and shown only to you.')
   @Answers(mine)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(noticesView, at);
@@ -59,14 +70,17 @@ export class NoticesController {
 
   @Put('my-page/notices')
   @ForLinkedPersons()
-  @Describes('Choose notices and their language', 'What the validity of something hangs on cannot be switched off.')
+  @Describes('Choose notices and their language', 'Binding notices cannot be turned off.')
   choose(@Command(ChooseNotices) command: ChooseNotices, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
   @Put('my-page/contact')
   @ForLinkedPersons()
-  @Describes('Enter a mail address', 'A code is sent there, to be confirmed within seven days. Until then an address from before stays in use.')
+  @Describes(
+    'Set your email address',
+    'Confirm it within seven days with the code sent to it. Your previous address stays in use until then.',
+  )
   @Rejects('TooManyAddresses')
   enter(@Command(EnterContact) command: EnterContact, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -82,7 +96,7 @@ export class NoticesController {
 
   @Delete('my-page/contact')
   @ForLinkedPersons()
-  @Describes('Withdraw the address', 'Nothing more is sent.')
+  @Describes('Remove your email address', 'You get no more email.')
   @Rejects('NoContact')
   withdraw(@Command(WithdrawContact) command: WithdrawContact, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -90,7 +104,10 @@ export class NoticesController {
 
   @Post('notices/returns')
   @ForOperator()
-  @Describes('Report a letter that came back', 'It is on record as not served, and its recipient sees that. After 5.1.x or 5.2.1, nothing more is sent to the address.')
+  @Describes(
+    'Report a bounced email',
+    'The notice is recorded as undelivered, which its recipient can see. After status 5.1.x or 5.2.1, nothing more is sent to the address.',
+  )
   @Rejects('ReturnedBefore', 'NotFound')
   async returned(@Command(ReturnLetter) { letter, status }: ReturnLetter, @Acting() acting: Acting) {
     const { tables } = await this.views.read(noticesView, { waitFor: this.log.head().position });
@@ -100,7 +117,10 @@ export class NoticesController {
 
   @Get('notices')
   @ForRoles('steward', 'auditor')
-  @Describes('Notices on record by name, newest first', 'Those that something’s validity hangs on, and those that did not arrive: whoever was not reached is told by other means.')
+  @Describes(
+    'Individually recorded notices, newest first',
+    'Lists binding and undelivered notices, so that you can reach people another way.',
+  )
   @Answers(service, 'page')
   async list(@Reading() at: Reading, @Listing(NoticeFilter) { state, ...paging }: NoticeFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(noticesView, at);

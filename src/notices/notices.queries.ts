@@ -23,15 +23,25 @@ export interface ContactShown {
 }
 
 const textOrNull = { type: ['string', 'null'] };
-const awaiting = { address: { type: 'string' }, until: { type: 'string', format: 'date-time' } };
+const awaiting = {
+  address: { type: 'string', description: 'The new email address.' },
+  until: { type: 'string', format: 'date-time', description: 'The deadline for confirming it.' },
+};
 
 /** JSON schemas of the contact's properties. */
 export const CONTACT_PROPERTIES: Readonly<Record<keyof ContactShown, object>> = {
-  state: { type: 'string', enum: CONTACT_STATES, description: 'refused: a letter came back, so that no more are sent; an address is entered anew.' },
-  address: textOrNull,
+  state: {
+    type: 'string',
+    enum: CONTACT_STATES,
+    description: 'The status of your address. `refused` means an email bounced: enter an address again to get more.',
+  },
+  address: { ...textOrNull, description: 'Your confirmed email address, if any.' },
   cause: { ...textOrNull, description: 'What the mail server said.' },
   awaiting: {
-    type: ['object', 'null'], properties: awaiting, required: Object.keys(awaiting), description: 'An address that waits to be confirmed with the code that was sent there.',
+    type: ['object', 'null'],
+    properties: awaiting,
+    required: Object.keys(awaiting),
+    description: 'A new address awaiting confirmation, if any.',
   },
 };
 

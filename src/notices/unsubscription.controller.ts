@@ -7,6 +7,7 @@ import { commandIdOfRequest } from '../kernel/index.ts';
 import { noticesView } from './notices.view.ts';
 import { contactOfReceipt, leavingPage } from './unsubscribing.ts';
 
+const RECEIPT = 'The code in the email’s unsubscribe link.';
 const PAGE = 'text/html; charset=utf-8';
 
 interface Reader {
@@ -28,9 +29,9 @@ export class UnsubscriptionController {
 
   @Get(':receipt')
   @Public()
-  @Describes('Ask for no more notices', 'A page for browsers, which a letter leads to. It has a button, and changes nothing by itself.')
+  @Describes('The unsubscribe page', 'Emails link to this page. Nothing changes until the reader presses its button.')
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
-  async ask(@PathId('receipt') receipt: string) {
+  async ask(@PathId('receipt', RECEIPT) receipt: string) {
     const { language, position } = await this.reader(receipt);
     return answer(position, leavingPage(language, false), PAGE);
   }
@@ -39,9 +40,12 @@ export class UnsubscriptionController {
   @HttpCode(200)
   @Public()
   @IgnoresBody()
-  @Describes('No more notices', 'In one click, also by mail programs (RFC 8058); the body does not matter. What the validity of something hangs on still comes.')
+  @Describes(
+    'Unsubscribe from optional notices',
+    'Supports one-click unsubscribe (RFC 8058). The body is ignored. Binding notices are still sent.',
+  )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
-  async leave(@PathId('receipt') receipt: string, @FileContent() { content }: FileContent) {
+  async leave(@PathId('receipt', RECEIPT) receipt: string, @FileContent() { content }: FileContent) {
     content.resume();
     const { person, language, chosen } = await this.reader(receipt);
     const command = Object.assign(new ChooseNotices(), { off: OPTIONAL_NOTICES, ...(chosen === null ? {} : { language: chosen }) });

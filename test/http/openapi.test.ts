@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
 import { faultsOf, routesOf, type ApiDescription, type Operation } from '../support/openapi.ts';
+import { startTestService } from '../support/service.ts';
 import { openHamlet, type Hamlet } from './hamlet.ts';
 
 let hamlet: Hamlet;
@@ -61,6 +62,35 @@ describe('the document', () => {
     expect(problems(of('post', '/notes/pictures'), 403)).toEqual(['NotRepresentative', 'RoleRequired']);
     expect(problems(pin, 500)).toEqual(['InternalError']);
     expect(problems(of('get', '/notes'), 401)).toEqual(['InvalidToken']);
+  });
+});
+
+/** The path to each property, parameter and header without a description, at any depth. */
+function undescribed(node: unknown, path: readonly string[] = []): string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const needsOne = ['properties', 'parameters', 'headers'].includes(path.at(-1) ?? '');
+  return Object.entries(node).flatMap(([key, child]) => {
+    const here = [...path, child?.in ? child.name : key];
+    return [...(needsOne && !child.description ? [here.join(' ')] : []), ...undescribed(child, here)];
+  });
+}
+
+describe('descriptions', () => {
+  test('every property, parameter and header of the real service has one', async () => {
+    // A simulated clock adds its own routes.
+    const service = await startTestService({ argv: ['--clock', 'simulated'] });
+    try {
+      const { body } = await request(service.url).get('/openapi.json').expect(200);
+      expect(undescribed(body)).toEqual([]);
+    } finally {
+      await service.close();
+    }
+  });
+
+  test('are never made up for what has none', () => {
+    expect(undescribed(document)).toEqual(expect.arrayContaining([
+      'components schemas PinNote properties text', 'paths /notes get parameters by', 'paths /notes/{note} get parameters note',
+    ]));
   });
 });
 

@@ -19,27 +19,42 @@ import { communityRejections } from '../rejections.ts';
 import { FOUNDING_RULES } from './rules.ts';
 import { listOf, shown } from '../row-schema.ts';
 import { firstToken, LinkedAnswer } from '../people/token.controller.ts';
+import { Doc, DocsFrom } from '../../validation/index.ts';
 
 type Founded = Extract<CharterEvent, { type: 'CommunityFounded' }>;
 type Replaced = Extract<CharterEvent, { type: 'FounderInvitationReplaced' }>;
 
 const COMMUNITY = shown(
   rowOf(communityView.tables.community, {
-    status: { enum: ['forming', 'in-force'] },
-    founders: { ...listOf({ type: 'string' }), description: 'PersonIds of those who have accepted the charter.' },
-    charterRevision: { minimum: 1, description: 'Of the charter as it is: its rules, the protocols in force, and barriers. What is written from it says so in `writtenAgainst`.' },
+    status: { enum: ['forming', 'in-force'], description: '`forming` until every founder has accepted the charter.' },
+    founders: { ...listOf({ type: 'string' }), description: 'Ids of the founders who have accepted the charter.' },
+    charterRevision: {
+      minimum: 1,
+      description: 'The current revision of the rules, protocols and barriers. Proposals quote it in `writtenAgainst`.',
+    },
     // Some communities were founded before the usual rules had these.
-    rules: { allOf: [StatedRules, { required: Object.keys(FOUNDING_RULES).filter((rule) => !['outage', 'contest', 'disputes'].includes(rule)) }] },
+    rules: {
+      allOf: [StatedRules, { required: Object.keys(FOUNDING_RULES).filter((rule) => !['outage', 'contest', 'disputes'].includes(rule)) }],
+      description: 'The rules in force.',
+    },
+    community: 'The community’s id.',
+    name: 'The community’s name.',
+    timeZone: 'IANA time zone in which deadlines are shown.',
+    language: 'Language of the charter, such as `de` or `pt-BR`.',
+    charterText: 'The text of the charter.',
+    foundedAt: 'When the community was founded.',
+    inForceSince: 'When the last founder accepted the charter; null until then.',
   }),
   [],
   {},
 );
 
 /** An invitation of a founder. */
+@DocsFrom(InvitationAnswer)
 class FounderInvitation extends PickType(InvitationAnswer, ['invitation', 'code', 'expiresAt'] as const) {}
 
 class FoundingAnswer extends LinkedAnswer {
-  /** Of the other founders. Their codes are told here, and nowhere else. */
+  @Doc('Invitations for the other founders. Their codes appear only in this answer.')
   @IsArray()
   @ValidateNested({ each: true })
   @Type(() => FounderInvitation)
@@ -52,7 +67,7 @@ class FoundingAnswer extends LinkedAnswer {
 }
 
 class ReplacementAnswer extends Acknowledgement {
-  /** The one that takes the place of the other. */
+  @Doc('The new invitation.')
   @IsArray()
   @ValidateNested({ each: true })
   @Type(() => FounderInvitation)
@@ -78,8 +93,7 @@ export class FoundingController {
   @ForIdentified()
   @Describes(
     'Found the community',
-    'Answers the invitations of the other founders, whose codes are told to nobody else, and where the service mints tokens itself ' +
-      'the first founder’s.',
+    'Returns the other founders’ invitations with their codes. If the service issues its own tokens, it also returns yours.',
   )
   @Answers(FoundingAnswer)
   @Rejects('CommunityAlreadyFounded', 'PersonRequired', 'InvalidRules', 'LinkingDelayed')
@@ -105,7 +119,7 @@ export class FoundingController {
 
   @Post('community/founder-invitations/:invitation/replacement')
   @ForLinkedPersons()
-  @Describes('Offer a founder’s seat anew', 'When its invitation has expired before the charter was accepted.')
+  @Describes('Replace a founder’s invitation', 'Use this if the invitation was lost, or expired before the founder accepted the charter.')
   @Answers(ReplacementAnswer)
   @Rejects('CommunityNotFounded', 'CommunityInForceAlready', 'FirstFounderOnly', 'SeatStillOffered')
   async replace(@Command(ReplaceFounderInvitation) command: ReplaceFounderInvitation, @Acting() acting: Acting): Promise<ReplacementAnswer> {

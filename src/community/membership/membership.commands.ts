@@ -1,6 +1,6 @@
 // Commands on memberships.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateIf } from 'class-validator';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { ANOTHER, ROLES, type Role } from './membership.ts';
 import type { Entered } from '../people/relinking.events.ts';
 
@@ -28,11 +28,11 @@ export class AdmitRegistered {
 }
 
 export class AdmitMember {
-  /** Who applied. */
+  @Doc('The applicant’s id.')
   @IsUUID()
   readonly person!: string;
 
-  /** Roles besides `member`, which every member has: `keeper`, or none. */
+  @Doc('Roles to grant in addition to `member`. Only `keeper` can be granted this way.')
   @ValidateIf((_, value) => value !== undefined)
   @IsArray()
   @ArrayUnique()
@@ -40,7 +40,7 @@ export class AdmitMember {
   @IsIn(ROLES, { each: true })
   readonly roles?: readonly Role[];
 
-  /** `new`: somebody else than who is a member by a register under the same name. */
+  @Doc('Send `new` to confirm that the applicant is not the member of the same name who was imported from a register.')
   @Optional()
   @IsIn([ANOTHER])
   readonly member?: typeof ANOTHER;

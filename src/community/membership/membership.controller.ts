@@ -22,47 +22,81 @@ import { communityRejections } from '../rejections.ts';
 import { listOf, shown } from '../row-schema.ts';
 import { RefuseApplication } from './standing.commands.ts';
 import type { Viewer } from '../viewer.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 
 const WAYS_IN = ['founder', 'admitted'] as const;
 
 class MemberFilter extends Paging {
+  @Doc('Only people with this membership status.')
   @Optional()
   @IsIn(MEMBERSHIP_STATES)
   readonly status?: MembershipState;
 }
 
 class PartyFilter extends Paging {
+  @Doc('Only parties of this kind.')
   @Optional()
   @IsIn(PARTY_KINDS)
   readonly kind?: PartyKind;
 
+  @Doc('Only parties with this standing.')
   @Optional()
   @IsIn(PARTY_STANDINGS)
   readonly standing?: PartyStanding;
 }
 
 const id = { type: 'string' };
-const name = { type: ['string', 'null'], description: 'null when it was erased, or is not for who asks.' };
+const name = { type: ['string', 'null'], description: 'The person’s name; null if it was erased or you may not see it.' };
 
-const MEMBER = shown(rowOf(communityView.tables.member, { status: { enum: MEMBERSHIP_STATES }, roles: { ...listOf({ enum: ROLES }), description: 'Of who is suspended they rest.' }, as: { enum: WAYS_IN }, gone: { enum: WAYS_GONE, description: 'Two stewards say so: the membership ends at `endsAt`, unless somebody stops it.' } }), ['admissions', 'onPaper'], {
+const MEMBER = shown(rowOf(communityView.tables.member, {
+  status: { enum: MEMBERSHIP_STATES, description: 'The status of the membership.' },
+  roles: { ...listOf({ enum: ROLES }), description: 'The member’s roles. A suspended member cannot use them.' },
+  as: { enum: WAYS_IN, description: 'How the person became a member; null if they never did.' },
+  gone: { enum: WAYS_GONE, description: 'Why two stewards are striking the member off, if they are.' },
+  appliedAt: 'When the person applied; null if they did not.',
+  admittedAt: 'When the person was admitted; null if they were not.',
+  admittedBy: 'Id of the steward who admitted them; null for founders and people imported from a register.',
+  endedAt: 'When the membership ended, if it has.',
+  endsAt: 'When the member will be struck off, unless someone stops it.',
+}), ['admissions', 'onPaper'], {
   person: id,
   name,
   terms: {
-    ...listOf({ type: 'object', properties: { role: { enum: OFFICES }, until: { type: 'string', format: 'date-time' } }, required: ['role', 'until'] }),
-    description: 'When the roles end that are held for a time, the first one first.',
+    ...listOf({
+      type: 'object',
+      properties: {
+        role: { enum: OFFICES, description: 'The role held.' },
+        until: { type: 'string', format: 'date-time', description: 'When the term ends.' },
+      },
+      required: ['role', 'until'],
+    }),
+    description: 'Roles held for a fixed term, the earliest to end first.',
   },
 });
 
-const REPRESENTATIVE = shown(rowOf(communityView.tables.representative, { scope: listOf({ enum: SCOPES }) }), ['party'], { person: id, name });
+const REPRESENTATIVE = shown(rowOf(communityView.tables.representative, {
+  scope: { ...listOf({ enum: SCOPES }), description: 'What the representative may do for the party.' },
+  until: 'When the appointment ends.',
+}), ['party'], { person: id, name });
 
 const PARTY = shown(
-  rowOf(communityView.tables.party, { kind: { enum: PARTY_KINDS }, standing: { enum: PARTY_STANDINGS }, affiliates: listOf({ type: 'string', format: 'uuid' }) }),
+  rowOf(communityView.tables.party, {
+    kind: { enum: PARTY_KINDS, description: 'What kind of organisation or place the party is.' },
+    standing: { enum: PARTY_STANDINGS, description: 'The party’s standing with the community.' },
+    affiliates: { ...listOf({ type: 'string', format: 'uuid' }), description: 'Ids of the parties that share its quotas.' },
+    name: 'The party’s name.',
+    registeredAt: 'When the party was registered.',
+  }),
   ['formerly'],
   { party: id },
-  { representatives: { ...listOf(REPRESENTATIVE), description: 'For members and for the party itself.' } },
+  {
+    representatives: {
+      ...listOf(REPRESENTATIVE),
+      description: 'The people who act for the party. Shown to members and to the party itself.',
+    },
+  },
 );
 
 @Controller('members')
@@ -77,7 +111,7 @@ export class MemberController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Members, applicants, and who has left', 'For members. Others see their own membership only.')
+  @Describes('Members, applicants and former members', 'For members. Others see their own membership only.')
   @Answers(MEMBER, 'page')
   async list(@Reading() at: Reading, @Listing(MemberFilter) filter: MemberFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -95,7 +129,11 @@ export class MemberController {
 
   @Post(':person/admission')
   @ForLinkedPersons()
-  @Describes('Admit an applicant', 'By a steward, as a keeper too where that is wanted; by as many as the charter says, and then with what all of them give. Every other role needs a decision of all.')
+  @Describes(
+    'Admit an applicant',
+    'The charter says how many stewards must agree. The applicant also becomes a keeper if all of them ask for that. '
+      + 'Other roles need a vote.',
+  )
   @Rejects('CommunityNotInForce', 'StewardRequired', 'NamedAsRegistered', 'NotAnApplicant', 'RoleNeedsDecision', 'SupportedAdmission')
   async admit(@Command(AdmitMember) command: AdmitMember, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
     // Names are for stewards; what is sent again was clear when it came first.
@@ -105,7 +143,7 @@ export class MemberController {
 
   @Post(':person/refusal')
   @ForLinkedPersons()
-  @Describes('Refuse an application', 'By a steward, with reasons, which are kept encrypted. The applicant can appeal: then another steward decides.')
+  @Describes('Refuse an application', 'Stewards only. The applicant can appeal to another steward.')
   @Rejects('StewardRequired', 'NotAnApplicant', 'RefusedBefore')
   refuse(@Command(RefuseApplication) command: RefuseApplication, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -137,7 +175,7 @@ export class PartyController {
 
   @Get()
   @Public()
-  @Describes('Parties', 'Who represents them is shown to members and to the party itself.')
+  @Describes('Parties', 'Only members and the party itself see its representatives.')
   @Answers(PARTY, 'page')
   async list(@Reading() at: Reading, @Listing(PartyFilter) filter: PartyFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -155,7 +193,7 @@ export class PartyController {
 
   @Post(':party/invitations')
   @ForLinkedPersons()
-  @Describes('Invite a representative of a party', 'With scope and term. Answers the invitation’s code, which is told to nobody else.')
+  @Describes('Invite a representative of a party', 'The invitation’s code appears only in this answer.')
   @Answers(InvitationAnswer)
   @Rejects('CommunityNotInForce', 'StewardRequired', 'PartyNotRegistered', 'InvalidTerm')
   async invite(@Command(InviteRepresentative) command: InviteRepresentative, @Acting() acting: Acting): Promise<InvitationAnswer> {
@@ -172,7 +210,7 @@ export class PartyController {
   }
   @Post(':party/affiliates')
   @ForLinkedPersons()
-  @Describes('Declare an affiliate of a party', 'By a steward. Where a clause gives the party a quota, the two draw on it together.')
+  @Describes('Declare an affiliate of a party', 'Stewards only. A party and its affiliates share any quota that a clause gives the party.')
   @Rejects('StewardRequired', 'PartyNotRegistered', 'OwnAffiliate', 'AffiliatedAlready')
   declare(@Command(DeclareAffiliate) command: DeclareAffiliate, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -180,7 +218,7 @@ export class PartyController {
 
   @Delete(':party/affiliates/:affiliate')
   @ForLinkedPersons()
-  @Describes('Strike off an affiliate')
+  @Describes('Remove an affiliate')
   @Rejects('StewardRequired', 'NotAffiliated')
   strikeOff(@Command(StrikeOffAffiliate) command: StrikeOffAffiliate, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,6 +1,6 @@
 // Commands on roles and the offices that count who holds them.
 import { IsIn, IsUUID } from 'class-validator';
-import { IsInstant } from '../../validation/index.ts';
+import { Doc, IsInstant } from '../../validation/index.ts';
 import { OFFICES, type Office } from './membership.ts';
 
 class OfRole {
@@ -22,6 +22,7 @@ export class EndRole extends OfRole {
 
 /** A role is laid down by who holds it. */
 export class LayDownRole {
+  @Doc('The role to resign from.')
   @IsIn(OFFICES)
   readonly role!: Office;
 }

@@ -9,9 +9,10 @@ import { OFFICES, type Office } from './membership.ts';
 import { LayDownRole } from './office.commands.ts';
 import { shown } from '../row-schema.ts';
 import type { Viewer } from '../viewer.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 
 class RoleFilter extends Paging {
+  @Doc('Only holders of this role.')
   @Optional()
   @IsIn(OFFICES)
   readonly role?: Office;
@@ -19,13 +20,14 @@ class RoleFilter extends Paging {
 
 const HOLDER = shown(
   rowOf(communityView.tables.role, {
-    role: { enum: OFFICES },
-    until: { description: 'When the term ends by itself; null: until another decision.' },
-    proposal: { description: 'ProposalId of the vote that granted it; null for founders, and for who was admitted with it.' },
-    resting: { description: 'While who holds it is suspended.' },
+    role: { enum: OFFICES, description: 'The role held.' },
+    until: 'When the term ends; null if it has no end date.',
+    proposal: 'Id of the proposal that granted the role; null if it came with the founding or with admission.',
+    resting: 'Whether the role is on hold because its holder is suspended.',
+    grantedAt: 'When the role was granted.',
   }),
   [],
-  { name: { type: ['string', 'null'], description: 'null when it was erased.' } },
+  { name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' } },
 );
 
 @Controller('roles')
@@ -38,7 +40,10 @@ export class RoleController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Roles with their holders and terms', 'For members. Others see their own only. Every member is a `member`: that role is not listed.')
+  @Describes(
+    'Roles with their holders and terms',
+    'For members. Others see their own only. Every member is a `member`: that role is not listed.',
+  )
   @Answers(HOLDER, 'page')
   async list(@Reading() at: Reading, @Listing(RoleFilter) filter: RoleFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -47,7 +52,7 @@ export class RoleController {
 
   @Post(':role/resignation')
   @ForLinkedPersons()
-  @Describes('Lay down a role that one holds', 'Unless the community cannot do without.')
+  @Describes('Resign from a role', 'Refused if it would leave fewer holders than the charter requires.')
   @Rejects('RoleNotHeld', 'RoleMinimum')
   layDown(@Command(LayDownRole) command: LayDownRole, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,7 +1,7 @@
 // Commands on the standing of members. Those without a route are owed by processes.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import { Personal } from '../../runtime/index.ts';
-import { IsInstant, IsText, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Optional } from '../../validation/index.ts';
 import { APPEAL_FINDINGS, MISCONDUCT, WAYS_GONE, type AppealFinding, type Gone, type Misconduct } from './member-suspension.ts';
 
 class OnMember {
@@ -10,6 +10,7 @@ class OnMember {
 }
 
 export class MoveStriking extends OnMember {
+  @Doc('Why the member should be struck off.')
   @IsIn(WAYS_GONE)
   readonly because!: Gone;
 }
@@ -25,7 +26,7 @@ export class StrikeMember extends OnMember {}
 export class StrikeMissing extends OnMember {}
 
 export class RefuseApplication extends OnMember {
-  /** For the applicant and for officers. */
+  @Doc('Why the application is refused. Stored encrypted, and shown to the applicant and officers.')
   @Personal()
   @IsText(5_000)
   readonly reasons!: string;
@@ -38,28 +39,30 @@ export class LeaveCommunity {}
 
 /** Against a refusal, or against one's own suspension. */
 export class AppealDecision {
+  @Doc('Why the decision should be reversed. Stored encrypted.')
   @Personal()
   @IsText(10_000)
   readonly statement!: string;
 }
 
 export class MoveSuspension extends OnMember {
+  @Doc('The kind of misconduct alleged.')
   @IsIn(MISCONDUCT)
   readonly ground!: Misconduct;
 
-  /** What happened: for the person, for officers and for who judges an appeal. */
+  @Doc('What happened. Shown to the member, officers and any appeal judges.')
   @Personal()
   @IsText(10_000)
   readonly reasons!: string;
 
-  /** RFC 3339 instant at which it ends. Absent: as late as it may. */
+  @Doc('When the suspension ends. Default: the latest time allowed.')
   @Optional()
   @IsInstant()
   readonly until?: string;
 }
 
 export class ConfirmSuspension extends OnMember {
-  /** The one that was read, of those that wait: `motion` of `GET /members/{person}/suspension`, the position at which it was moved. */
+  @Doc('The motion you are confirming: its `motion` in `GET /members/{person}/suspension`.')
   @IsInt()
   @Min(1)
   readonly motion!: number;
@@ -70,9 +73,11 @@ export class LiftSuspension extends OnMember {}
 export class DrawJudges extends OnMember {}
 
 export class JudgeSuspension extends OnMember {
+  @Doc('Your finding on the appeal.')
   @IsIn(APPEAL_FINDINGS)
   readonly finding!: AppealFinding;
 
+  @Doc('The reasons for your finding. Stored encrypted.')
   @Personal()
   @IsText(10_000)
   readonly reasons!: string;

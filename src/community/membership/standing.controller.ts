@@ -12,31 +12,50 @@ import type { Viewer } from '../viewer.ts';
 const person = { type: 'string', format: 'uuid' };
 const persons = { type: 'array', items: person };
 const instant = { type: 'string', format: 'date-time' };
-const inConfidence = { type: ['string', 'null'], description: 'For the person, officers and judges.' };
-const MOTION = { type: 'integer', minimum: 1, description: 'What it is confirmed by: the position at which it was moved.' };
+const inConfidence = {
+  type: ['string', 'null'],
+  description: 'The steward’s reasons; null unless you are the member, an officer or a judge.',
+};
+const MOTION = { type: 'integer', minimum: 1, description: 'The motion’s position in the log. Quote it to confirm the motion.' };
 const SUSPENSION = objectOf<SuspensionShown>({
   person,
-  state: { enum: SUSPENSION_STATES },
-  ground: { enum: MISCONDUCT },
-  by: { ...persons, description: 'Stewards.' },
-  since: instant,
-  until: instant,
-  nextUntil: { ...instant, type: ['string', 'null'], description: 'Until when it can be confirmed, appealed or judged.' },
+  state: { enum: SUSPENSION_STATES, description: 'The stage the suspension has reached.' },
+  ground: { enum: MISCONDUCT, description: 'The kind of misconduct alleged.' },
+  by: { ...persons, description: 'Ids of the stewards who proposed and confirmed it.' },
+  since: { ...instant, description: 'When the suspension began or, until it is confirmed, when it was proposed.' },
+  until: { ...instant, description: 'When the suspension ends.' },
+  nextUntil: { ...instant, type: ['string', 'null'], description: 'The deadline for the next step: confirmation, appeal or ruling.' },
   reasons: inConfidence,
-  statement: inConfidence,
+  statement: { ...inConfidence, description: 'The member’s appeal, if any. Shown to the same people as `reasons`.' },
   lot: {
     ...objectOf<JudgesShown>({
       seed: { type: 'string', description: 'SHA-256 over three lines: PersonId, position of the appeal, its log time in ms.' },
-      candidates: persons,
-      judges: { ...persons, description: 'Of the candidates those whose SHA-256 over seed, line feed and PersonId is least.' },
+      candidates: { ...persons, description: 'Ids of everyone who could have been drawn.' },
+      judges: { ...persons, description: 'The candidates with the lowest SHA-256 of the seed, a line feed and their id.' },
     }),
     type: ['object', 'null'],
+    description: 'How the appeal judges were drawn; null before the draw.',
   },
-  opinions: { type: 'array', items: objectOf<SuspensionShown['opinions'][number]>({ judge: person, finding: { enum: APPEAL_FINDINGS } }) },
+  opinions: {
+    type: 'array',
+    items: objectOf<SuspensionShown['opinions'][number]>({
+      judge: { ...person, description: 'The judge’s id.' },
+      finding: { enum: APPEAL_FINDINGS, description: 'The judge’s finding.' },
+    }),
+    description: 'The judges’ opinions so far.',
+  },
   motions: {
     type: 'array',
-    items: objectOf<MotionShown>({ motion: MOTION, by: person, ground: { enum: MISCONDUCT }, reasons: inConfidence, since: instant, until: instant, nextUntil: instant }),
-    description: 'Those that wait to be confirmed; the rest says what the last one does.',
+    items: objectOf<MotionShown>({
+      motion: MOTION,
+      by: { ...person, description: 'Id of the steward who proposed it.' },
+      ground: { enum: MISCONDUCT, description: 'The kind of misconduct alleged.' },
+      reasons: inConfidence,
+      since: { ...instant, description: 'When it was proposed.' },
+      until: { ...instant, description: 'When the suspension would end.' },
+      nextUntil: { ...instant, description: 'The deadline for confirming it.' },
+    }),
+    description: 'Motions awaiting confirmation. The other properties describe the latest one.',
   },
 });
 
@@ -46,7 +65,10 @@ export class MembershipController {
 
   @Post('resignation')
   @ForLinkedPersons()
-  @Describes('Leave the community', 'Roles end, what one holds passes to the community in trust, and what one owns stays one’s own. Ballots cast count.')
+  @Describes(
+    'Leave the community',
+    'Your roles end, and the community takes the lots you hold into trust. You keep what you own, and ballots you have cast still count.',
+  )
   @Rejects('PersonRequired', 'NotAMember', 'RoleMinimum')
   leave(@Command(LeaveCommunity) command: LeaveCommunity, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -54,7 +76,7 @@ export class MembershipController {
 
   @Post('application')
   @ForLinkedPersons()
-  @Describes('Apply anew', 'After having left, 30 days after a refusal, or a year after an expulsion.')
+  @Describes('Reapply for membership', 'Possible after resigning, 30 days after a refusal, or a year after an expulsion.')
   @Rejects('PersonRequired', 'AlreadyMember', 'InvitationNotAccepted', 'AppliedTooEarly')
   apply(@Command(ApplyAnew) command: ApplyAnew, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -62,7 +84,10 @@ export class MembershipController {
 
   @Post('appeal')
   @ForLinkedPersons()
-  @Describes('Appeal against the refusal of one’s application, or against one’s suspension', 'Another steward decides on the application; judges drawn by lot decide on the suspension. The statement is kept encrypted.')
+  @Describes(
+    'Appeal against your suspension or the refusal of your application',
+    'Another steward decides on an application. Randomly drawn judges decide on a suspension.',
+  )
   @Rejects('PersonRequired', 'NothingToAppeal', 'AppealedBefore')
   appeal(@Command(AppealDecision) command: AppealDecision, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -75,7 +100,7 @@ export class StrikingController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Say that a member has died or moved away', 'By a steward; another one confirms it.')
+  @Describes('Report that a member has died or moved away', 'Stewards only. A second steward must confirm it.')
   @Rejects('StewardRequired', 'NotAMember', 'StrikingUnderWay')
   move(@Command(MoveStriking) command: MoveStriking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -83,7 +108,7 @@ export class StrikingController {
 
   @Post('confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm that a member is gone', 'The membership ends after two weeks, in which the person and every steward can stop it.')
+  @Describes('Confirm that a member is gone', 'The membership ends after two weeks, unless the member or a steward stops it.')
   @Rejects('StewardRequired', 'NoStriking', 'AnotherSteward')
   confirm(@Command(ConfirmStriking) command: ConfirmStriking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -91,7 +116,7 @@ export class StrikingController {
 
   @Delete()
   @ForLinkedPersons()
-  @Describes('Stop the striking off of a member', 'By the member, who is here after all, or by a steward.')
+  @Describes('Stop a member from being struck off', 'The member or any steward can do this.')
   @Rejects('StewardRequired', 'NoStriking')
   stop(@Command(StopStriking) command: StopStriking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -109,7 +134,10 @@ export class SuspensionOfMemberController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('A member’s suspension, with its appeal', 'For members, and for the person. What is moved and not confirmed is for officers and the person.')
+  @Describes(
+    'A member’s suspension, with its appeal',
+    'For members and the person concerned. Only officers and that person see an unconfirmed motion.',
+  )
   @Answers(SUSPENSION)
   async one(@PathId('person') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -120,7 +148,10 @@ export class SuspensionOfMemberController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Move that a member be suspended', 'By a steward, on a ground of the list; another steward confirms it within three days. The reasons are kept encrypted.')
+  @Describes(
+    'Propose a member’s suspension',
+    'Stewards only. A second steward must confirm it within three days. The reasons are stored encrypted.',
+  )
   @Rejects('StewardRequired', 'NotAMember', 'SuspendedAlready', 'RecalledByVoteOnly', 'RoleMinimum', 'SuspensionLimit')
   move(@Command(MoveSuspension) command: MoveSuspension, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -128,7 +159,10 @@ export class SuspensionOfMemberController {
 
   @Post('confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm a suspension that another steward has moved', 'The one that was read, by its `motion`. It begins. Votes that are frozen, or will be before it stands, are still the member’s.')
+  @Describes(
+    'Confirm a suspension proposed by another steward',
+    'The suspension begins at once. The member can still vote on proposals frozen before it becomes final.',
+  )
   @Rejects('StewardRequired', 'NotAMember', 'SuspendedAlready', 'RecalledByVoteOnly', 'RoleMinimum', 'SuspensionLimit', 'NoSuspensionMoved', 'AnotherSteward')
   confirm(@Command(ConfirmSuspension) command: ConfirmSuspension, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -136,7 +170,7 @@ export class SuspensionOfMemberController {
 
   @Delete()
   @ForLinkedPersons()
-  @Describes('Lift a suspension', 'By one of the stewards who decided it.')
+  @Describes('Lift a suspension', 'Only a steward who imposed it can lift it.')
   @Rejects('NotSuspended', 'NotTheirSuspension')
   lift(@Command(LiftSuspension) command: LiftSuspension, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -144,7 +178,7 @@ export class SuspensionOfMemberController {
 
   @Post('opinions')
   @ForLinkedPersons()
-  @Describes('Judge an appeal against a suspension', 'By who was drawn for it. What a majority finds is the ruling.')
+  @Describes('Judge an appeal against a suspension', 'For the judges drawn for the appeal. The majority decides.')
   @Rejects('NothingToAppeal', 'NotAJudge', 'JudgedAlready')
   judge(@Command(JudgeSuspension) command: JudgeSuspension, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,13 +1,14 @@
 // Commands on parties and their representatives.
 import { IsIn, IsUUID } from 'class-validator';
 import { PARTY_KINDS, type PartyKind } from './party.ts';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 
 export class RegisterParty {
+  @Doc('What kind of organisation or place the party is.')
   @IsIn(PARTY_KINDS)
   readonly kind!: PartyKind;
 
-  /** Name of the organisation or place. */
+  @Doc('Name of the organisation or place.')
   @IsText(200)
   readonly name!: string;
 }
@@ -36,7 +37,7 @@ class OnAffiliate {
   @IsUUID()
   readonly party!: string;
 
-  /** PartyId that takes together with the party. */
+  @Doc('Id of the affiliate, which shares the party’s quotas.')
   @IsUUID()
   readonly affiliate!: string;
 }

@@ -1,11 +1,11 @@
 // Commands on the own contact.
 import { ArrayUnique, IsArray, IsEmail, IsIn, Matches, MaxLength } from 'class-validator';
 import { Personal } from '../../runtime/index.ts';
-import { Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, Optional, WithoutSpaces } from '../../validation/index.ts';
 import { NOTICE_LANGUAGES, OPTIONAL_NOTICES, type NoticeLanguage, type OptionalNotice } from './contact.ts';
 
 export class EnterContact {
-  /** A mail address. Kept encrypted; a code is sent there. */
+  @Doc('Your email address. It is stored encrypted, and a confirmation code is sent to it.')
   @IsEmail()
   @MaxLength(254)
   @Personal()
@@ -13,7 +13,7 @@ export class EnterContact {
 }
 
 export class ConfirmContact {
-  /** As it was sent to the address. */
+  @Doc('The code that was sent to the address.')
   @Matches(/^[0-9a-fA-F]{12}$/, { message: 'code must be the twelve letters and digits that were sent to the address' })
   @WithoutSpaces()
   readonly code!: string;
@@ -22,13 +22,13 @@ export class ConfirmContact {
 export class WithdrawContact {}
 
 export class ChooseNotices {
-  /** Notices that are not wanted; all others are. */
+  @Doc('The notices to turn off. All others are turned on.')
   @IsArray()
   @ArrayUnique()
   @IsIn(OPTIONAL_NOTICES, { each: true })
   readonly off!: readonly OptionalNotice[];
 
-  /** Default: the community's, where notices are written in it, else English. */
+  @Doc('The language of your notices. Default: the community’s if available, otherwise English.')
   @Optional()
   @IsIn(NOTICE_LANGUAGES)
   readonly language?: NoticeLanguage;

@@ -2,33 +2,35 @@
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import { Answers, answer, Describes, Disclosures, ForLinkedPersons, Listing, Paging, Reading, rowOf, Viewing, Views } from '../../http/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { listing } from '../listing.ts';
 import type { Somebody } from '../viewer.ts';
 import { MATTERS, type DisclosedMatter } from './disclosure.ts';
 import { disclosuresShown, disclosuresView } from './disclosure.view.ts';
 
 class DisclosureFilter extends Paging {
-  /** PersonId of who has read it. */
+  @Doc('Only what the person with this id has read.')
   @Optional()
   @IsUUID()
   readonly reader?: string;
 
-  /** PersonId of whose it is. */
+  @Doc('Only records about the person with this id.')
   @Optional()
   @IsUUID()
   readonly person?: string;
 
+  @Doc('Only this kind of information.')
   @Optional()
   @IsIn(MATTERS)
   readonly matter?: DisclosedMatter;
 }
 
 const disclosureRow = rowOf(disclosuresView.tables.disclosure, {
-  reader: { format: 'uuid' },
-  matter: { enum: MATTERS },
-  person: { format: 'uuid', description: 'Whose it is; null where it is everybody’s.' },
-  at: { description: 'When it was read first on that day.' },
+  reader: { format: 'uuid', description: 'Id of the person who read it.' },
+  matter: { enum: MATTERS, description: 'The kind of information that was read.' },
+  person: { format: 'uuid', description: 'Id of the person it is about; null if it concerns everyone.' },
+  at: 'When it was first read that day.',
+  key: 'A unique key for this row.',
 });
 
 @Controller('disclosures')
@@ -40,7 +42,11 @@ export class DisclosureController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Who has read what is not open to every member', 'Newest first, each day once. All of it for auditors; for others what was their own, and with a `matter` that is everybody’s that.')
+  @Describes(
+    'Who has read confidential information',
+    'Newest first, with one entry per day. Auditors see everything. '
+      + 'Others see entries about themselves, or can ask for a `matter` that concerns everyone.',
+  )
   @Answers(disclosureRow, 'page')
   async list(@Reading() at: Reading, @Listing(DisclosureFilter) filter: DisclosureFilter, @Viewing() viewer: Somebody) {
     if (viewer.roles.includes('auditor')) await this.disclosures.record(viewer, 'disclosures');

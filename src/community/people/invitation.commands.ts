@@ -3,28 +3,27 @@ import { ArrayNotEmpty, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'cl
 import { derivedId } from '../../kernel/index.ts';
 import { Personal } from '../../runtime/index.ts';
 import { SCOPES, type Scope } from '../parties/party.ts';
-import { IsInstant, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
 
 export class InviteMember {
-  /** For a poster: its code lets anybody apply, for a year, until it is revoked. */
+  @Doc('Set this for a poster: anyone with the code can apply for a year, unless it is revoked.')
   @Optional()
   @IsBoolean()
   readonly several?: boolean;
 }
 
 export class InviteRepresentative {
-  /** PartyId. */
   @IsUUID()
   readonly party!: string;
 
-  /** What the representative may do for the party. */
+  @Doc('What the representative may do for the party.')
   @IsArray()
   @ArrayNotEmpty()
   @ArrayUnique()
   @IsIn(SCOPES, { each: true })
   readonly scope!: readonly Scope[];
 
-  /** Instant at which the appointment ends. */
+  @Doc('When the appointment ends.')
   @IsInstant()
   readonly until!: string;
 }
@@ -39,7 +38,7 @@ export class ReadInvitation {
   @IsUUID()
   readonly invitation!: string;
 
-  /** What came with the invitation. */
+  @Doc('The code that came with the invitation.')
   @IsText(100)
   @WithoutSpaces()
   readonly code!: string;
@@ -49,12 +48,12 @@ export class AcceptInvitation {
   @IsUUID()
   readonly invitation!: string;
 
-  /** What came with the invitation. */
+  @Doc('The code that came with the invitation.')
   @IsText(100)
   @WithoutSpaces()
   readonly code!: string;
 
-  /** Name of who accepts. */
+  @Doc('Your name.')
   @Personal()
   @IsText(200)
   readonly name!: string;

@@ -20,16 +20,24 @@ import { shown } from '../row-schema.ts';
 import { firstToken, LinkedAnswer } from './token.controller.ts';
 import { isSameCode } from './sign-in.ts';
 import type { Viewer } from '../viewer.ts';
+import { Doc } from '../../validation/index.ts';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 
-const INVITATION = shown(rowOf(communityView.tables.invitation, { purpose: { enum: PURPOSES } }), [], { invitation: { type: 'string' } });
+const INVITATION = shown(rowOf(communityView.tables.invitation, {
+  purpose: { enum: PURPOSES, description: 'What the person is invited to become.' },
+  party: 'Id of the party a representative would act for; otherwise null.',
+  issuedBy: 'Id of the person who issued the invitation.',
+  issuedAt: 'When the invitation was issued.',
+  expiresAt: 'When the invitation expires.',
+  several: 'Whether it is for a poster, and so stays open after someone accepts it.',
+}), [], { invitation: { type: 'string' } });
 
 const READ = objectOf<InvitationRead>({
-  invitedBy: { type: ['string', 'null'], description: 'Name of who invites; null when it was erased.' },
-  purpose: { enum: PURPOSES },
-  party: { type: ['string', 'null'], format: 'uuid', description: 'PartyId that a representative is to act for.' },
-  expiresAt: { type: 'string', format: 'date-time' },
+  invitedBy: { type: ['string', 'null'], description: 'Name of the person inviting you; null if it was erased.' },
+  purpose: { enum: PURPOSES, description: 'What the person is invited to become.' },
+  party: { type: ['string', 'null'], format: 'uuid', description: 'Id of the party a representative would act for; otherwise null.' },
+  expiresAt: { type: 'string', format: 'date-time', description: 'When the invitation expires.' },
 });
 
 /** Of what issues an invitation: its code is told here, and nowhere else. */
@@ -37,11 +45,11 @@ export class InvitationAnswer extends Acknowledgement implements IssuedInvitatio
   @IsUUID()
   readonly invitation: string;
 
-  /** Proves the invitation. */
+  @Doc('The secret code needed to accept the invitation.')
   @IsString()
   readonly code: string;
 
-  /** Until when it can be accepted. */
+  @Doc('When the invitation expires.')
   @IsISO8601()
   readonly expiresAt: string;
 
@@ -67,7 +75,7 @@ export class InvitationController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Invite a member', 'Answers the invitation’s code, which is told to nobody else. With `several`, one for a poster: whoever has its code can apply.')
+  @Describes('Invite a member', 'The invitation’s code appears only in this answer. Set `several` to get a code for a poster.')
   @Answers(InvitationAnswer)
   @Rejects('CommunityNotInForce', 'StewardRequired')
   async invite(@Command(InviteMember) command: InviteMember, @Acting() acting: Acting): Promise<InvitationAnswer> {
@@ -77,7 +85,7 @@ export class InvitationController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Open invitations', 'All of them for stewards, guardians and auditors; for others the own ones.')
+  @Describes('Open invitations', 'Stewards, guardians and auditors see them all. Others see their own.')
   @Answers(INVITATION, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -95,7 +103,7 @@ export class InvitationController {
   @Post(':invitation/reading')
   @HttpCode(200)
   @Public()
-  @Describes('Read an invitation', 'By its code, before accepting it: who invites, and as what. The code is no part of the address, so that no log on the way has it.')
+  @Describes('Read an invitation', 'Shows who is inviting you, and as what. The code goes in the body to keep it out of access logs.')
   @Answers(READ)
   @Rejects('InvitationNotValid')
   async read(@Command(ReadInvitation) { invitation, code }: ReadInvitation) {
@@ -110,8 +118,9 @@ export class InvitationController {
   @Public()
   @Describes(
     'Accept an invitation',
-    'With a token, its identity is linked to the community. Without one, where the service mints tokens itself, a new identity ' +
-      'is made, and the answer carries its token. A poster’s invitation stays open for others.',
+    'Links your token’s identity to the community. '
+      + 'If you send no token and the service issues its own, it creates an identity and returns its token. '
+      + 'A poster’s invitation stays open for others.',
   )
   @Answers(LinkedAnswer)
   @Rejects(

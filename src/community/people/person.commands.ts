@@ -1,6 +1,6 @@
 // Commands on persons.
 import { IsUUID } from 'class-validator';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 
 /** Owed after an invitation was accepted, and after the founding for the first founder. */
 export class LinkPerson {
@@ -14,7 +14,7 @@ export class LinkPerson {
 }
 
 export class MintToken {
-  /** For whom the token is. */
+  @Doc('Id of the person the token is for.')
   @IsUUID()
   readonly person!: string;
 }

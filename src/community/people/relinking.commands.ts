@@ -1,6 +1,6 @@
 // Commands by which a person who has lost the own identity is known by another one.
 import { IsBoolean, IsString, IsUUID, Length } from 'class-validator';
-import { Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, Optional, WithoutSpaces } from '../../validation/index.ts';
 
 class OnPerson {
   @IsUUID()
@@ -8,7 +8,7 @@ class OnPerson {
 }
 
 export class MoveRelinking extends OnPerson {
-  /** The person gets the code in a printed letter, and so has more time: for who is a member by a register and has no identity yet. */
+  @Doc('Allows more time because the code goes out in a printed letter. For members imported from a register who have no identity yet.')
   @Optional()
   @IsBoolean()
   readonly byLetter?: boolean;
@@ -16,7 +16,7 @@ export class MoveRelinking extends OnPerson {
 
 /** By the new identity. */
 export class ClaimPerson extends OnPerson {
-  /** As it was told by the steward, or stands in the letter. */
+  @Doc('The code from the steward or the letter.')
   @IsString()
   @Length(16, 43)
   @WithoutSpaces()
@@ -24,7 +24,7 @@ export class ClaimPerson extends OnPerson {
 }
 
 export class ConfirmRelinking extends OnPerson {
-  /** The identity that has claimed to be this person: as the person says it is the own one. */
+  @Doc('The identity to confirm: the one in `claimedBy` that the person says is theirs.')
   @IsUUID()
   readonly identity!: string;
 }

@@ -14,11 +14,12 @@ import { shown } from '../row-schema.ts';
 import { relinkingsShown } from '../membership/standing.queries.ts';
 import { firstToken, LinkedAnswer } from './token.controller.ts';
 import type { Viewer } from '../viewer.ts';
+import { RELINKING_COLUMNS } from './relinking.schemas.ts';
 
 type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>;
 
 const person = { type: 'string', format: 'uuid' };
-const RELINKING = shown(rowOf(communityView.tables.relinking, { claimedBy: { type: 'array', items: person, description: 'Identities that say they are the person.' } }), ['letterHash', 'letter'], { person });
+const RELINKING = shown(rowOf(communityView.tables.relinking, RELINKING_COLUMNS), ['letterHash', 'letter'], { person });
 
 @Controller('relinkings')
 export class RelinkingsController {
@@ -29,7 +30,10 @@ export class RelinkingsController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Relinkings on their way', 'All for stewards and guardians, for others the own one: it can be stopped until `effectiveAt`.')
+  @Describes(
+    'Relinkings in progress',
+    'Stewards and guardians see them all. Others see their own, which they can stop until `effectiveAt`.',
+  )
   @Answers(RELINKING, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
@@ -49,7 +53,10 @@ export class RelinkingController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Move that a person be known by another identity', 'By a steward whom the person has asked. Answers a code for the person, which is told to nobody else.')
+  @Describes(
+    'Start linking a person to a new identity',
+    'A steward does this at the person’s request. The code to give them appears only in this answer.',
+  )
   @Answers(InvitationAnswer)
   @Rejects('StewardRequired', 'PersonNotLinked', 'RelinkingUnderWay', 'LetterNotNeeded')
   async move(@Command(MoveRelinking) command: MoveRelinking, @Acting() acting: Acting): Promise<InvitationAnswer> {
@@ -61,8 +68,10 @@ export class RelinkingController {
   @Post('claim')
   @Public()
   @Describes(
-    'Say that one is the person, under another identity',
-    'With a token, its identity is the new one. Without one, where the service mints tokens itself, one is made, and the answer carries its token: it opens nothing before the relinking is in effect.',
+    'Claim your account with a new identity',
+    'Your token’s identity becomes the new one. '
+      + 'If you send no token and the service issues its own, it creates an identity and returns its token, which gives no access '
+      + 'until the relinking takes effect.',
   )
   @Answers(LinkedAnswer)
   @Rejects('PersonRequired', 'RelinkingNotValid', 'AlreadyLinked')
@@ -75,7 +84,10 @@ export class RelinkingController {
 
   @Post('confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm that an identity is the person’s', 'By another steward, who has recognised the person. It takes effect after a week, in which the person and every steward can stop it.')
+  @Describes(
+    'Confirm a person’s new identity',
+    'A second steward does this after recognising the person. It takes effect after a week, unless the person or a steward stops it.',
+  )
   @Rejects('StewardRequired', 'NoRelinking', 'AnotherSteward')
   confirm(@Command(ConfirmRelinking) command: ConfirmRelinking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -83,7 +95,7 @@ export class RelinkingController {
 
   @Delete()
   @ForLinkedPersons()
-  @Describes('Stop a relinking', 'By the person, under the identity of before, or by a steward.')
+  @Describes('Stop a relinking', 'Any steward can do this, and so can the person, using their old identity.')
   @Rejects('StewardRequired', 'NoRelinking')
   stop(@Command(StopRelinking) command: StopRelinking, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,12 +1,13 @@
 // Commands on the browsers that somebody is signed in with.
 import { IsISO8601, IsUUID, Matches } from 'class-validator';
-import { IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
 
 export class SignIn {
+  @Doc('Your id.')
   @IsUUID()
   readonly person!: string;
 
-  /** What it is signed in with, as its owner knows it: "Firefox on Android". */
+  @Doc('A name for the device, such as "Firefox on Android".')
   @Optional()
   @IsText(100)
   readonly device?: string;

@@ -10,8 +10,12 @@ type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 const instant = { type: 'string', format: 'date-time' };
 const device = objectOf<Omit<Device, 'identity'>, 'device'>(
-  { signIn: { type: 'string', format: 'uuid' }, since: instant, expiresAt: instant },
-  { device: { type: 'string', description: 'As its owner knows it.' } },
+  {
+    signIn: { type: 'string', format: 'uuid' },
+    since: { ...instant, description: 'When the browser signed in.' },
+    expiresAt: { ...instant, description: 'When the sign-in expires.' },
+  },
+  { device: { type: 'string', description: 'A name for the device, such as "Firefox on Android".' } },
 );
 
 @Controller('sign-ins')
@@ -24,7 +28,7 @@ export class SignInController {
 
   @Post()
   @ForIdentified()
-  @Describes('Sign a browser in', 'Answers with a cookie that acts for the person, until it is signed out or as long as tokens hold.')
+  @Describes('Sign a browser in', 'Sets a cookie that lasts as long as a token, or until you sign out.')
   @Rejects('NotOnesSignIn')
   async signIn(@Command(SignIn) command: SignIn, @Acting() acting: Acting, @Req() request: FastifyRequest, @Res({ passthrough: true }) reply: FastifyReply): Promise<Acknowledgement> {
     const ack = await this.commands.run(command, acting);
@@ -34,7 +38,7 @@ export class SignInController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Browsers that I am signed in with')
+  @Describes('Browsers you are signed in on')
   @Answers(device, 'list')
   list(@Viewing() { person }: Somebody) {
     return this.standing.devicesOf(person).map(({ identity: _identity, ...shown }) => shown);
@@ -42,7 +46,7 @@ export class SignInController {
 
   @Delete(':signIn')
   @ForIdentified()
-  @Describes('Sign a browser out', 'Its cookie opens nothing any more, on any replica.')
+  @Describes('Sign a browser out', 'Its cookie stops working on every replica.')
   @Rejects('NotSignedIn')
   signOut(@Command(SignOut) command: SignOut, @Acting() acting: Acting): Promise<Acknowledgement> {
     return this.commands.run(command, acting);

@@ -6,15 +6,17 @@ import { derivedId } from '../../kernel/index.ts';
 import { MintToken } from './person.commands.ts';
 import type { PersonEvent } from './person.ts';
 import { communityRejections } from '../rejections.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 
 type Minted = Extract<PersonEvent, { type: 'TokenMinted' }>;
 
 /** Of a minted token. */
 export class TokenAnswer extends Acknowledgement implements MintedToken {
+  @Doc('The bearer token.')
   @IsJWT()
   readonly token: string;
 
+  @Doc('When the token expires.')
   @IsISO8601()
   readonly expiresAt: string;
 
@@ -27,15 +29,16 @@ export class TokenAnswer extends Acknowledgement implements MintedToken {
 
 /** Of what links a person. */
 export class LinkedAnswer extends Acknowledgement {
-  /** PersonId of who is linked. */
+  @Doc('Id of the linked person.')
   @IsUUID()
   readonly person: string;
 
-  /** The person's first token, if its identity is of this service's making. */
+  @Doc('The person’s first token, if this service created their identity.')
   @Optional()
   @IsJWT()
   readonly token?: string;
 
+  @Doc('When the token expires.')
   @Optional()
   @IsISO8601()
   readonly expiresAt?: string;
@@ -75,7 +78,10 @@ export class TokenController {
 
   @Post()
   @ForIdentified()
-  @Describes('Mint a token', 'For oneself, or by the operator for a person of this community, who sees it among the acts.')
+  @Describes(
+    'Issue a token',
+    'You can issue one for yourself. The operator can issue one for anyone in the community, who then sees that among their acts.',
+  )
   @Answers(TokenAnswer)
   @Rejects('NotOwnToken', 'PersonNotLinked', 'TokensFromElsewhere')
   mint(@Command(MintToken) command: MintToken, @Acting() acting: Acting): Promise<TokenAnswer> {

@@ -1,6 +1,6 @@
 // Commands on a register of inhabitants that is taken in. Those without a route are made by the one that takes the file, or owed.
 import { IsUUID } from 'class-validator';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 import type { Registered } from './register.ts';
 
 /** Made from the file: what it says is found, not stated. */
@@ -9,7 +9,6 @@ export class BeginImport {
 }
 
 class OnImport {
-  /** ImportId. */
   @IsUUID()
   readonly import!: string;
 }
@@ -29,7 +28,7 @@ export class ProposeImport extends OnImport {
 export class ConfirmImport extends OnImport {}
 
 export class RejectImport extends OnImport {
-  /** For all members to read. */
+  @Doc('Why the import is rejected. All members can read this.')
   @IsText(2_000)
   readonly reason!: string;
 }

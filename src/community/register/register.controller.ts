@@ -5,7 +5,7 @@ import { IsIn, IsInt, IsString, Length, Max, Min } from 'class-validator';
 import {
   Acting, Answers, answer, Command, Commands, Describes, FileContent, ForLinkedPersons, Listing, notFound, PathId, Reading, Rejects, Secrets, TakesFile, TriesFile, Viewing, Views,
 } from '../../http/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { memberShown } from '../community.queries.ts';
 import { communityView } from '../community.view.ts';
 import { communityRejections } from '../rejections.ts';
@@ -20,7 +20,7 @@ import { BROUGHT, CONCERNED, IMPORT, ON_REGISTER, type Brought } from './registe
 import { PART, personNumbered, REGISTER_KEY } from './register.ts';
 
 class PartOfImport {
-  /** From 0; the `next` of the part before. */
+  @Doc('Which part to return: 0 for the first, then the previous answer’s `next`.')
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -30,14 +30,17 @@ class PartOfImport {
 }
 
 class Bringing {
-  /** What becomes of members who came by a register and are not in the file: `stay`, as when it has only some people, or `strike-off`, when it has everybody. */
+  @Doc(
+    'What happens to previously imported members who are not in the file. '
+      + 'Use `stay` (the default) for a partial list, `strike-off` for a complete one.',
+  )
   @Optional()
   @IsIn(['stay', 'strike-off'])
   readonly missing: 'stay' | 'strike-off' = 'stay';
 }
 
 class NumberAsked {
-  /** As it stands on the card, however it is written. */
+  @Doc('The person’s number on the register. Formatting is ignored.')
   @IsString()
   @Length(1, 100)
   readonly number!: string;
@@ -57,8 +60,10 @@ export class RegisterController {
   @TakesFile()
   @TriesFile()
   @Describes(
-    'Bring in a register of inhabitants',
-    'By a steward. The body is a file of comma-separated values, one person a line, with the columns `number` and `name`, or what towns call them, and `member` where somebody is one already. It is taken whole or, with all its faults told by line, not at all. As a dry run it tells who is new, goes by another name or is missing, and leaves nothing on record. Sent again under its key, it goes on where it was.',
+    'Import a register of residents',
+    'Stewards only. Send a CSV file with one person per line and the columns `number` and `name` (common alternative headings work '
+      + 'too), plus `member` for existing members. A file with errors is refused as a whole, with the errors listed by line. '
+      + 'A dry run shows who is new, renamed or missing, and records nothing. Resend with the same key to resume an interrupted import.',
   )
   @Answers(BROUGHT)
   @Rejects('CommunityNotInForce', 'StewardRequired', 'InvalidRegister', 'EmptyRegister', 'RegisterTooLarge', 'RegisterIncomplete', 'NobodyNew', 'ImportUnderWay', 'NoSuchImport')
@@ -69,7 +74,7 @@ export class RegisterController {
 
   @Get('imports/:import')
   @ForLinkedPersons()
-  @Describes('An import that has not taken effect yet', 'For stewards: what it would change, and how many a vote would need then.')
+  @Describes('An import that has not taken effect yet', 'Shows stewards what it would change, including the quorum.')
   @Answers(IMPORT)
   @Rejects('StewardRequired', 'NotFound')
   async underWay(@PathId('import') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -81,7 +86,11 @@ export class RegisterController {
 
   @Post('imports/:import/confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm an import', 'By other stewards: when more than half of all want it, and three at least, with who has brought it, its persons become members as soon as the charter’s time for objections is over; no proposal is frozen while only some of them are.')
+  @Describes(
+    'Confirm an import',
+    'More than half of the stewards, and at least three, must agree, counting the one who uploaded it. '
+      + 'People become members when the objection period ends. No proposal can be frozen while they are being added.',
+  )
   @Rejects('CommunityNotInForce', 'StewardRequired', 'NoSuchImport', 'OwnImport')
   confirm(@Command(ConfirmImport) command: ConfirmImport, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -89,7 +98,7 @@ export class RegisterController {
 
   @Post('imports/:import/rejection')
   @ForLinkedPersons()
-  @Describes('Reject an import', 'By a steward, until its persons are entered.')
+  @Describes('Reject an import', 'Any steward can do this until the people are added.')
   @Rejects('CommunityNotInForce', 'StewardRequired', 'NoSuchImport')
   reject(@Command(RejectImport) command: RejectImport, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -97,7 +106,10 @@ export class RegisterController {
 
   @Get('imports/:import/persons')
   @ForLinkedPersons()
-  @Describes('Whom an import concerns: who is new, goes by another name, is on the register no longer, or would be found by a number', 'For stewards, who confirm or reject it: a thousand persons at a time.')
+  @Describes(
+    'The people affected by an import',
+    'Shows stewards who is new, renamed, missing or given a number, a thousand people at a time.',
+  )
   @Answers(CONCERNED)
   @Rejects('StewardRequired', 'NotFound', 'TooMuchContention', 'ShuttingDown')
   async persons(@PathId('import') id: string, @Reading() at: Reading, @Listing(PartOfImport) { part }: PartOfImport, @Viewing() viewer: Viewer) {
@@ -107,7 +119,7 @@ export class RegisterController {
 
   @Get('person')
   @ForLinkedPersons()
-  @Describes('Who has this number on the register', 'For members: at a polling station a voter is found by it.')
+  @Describes('Find a person by their number on the register', 'For members. Polling stations use this to look up voters.')
   @Answers(ON_REGISTER)
   @Rejects('NotFound')
   async person(@Reading() at: Reading, @Listing(NumberAsked) { number }: NumberAsked, @Viewing() viewer: Viewer) {

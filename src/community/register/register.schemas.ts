@@ -39,43 +39,59 @@ const text = { type: 'string' };
 const uuid = { type: 'string', format: 'uuid' };
 const count = { type: 'integer', minimum: 0 };
 const named = (items: object) => ({ type: 'array', maxItems: MOST_NAMED, items });
-const outlook = (description: string) => ({ ...objectOf<Outlook>({ now: count, afterwards: count }), description });
+const outlook = (description: string) => ({
+  ...objectOf<Outlook>({
+    now: { ...count, description: 'The number now.' },
+    afterwards: { ...count, description: 'The number after the import.' },
+  }),
+  description,
+});
 
 const CHANGED = {
-  persons: { ...count, description: 'Who would become members.' },
-  renamed: { ...count, description: 'Members who go by another name on the register.' },
-  missing: { ...count, description: 'Members who are on the register no longer, and would be struck off.' },
-  members: outlook('How many members there are, and how many there would be.'),
-  quorum: outlook('How many have to say yes or no for an ordinary vote to count, and how many would have to.'),
+  persons: { ...count, description: 'How many people would become members.' },
+  renamed: { ...count, description: 'How many members have a different name on the register.' },
+  missing: { ...count, description: 'How many members are no longer on the register and would be struck off.' },
+  members: outlook('How many members the community has.'),
+  quorum: outlook('How many yes or no ballots an ordinary vote needs in order to count.'),
 };
 
 export const BROUGHT = objectOf<Brought>({
   ...CHANGED,
-  import: { type: ['string', 'null'], format: 'uuid', description: 'ImportId: what other stewards confirm; null for a dry run.' },
-  known: { ...count, description: 'Who is on the register and is a member already.' },
+  import: { type: ['string', 'null'], format: 'uuid', description: 'Id of the import, for other stewards to confirm; null for a dry run.' },
+  known: { ...count, description: 'How many people in the file are already members.' },
   former: {
     ...named(objectOf<FormerMember>({
-      person: { ...uuid, description: 'PersonId.' },
-      name: { ...text, description: 'As the file has it.' },
-      line: { ...count, description: 'Line of the file.' },
+      person: { ...uuid, description: 'The former member’s id.' },
+      name: { ...text, description: 'The name in the file.' },
+      line: { ...count, description: 'The line number in the file.' },
     })),
     description: 'People in the file who were struck off, resigned or were expelled; the first thousand. The import does not readmit them.',
   },
-  position: { type: 'integer', minimum: 1 },
+  position: { type: 'integer', minimum: 1, description: 'The log position this answer reflects.' },
   names: {
-    anyOf: [objectOf<Named>({ new: named(text), renamed: named(objectOf({ from: text, to: text })), missing: named(text) }), { type: 'null' }],
-    description: 'Of a dry run: who it is, the first thousand of each.',
+    anyOf: [objectOf<Named>({
+      new: { ...named(text), description: 'People who would become members.' },
+      renamed: {
+        ...named(objectOf({
+          from: { ...text, description: 'The name on record.' },
+          to: { ...text, description: 'The name in the file.' },
+        })),
+        description: 'Members whose name would change.',
+      },
+      missing: { ...named(text), description: 'Members who would be struck off.' },
+    }), { type: 'null' }],
+    description: 'In a dry run, the first thousand names in each group; otherwise null.',
   },
 });
 
 export const IMPORT = objectOf<ImportShown>({
   ...CHANGED,
   import: uuid,
-  by: { type: 'array', items: uuid, description: 'Stewards who want it: who has brought it, and who has confirmed it.' },
-  entersAt: { type: ['string', 'null'], format: 'date-time', description: 'When it takes effect; null while it has to be confirmed.' },
+  by: { type: 'array', items: uuid, description: 'Ids of the stewards who uploaded or confirmed it.' },
+  entersAt: { type: ['string', 'null'], format: 'date-time', description: 'When it takes effect; null until it is confirmed.' },
 });
 
-const someone = { person: uuid, name: { type: ['string', 'null'], description: 'null when it was erased.' } };
+const someone = { person: uuid, name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' } };
 export const ON_REGISTER = objectOf<OnRegister>(someone);
 
 export const CONCERNED = objectOf<{ readonly rows: readonly Concerned[]; readonly next: number | null }>({
@@ -83,9 +99,13 @@ export const CONCERNED = objectOf<{ readonly rows: readonly Concerned[]; readonl
     type: 'array',
     items: objectOf<Concerned>({
       ...someone,
-      change: { enum: ['new', 'renamed', 'number', 'missing'], description: 'number: a member who would be found by this number.' },
-      before: { type: ['string', 'null'], description: 'The name on record, where the register has another one.' },
+      change: {
+        enum: ['new', 'renamed', 'number', 'missing'],
+        description: 'What would change. `number` gives an existing member their number on the register.',
+      },
+      before: { type: ['string', 'null'], description: 'The name on record, if the register has a different one.' },
     }),
+    description: 'The people in this part.',
   },
   next: { type: ['integer', 'null'], description: 'The next part; null after the last one.' },
 });

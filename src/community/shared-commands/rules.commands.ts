@@ -1,7 +1,6 @@
 // Rules as commands state them: at the founding, and in a measure that changes them.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsInt, Matches, Max, Min } from 'class-validator';
-import { JSONSchema } from 'class-validator-jsonschema';
-import { Nested, Optional } from '../../validation/index.ts';
+import { Doc, Nested, Optional } from '../../validation/index.ts';
 import { VETO_GROUNDS, type VetoGround } from '../charter/aftermath.ts';
 import { MOST_IN_A_FRACTION, TIE_RULES, type TieRule } from '../charter/decision-rule.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';
@@ -9,11 +8,13 @@ import { MOST_OPENING, PRIVACIES, USUAL_PRIVACY, type Privacy } from '../charter
 import { MOST_SPONSORS } from '../charter/rules.ts';
 
 export class StatedFraction {
+  @Doc('The numerator.')
   @IsInt()
   @Min(0)
   @Max(MOST_IN_A_FRACTION)
   readonly n!: number;
 
+  @Doc('The denominator.')
   @IsInt()
   @Min(1)
   @Max(MOST_IN_A_FRACTION)
@@ -21,43 +22,43 @@ export class StatedFraction {
 }
 
 export class StatedThreshold extends StatedFraction {
-  @JSONSchema({ description: 'More than the fraction; false: at least.' })
+  @Doc('Whether the share must exceed the fraction, rather than just reach it.')
   @IsBoolean()
   readonly strict!: boolean;
 
-  @JSONSchema({ description: 'What becomes of as many yes as no: for at least one half, and only for that.' })
+  @Doc('What happens if yes and no are tied. Applies only to a threshold of at least one half.')
   @Optional()
   @IsIn(TIE_RULES)
   readonly tie?: TieRule;
 }
 
 export class StatedDecisionRule {
-  /** Share of the roll whose ballots are decisive (yes or no) that makes a vote count. */
+  @Doc('The share of the roll that must vote yes or no for the vote to count.')
   @Nested(() => StatedFraction)
   readonly quorum!: StatedFraction;
 
-  /** Share of the roll with any ballot, abstentions included, that makes a vote count. */
+  @Doc('The share of the roll that must cast a ballot, including abstentions.')
   @Optional()
   @Nested(() => StatedFraction)
   readonly turnout?: StatedFraction;
 
-  /** Share of yes among the decisive ballots. */
+  @Doc('The share of yes and no ballots that must be yes.')
   @Nested(() => StatedThreshold)
   readonly threshold!: StatedThreshold;
 
-  /** Share of the roll that must say yes. */
+  @Doc('The share of the whole roll that must vote yes.')
   @Nested(() => StatedFraction)
   readonly floor!: StatedFraction;
 }
 
 /** Per class of proposal. */
 export class StatedDecisionRules {
-  /** Protocols and resolutions. */
+  @Doc('The rule for everything except rule changes and expulsions of members.')
   @Optional()
   @Nested(() => StatedDecisionRule)
   readonly ordinary?: StatedDecisionRule;
 
-  /** Changes of the rules. */
+  @Doc('The rule for rule changes and expulsions of members.')
   @Optional()
   @Nested(() => StatedDecisionRule)
   readonly charter?: StatedDecisionRule;
@@ -65,24 +66,28 @@ export class StatedDecisionRules {
 
 /** The parts add up. */
 export class StatedDuration {
+  @Doc('Days, added to the other units.')
   @Optional()
   @IsInt()
   @Min(0)
   @Max(366)
   readonly days?: number;
 
+  @Doc('Hours, added to the other units.')
   @Optional()
   @IsInt()
   @Min(0)
   @Max(10_000)
   readonly hours?: number;
 
+  @Doc('Minutes, added to the other units.')
   @Optional()
   @IsInt()
   @Min(0)
   @Max(1_000_000)
   readonly minutes?: number;
 
+  @Doc('Seconds, added to the other units.')
   @Optional()
   @IsInt()
   @Min(0)
@@ -92,23 +97,25 @@ export class StatedDuration {
 
 /** By class of proposal; a class that is not named stays as it is. */
 export class StatedTimes {
+  @Doc('The period for ordinary proposals. Unchanged if left out.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly ordinary?: StatedDuration;
 
+  @Doc('The period for rule changes and expulsions of members. Unchanged if left out.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly charter?: StatedDuration;
 }
 
 export class StatedVeto {
-  /** So many of them stop a proposal; 0: there is no veto. */
+  @Doc('How many guardians it takes to veto a proposal; 0 turns the veto off.')
   @IsInt()
   @Min(0)
   @Max(100)
   readonly guardians!: number;
 
-  /** On these grounds and no others. */
+  @Doc('The permitted grounds for a veto.')
   @IsArray()
   @ArrayMinSize(1)
   @ArrayMaxSize(VETO_GROUNDS.length)
@@ -116,30 +123,30 @@ export class StatedVeto {
   @IsIn(VETO_GROUNDS, { each: true })
   readonly grounds!: readonly VetoGround[];
 
-  /** How long they have; enactment waits for it. */
+  @Doc('How long guardians have to veto. Enactment waits until then.')
   @Nested(() => StatedDuration)
   readonly window!: StatedDuration;
 
-  /** The rule by which the roll overrides them. */
+  @Doc('The rule for a vote to override a veto.')
   @Nested(() => StatedDecisionRule)
   readonly override!: StatedDecisionRule;
 }
 
 export class StatedContest extends StatedTimes {
-  /** After a close vote of whatever class: at the least so long, unless votes are open for less or there are no disputes. */
+  @Doc('The minimum period after a narrow result. It does not apply if the voting period is shorter or disputes are turned off.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly close?: StatedDuration;
 }
 
 export class StatedDisputes {
-  /** An odd number, drawn by lot for each dispute; 0: there are none. */
+  @Doc('How many arbiters are drawn for each dispute: an odd number, or 0 to turn disputes off.')
   @IsInt()
   @Min(0)
   @Max(15)
   readonly arbiters!: number;
 
-  /** How long they have; enactment waits for it. */
+  @Doc('How long the arbiters have to rule. Enactment waits for them.')
   @Nested(() => StatedDuration)
   readonly ruling!: StatedDuration;
 }
@@ -149,21 +156,27 @@ const Least = (): PropertyDecorator => (target, property) => {
 };
 
 export class StatedRoleMinimum {
+  @Doc('The minimum number of stewards.')
   @Least()
   readonly steward?: number;
 
+  @Doc('The minimum number of keepers.')
   @Least()
   readonly keeper?: number;
 
+  @Doc('The minimum number of guardians.')
   @Least()
   readonly guardian?: number;
 
+  @Doc('The minimum number of chroniclers.')
   @Least()
   readonly chronicler?: number;
 
+  @Doc('The minimum number of auditors.')
   @Least()
   readonly auditor?: number;
 
+  @Doc('The minimum number of arbiters.')
   @Least()
   readonly arbiter?: number;
 }
@@ -171,10 +184,11 @@ export class StatedRoleMinimum {
 const TOPIC = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
 export class StatedDelegation {
+  @Doc('Whether members may delegate their votes.')
   @IsBoolean()
   readonly allowed!: boolean;
 
-  /** Codes that a proposal may have as its topic. */
+  @Doc('The topic codes that proposals may use.')
   @Optional()
   @IsArray()
   @ArrayMaxSize(100)
@@ -182,7 +196,7 @@ export class StatedDelegation {
   @Matches(TOPIC, { each: true, message: 'topics must be lower-case letters, digits and hyphens, at most 64 each' })
   readonly topics: readonly string[] = [];
 
-  @JSONSchema({ description: 'Most that one delegate carries beside the own vote; absent: any number.' })
+  @Doc('The most votes a delegate can carry besides their own. No limit if absent.')
   @Optional()
   @IsInt()
   @Min(1)
@@ -192,31 +206,33 @@ export class StatedDelegation {
 
 /** Who can read what ballots say, and when. Given whole: what is not said is as usual. */
 export class StatedPrivacy {
-  /** Of votes whose proposals ask for nothing else. */
+  @Doc('The default privacy of a vote.')
   @Optional()
   @IsIn(PRIVACIES)
   readonly usual: Privacy = USUAL_PRIVACY.usual;
 
-  /** The same, of votes on persons: who is given a role, or loses it. */
+  @Doc('The default privacy of a vote about a person, such as granting or recalling a role.')
   @Optional()
   @IsIn(PRIVACIES)
   readonly persons: Privacy = USUAL_PRIVACY.persons;
 
-  /** What proposals may ask for. */
+  @Doc('The privacy levels a proposal may ask for.')
   @Optional()
   @IsArray()
   @ArrayUnique()
   @IsIn(PRIVACIES, { each: true })
   readonly allowed: readonly Privacy[] = USUAL_PRIVACY.allowed;
 
-  /** So many trustees at the least open sealed ballots together; 0: the service may do it alone, and could do it early. */
+  @Doc(
+    'The minimum number of trustees needed to open sealed ballots. With 0 the service may open them alone, and so could open them early.',
+  )
   @Optional()
   @IsInt()
   @Min(0)
   @Max(MOST_OPENING)
   readonly trustees: number = USUAL_PRIVACY.trustees;
 
-  /** How long they have for that, from the close. */
+  @Doc('How long trustees have to release their keys after the vote closes.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly release: StatedDuration = Object.assign(new StatedDuration(), USUAL_PRIVACY.release);
@@ -224,145 +240,148 @@ export class StatedPrivacy {
 
 /** Limits of emergency sessions, given whole. */
 export class StatedEmergency {
-  /** Who holds one of these roles convenes and leads a session; empty: there are none. */
+  @Doc('The roles that may convene and chair an emergency session. An empty list turns these sessions off.')
   @IsArray()
   @ArrayUnique()
   @IsIn(OFFICES, { each: true })
   readonly conveners!: readonly Office[];
 
-  /** Least time between the call and the session: at most 7 days. */
+  @Doc('The minimum notice for a session, up to 7 days.')
   @Nested(() => StatedDuration)
   readonly notice!: StatedDuration;
 
-  /** How long a vote is open: 1 second to 2 days. */
+  @Doc('How long a vote is open: 1 second to 2 days.')
   @Nested(() => StatedDuration)
   readonly voting!: StatedDuration;
 
-  /** By those present, with a higher threshold than an ordinary vote. */
+  @Doc('The rule for a vote of those present. Its threshold must be higher than for an ordinary vote.')
   @Nested(() => StatedDecisionRule)
   readonly decision!: StatedDecisionRule;
 
-  /** Share of all who could vote ordinarily that has to be present. */
+  @Doc('The share of eligible voters who must be present.')
   @Nested(() => StatedFraction)
   readonly presence!: StatedFraction;
 
-  /** How long a decision holds at the most, unless an ordinary vote ratifies it: 1 hour to 90 days. */
+  @Doc('The longest a decision lasts unless an ordinary vote ratifies it: 1 hour to 90 days.')
   @Nested(() => StatedDuration)
   readonly effect!: StatedDuration;
 
-  /** Least time from one session to the next: at most 365 days. */
+  @Doc('The minimum time between sessions, up to 365 days.')
   @Nested(() => StatedDuration)
   readonly every!: StatedDuration;
 }
 
 /** Rules that differ from the usual ones. */
 export class StatedRules {
-  /** Whether members may delegate their votes; they may not where it is not said. */
+  @Doc('Rules for delegating votes. Without them, delegation is off.')
   @Optional()
   @Nested(() => StatedDelegation)
   readonly delegation?: StatedDelegation;
 
-  /** Limits of emergency sessions; there are none where it is not said. */
+  @Doc('Rules for emergency sessions. Without them, none can be held.')
   @Optional()
   @Nested(() => StatedEmergency)
   readonly emergency?: StatedEmergency;
 
-  /** After a certificate: how long it can be disputed, with enactment waiting. */
+  @Doc('How long a certified vote can be disputed. Enactment waits until then.')
   @Optional()
   @Nested(() => StatedContest)
   readonly contest?: StatedContest;
 
-  /** Between the end of the contest and enactment. */
+  @Doc('The delay between the end of the dispute period and enactment.')
   @Optional()
   @Nested(() => StatedTimes)
   readonly timelock?: StatedTimes;
 
-  /** Of guardians, cast during the timelock. */
+  @Doc('Rules for the guardians’ veto during the timelock.')
   @Optional()
   @Nested(() => StatedVeto)
   readonly veto?: StatedVeto;
 
-  /** Against a vote, opened within the contest. */
+  @Doc('Rules for hearing disputes about a vote.')
   @Optional()
   @Nested(() => StatedDisputes)
   readonly disputes?: StatedDisputes;
 
+  @Doc('What it takes for each class of proposal to pass.')
   @Optional()
   @Nested(() => StatedDecisionRules)
   readonly decision?: StatedDecisionRules;
 
-  /** Between the freeze of a text and the opening of its vote. */
+  @Doc('The minimum time between freezing a proposal and opening its vote.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly reading?: StatedDuration;
 
-  /** Shortest time that a vote is open. */
+  @Doc('The minimum time a vote stays open.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly voting?: StatedDuration;
 
-  /** Share of the voting time, at its end, in which a swing of the outcome extends the vote, once, by as long: at most one half. */
+  @Doc('If the outcome changes in this final share of the voting period, the vote is extended once by the same length. At most one half.')
   @Optional()
   @Nested(() => StatedFraction)
   readonly lateSwing?: StatedFraction;
 
-  /** An outage of the service that lasts longer, while a vote is open, extends it, once: at least 10 minutes; no time: none does. */
+  @Doc('An outage longer than this extends an open vote, once. At least 10 minutes, or zero to turn it off.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly outage?: StatedDuration;
 
-  /** How long a member must have been one when a proposal is frozen, to be on its roll. */
+  @Doc('How long someone must have been a member at the freeze to be on the roll.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly membershipBeforeFreeze?: StatedDuration;
 
-  /** How long an invitation can be accepted. */
+  @Doc('How long an invitation is valid.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly invitation?: StatedDuration;
 
-  /** How long a token is valid. */
+  @Doc('How long a token is valid.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly token?: StatedDuration;
 
-  /** Distinct members, other than the reporter, that confirm a report of sabotage. */
+  @Doc('How many members besides the reporter it takes to confirm a sabotage report.')
   @Optional()
   @IsInt()
   @Min(1)
   @Max(100)
   readonly corroborations?: number;
 
-  /** After the close of a vote: how long papers are counted, and provisional ballots decided on. 0, or not said: votes are held without either. */
+  @Doc(
+    'The time allowed after a vote closes to count paper ballots and decide on provisional ones. If zero or unset, neither kind is used.',
+  )
   @Optional()
   @Nested(() => StatedDuration)
   readonly canvass?: StatedDuration;
 
-  /** How long a roll, and a register that is to be taken in, lies open to objections. 0, or not said: not at all. */
+  @Doc('How long a roll or an imported register is open to objections. If zero or unset, there is no such period.')
   @Optional()
   @Nested(() => StatedDuration)
   readonly objections?: StatedDuration;
 
-  /** How many stewards admit an applicant; not said: one. No more than `roleMinimum.steward`. */
+  @Doc('How many stewards it takes to admit an applicant: one by default, and at most `roleMinimum.steward`.')
   @Optional()
   @IsInt()
   @Min(1)
   @Max(100)
   readonly admission?: number;
 
-  /** Distinct members, other than the proposer, whose sponsorship admits a submitted proposal. */
+  @Doc('How many sponsors besides the proposer it takes to admit a proposal.')
   @Optional()
   @IsInt()
   @Min(1)
   @Max(MOST_SPONSORS)
   readonly sponsors?: number;
 
-  /** How many hold a role at the least, by role. Given whole: what is not named has no minimum, but for one steward. */
+  @Doc('The minimum number of holders of each role. Roles left out have no minimum, but there must always be one steward.')
   @Optional()
   @Nested(() => StatedRoleMinimum)
   readonly roleMinimum?: StatedRoleMinimum;
 
-  /** Who can read what ballots say, and when. */
+  @Doc('Who can read ballots, and when.')
   @Optional()
   @Nested(() => StatedPrivacy)
   readonly privacy?: StatedPrivacy;

@@ -6,28 +6,31 @@ import { Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, Viewing
 import { grandfathered, grandfatheredHoldings } from './grandfathered.view.ts';
 import { HELD_AS } from './grandfathering.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 
 class GrandfatheredListing extends Paging {
-  /** Code of the protocol. */
+  @Doc('Only holdings affected by the protocol with this code.')
   @Optional()
   @Matches(MATERIAL_CODE)
   readonly protocol?: string;
 
-  /** PartyId of who had it. */
+  @Doc('Only holdings of the party with this id.')
   @Optional()
   @IsUUID()
   readonly party?: string;
 
+  @Doc('Only holdings of the lot with this id.')
   @Optional()
   @IsUUID()
   readonly lot?: string;
 }
 
 const row = rowOf(grandfathered.tables.holding, {
-  as: { enum: HELD_AS },
-  clauses: { type: 'array', items: { type: 'string' }, description: 'Ids of the clauses that it stands against.' },
+  as: { enum: HELD_AS, description: 'Whether the party owned the lot, held it, or both.' },
+  clauses: { type: 'array', items: { type: 'string' }, description: 'Ids of the clauses that would have forbidden it.' },
   enactedAt: { minimum: 1, description: 'Position of the enactment.' },
+  charterRevision: 'The charter revision that brought the text into force.',
+  key: 'A unique key for this row.',
 });
 
 @Controller('grandfathered-holdings')
@@ -36,7 +39,7 @@ export class GrandfatheredController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('What parties had when a protocol came into force that it would not have let them acquire', 'Members see all; others what they represent had.')
+  @Describes('Holdings that predate a protocol forbidding them', 'Members see them all. Others see those of the parties they represent.')
   @Answers(row, 'page')
   async list(@Reading() at: Reading, @Listing(GrandfatheredListing) { cursor, ...filter }: GrandfatheredListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(grandfathered, at);

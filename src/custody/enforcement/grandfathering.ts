@@ -18,9 +18,13 @@ import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
 /** As rows show it, where something lapsed for such a reason. */
 export const BECAUSE = {
   type: 'object',
-  properties: { protocol: { type: 'string' }, charterRevision: { type: 'integer', minimum: 1 }, clauses: { type: 'array', items: { type: 'string' } } } satisfies Record<keyof Because, object>,
+  properties: {
+    protocol: { type: 'string' },
+    charterRevision: { type: 'integer', minimum: 1, description: 'The charter revision that brought the protocol into force.' },
+    clauses: { type: 'array', items: { type: 'string' }, description: 'Ids of the clauses that forbid it.' },
+  } satisfies Record<keyof Because, object>,
   required: ['protocol', 'charterRevision', 'clauses'],
-  description: 'The protocol that came into force against it.',
+  description: 'The newly enacted protocol that made it lapse, if any.',
 };
 
 export const HELD_AS = ['owner', 'custodian', 'owner-and-custodian'] as const;

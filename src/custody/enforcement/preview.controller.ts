@@ -10,12 +10,12 @@ import {
 } from '../../http/index.ts';
 import { instantOf, msOf } from '../../kernel/index.ts';
 import { preview, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 
 const DAY = 86_400_000;
 
 class PreviewListing {
-  /** How many days back from now, or from the last event up to `asOf`; 30 unless said otherwise. */
+  @Doc('How many days to look back from now, or from `asOf`. Default: 30.')
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -23,7 +23,7 @@ class PreviewListing {
   @Max(366)
   readonly days?: number;
 
-  /** Of a proposal that lets choose between several: the code of one of them. */
+  @Doc('The code of the option to preview, if the proposal has several.')
   @Optional()
   @Matches(/^[a-z0-9][a-z0-9-]{0,63}$/)
   readonly option?: string;
@@ -33,22 +33,55 @@ const text = { type: 'string' };
 const id = { type: 'string', format: 'uuid' };
 const instant = { type: 'string', format: 'date-time' };
 const count = { type: 'integer', minimum: 0 };
-const counts = objectOf<Preview['judged']>({ intake: count, request: count, offer: count, acceptance: count, stay: count });
+const counts = objectOf<Preview['judged']>({
+  intake: { ...count, description: 'The number of intakes.' },
+  request: { ...count, description: 'The number of requests.' },
+  offer: { ...count, description: 'The number of offers.' },
+  acceptance: { ...count, description: 'The number of acceptances.' },
+  stay: { ...count, description: 'The number of stays: periods that a lot spent with one custodian.' },
+});
 const list = (items: object) => ({ type: 'array', items });
 const previewAnswer = objectOf<Preview>({
   proposal: id,
   protocol: text,
-  since: instant,
-  judged: { ...counts, description: 'What happened.' },
-  refused: { ...counts, description: 'How much of it would have been refused.' },
-  clauses: list(objectOf<Preview['clauses'][number]>({ clause: text, words: text, refused: count })),
+  since: { ...instant, description: 'The start of the period examined.' },
+  judged: { ...counts, description: 'How many acts were examined.' },
+  refused: { ...counts, description: 'How many of them would have been refused.' },
+  clauses: {
+    ...list(objectOf<Preview['clauses'][number]>({
+      clause: text,
+      words: text,
+      refused: { ...count, description: 'How many acts this clause would have refused.' },
+    })),
+    description: 'The result for each proposed clause.',
+  },
   cases: {
-    ...list(objectOf<PreviewCase>({ position: { type: 'integer', minimum: 1 }, at: instant, act: { type: 'string', enum: PREVIEWED }, lot: id, material: text, parties: list(id), clauses: list(text) })),
-    description: 'The first 50, in the order of the log.',
+    ...list(objectOf<PreviewCase>({
+      position: { type: 'integer', minimum: 1, description: 'The act’s position in the log.' },
+      at: { ...instant, description: 'When it happened.' },
+      act: { type: 'string', enum: PREVIEWED, description: 'The kind of act.' },
+      lot: id,
+      material: text,
+      parties: { ...list(id), description: 'Ids of the parties that would not have received the lot.' },
+      clauses: { ...list(text), description: 'Ids of the clauses that would have refused it.' },
+    })),
+    description: 'The first 50 acts that would have been refused, in log order.',
   },
   conflicts: {
-    ...list(objectOf<Conflict>({ clause: text, protocol: text, against: text, words: text, how: { type: 'string', enum: ['denied-here', 'denied-there', 'other-hands', 'no-share'] }, hits: list(text) })),
-    description: 'Clauses of other protocols in force that it would be at odds with, and whom that hits.',
+    ...list(objectOf<Conflict>({
+      clause: { ...text, description: 'Id of the proposed clause.' },
+      protocol: { ...text, description: 'Code of the protocol in force that it conflicts with.' },
+      against: { ...text, description: 'Id of the conflicting clause in that protocol.' },
+      words: { ...text, description: 'What the clause in force says.' },
+      how: {
+        type: 'string',
+        enum: ['denied-here', 'denied-there', 'other-hands', 'no-share'],
+        description: '`denied-here`: the clause in force denies what the new one allows. `denied-there`: the reverse. '
+          + '`other-hands`: no single role satisfies both. `no-share`: a recipient has a share under only one of them.',
+      },
+      hits: { ...list(text), description: 'The party ids or purpose codes affected.' },
+    })),
+    description: 'Conflicts with other protocols in force.',
   },
 });
 
@@ -63,7 +96,10 @@ export class PreviewController {
 
   @Get('preview')
   @ForLinkedPersons()
-  @Describes('What a proposal’s clauses would have refused of late', 'For members. Read from the log: intakes, requests, offers and acceptances of the last days, each judged as things stood at its own place.')
+  @Describes(
+    'Try a proposal’s clauses on recent activity',
+    'For members. Checks recent intakes, requests, offers and acceptances against the clauses, each as things stood at the time.',
+  )
   @Answers(previewAnswer)
   @Rejects('MembersOnly', 'NothingToPreview', 'TooMuchContention', 'ShuttingDown')
   async preview(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(PreviewListing) { days = 30, option }: PreviewListing, @Viewing() viewer: Somebody) {

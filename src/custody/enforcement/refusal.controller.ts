@@ -14,22 +14,30 @@ const clause = objectOf<ExplainedClause>({
   protocol: text,
   clause: text,
   words: text,
-  proposal: { ...id, description: 'By whose vote the text was in force.' },
-  needed: { type: 'array', items: text, description: 'Any one of these, and the clause would have allowed it.' },
+  proposal: { ...id, description: 'Id of the proposal that enacted the clause.' },
+  needed: { type: 'array', items: text, description: 'Conditions under which the clause would have allowed it. Any one is enough.' },
 });
 const refusal = objectOf<Explained & { readonly name: string; readonly rule: string }>({
   attempt: id,
-  position,
-  at: { type: 'string', format: 'date-time' },
-  party: { ...id, description: 'Who was kept from getting the lot.' },
+  position: { ...position, description: 'The refusal’s position in the log.' },
+  at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
+  party: { ...id, description: 'Id of the party that was refused the lot.' },
   lot: id,
   material: text,
-  passes: { type: ['string', 'null'], enum: ['custody', 'ownership-and-custody', null] },
-  name: { ...text, description: 'Of the rejection.' },
-  rule: text,
-  charterRevision: { ...position, description: 'That it was judged under.' },
-  clauses: { type: 'array', items: clause, description: 'Every clause that denied it: all of them would have had to allow it.' },
-  barriers: { type: 'array', items: objectOf<DecidingBarrier>({ barrier: { ...id, description: 'By whose vote it was raised, or by which order.' }, words: text }), description: 'Every barrier that stood in the way: until it was over, or lifted.' },
+  passes: {
+    type: ['string', 'null'],
+    enum: ['custody', 'ownership-and-custody', null],
+    description: 'Whether custody alone or ownership too would have passed.',
+  },
+  name: { ...text, description: 'The refusal’s name, for programs to match on.' },
+  rule: { ...text, description: 'The rule behind the refusal.' },
+  charterRevision: { ...position, description: 'The charter revision in force at the time.' },
+  clauses: { type: 'array', items: clause, description: 'Every clause that denied it.' },
+  barriers: {
+    type: 'array',
+    items: objectOf<DecidingBarrier>({ barrier: { ...id, description: 'Id of the barrier that applied.' }, words: text }),
+    description: 'Every barrier that blocked it.',
+  },
 });
 
 @Controller('refusals')
@@ -41,9 +49,17 @@ export class RefusalController {
 
   @Get(':refusal')
   @ForLinkedPersons()
-  @Describes('Why was this refused?', 'A refusal on record, by its position or AttemptId: the rule, the clauses as they were then, and what would have been needed. For members and for the party concerned.')
+  @Describes(
+    'Why was this refused?',
+    'Explains a recorded refusal: the rule, the clauses as they stood, and what would have been needed. '
+      + 'For members and the party concerned.',
+  )
   @Answers(refusal)
-  async why(@PathId('refusal') asked: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+  async why(
+    @PathId('refusal', 'The refusal’s log position, or the attempt’s id.') asked: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+  ) {
     const read = await this.views.read(defenceLog, at);
     const found = refusalOnRecord(read.tables, viewer, this.attemptAt(asked) ?? asked) ?? notFound('refusal', asked);
     const before = await this.views.read(protocolStatus, { asOf: found.position - 1, waitFor: found.position - 1 });

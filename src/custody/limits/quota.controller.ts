@@ -13,19 +13,19 @@ const quota = objectOf<QuotaShown>({
   protocol: text,
   clause: text,
   party: { type: 'string', format: 'uuid' },
-  quantity: mass,
-  window: { $ref: '#/components/schemas/StatedDuration' },
-  taken: { ...mass, description: 'By the party and its affiliates, within the window that ends now.' },
-  left: mass,
+  quantity: { ...mass, description: 'The most the party and its affiliates may take within the window.' },
+  window: { $ref: '#/components/schemas/StatedDuration', description: 'The length of the rolling window.' },
+  taken: { ...mass, description: 'How much the party and its affiliates have taken in the current window.' },
+  left: { ...mass, description: 'How much can still be taken.' },
 });
 const share = objectOf<ShareShown>({
   protocol: text,
   clause: text,
-  to: { ...text, description: 'PartyId, or the code of a purpose.' },
-  share: { $ref: '#/components/schemas/StatedFraction' },
-  yielded: { ...mass, description: 'What came in within the clause’s days.' },
-  taken: mass,
-  left: mass,
+  to: { ...text, description: 'The recipient: a party’s id, or the code of a purpose named in offers.' },
+  share: { $ref: '#/components/schemas/StatedFraction', description: 'The largest fraction of the intake that this recipient may get.' },
+  yielded: { ...mass, description: 'How much came in during the clause’s period.' },
+  taken: { ...mass, description: 'How much of the share has been taken.' },
+  left: { ...mass, description: 'How much can still be taken.' },
 });
 
 @Controller()
@@ -38,7 +38,10 @@ export class QuotaController {
 
   @Get('quotas')
   @ForLinkedPersons()
-  @Describes('Quotas in force, what is taken of them and what is left', 'Members see all; others those that they can draw on for whom they represent.')
+  @Describes(
+    'Quotas in force, and how much of each is left',
+    'Members see them all. Others see the quotas available to the parties they represent.',
+  )
   @Answers(quota, 'page')
   async quotas(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.inForce(at);
@@ -48,7 +51,7 @@ export class QuotaController {
 
   @Get('shares')
   @ForLinkedPersons()
-  @Describes('Shares of what comes in, what is taken of them and what is left', 'Members see all; others those of whom they represent.')
+  @Describes('Shares of the intake, and how much of each is left', 'Members see them all. Others see those of the parties they represent.')
   @Answers(share, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, protocols, now } = await this.inForce(at);

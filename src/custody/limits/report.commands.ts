@@ -1,23 +1,23 @@
 // Commands on reports that clauses ask for.
 import { IsUUID, Matches } from 'class-validator';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
 const CODE = { message: '$property must be lower-case letters, digits and hyphens, at most 64' };
 
 export class FileReport {
-  /** PartyId of who reports: a registered party, or oneself. */
+  @Doc('Id of the reporting party: a registered party, or yourself.')
   @IsUUID()
   readonly party!: string;
 
-  /** Code of the protocol whose clause asks for it. */
+  @Doc('Code of the protocol that requires the report.')
   @Matches(MATERIAL_CODE, CODE)
   readonly protocol!: string;
 
-  /** Id of the clause. */
   @Matches(MATERIAL_CODE, CODE)
   readonly clause!: string;
 
+  @Doc('The text of the report.')
   @IsText(10_000)
   readonly statement!: string;
 }

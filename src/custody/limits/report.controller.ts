@@ -3,32 +3,39 @@ import { Controller, Get, Post } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import type { Viewer } from '../../community/index.ts';
 import { Acting, answer, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, Paging, Reading, Rejects, rowOf, Viewing, Views } from '../../http/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { dutiesShown, reportsShown } from './accounts.queries.ts';
 import { accounts } from './accounts.view.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { FileReport } from './report.commands.ts';
+import { DUTY_COLUMNS } from '../columns.schemas.ts';
 
 class ReportListing extends Paging {
-  /** PartyId of who reported. */
+  @Doc('Only reports from the party with this id.')
   @Optional()
   @IsUUID()
   readonly party?: string;
 
-  /** Code of the protocol that asks for it. */
+  @Doc('Only reports required by the protocol with this code.')
   @Optional()
   @Matches(MATERIAL_CODE)
   readonly protocol?: string;
 
-  /** Id of the clause. */
+  @Doc('Only reports required by the clause with this id.')
   @Optional()
   @Matches(MATERIAL_CODE)
   readonly clause?: string;
 }
 
 const MOST_DUE = 500;
-const report = rowOf(accounts.tables.report, { by: { format: 'uuid' }, late: { description: 'It came after its deadline.' } });
-const duty = rowOf(accounts.tables.duty, { missed: { description: 'Its deadline has passed.' } });
+const report = rowOf(accounts.tables.report, {
+  by: { format: 'uuid', description: 'Id of the person who filed the report.' },
+  late: 'Whether it was filed after its deadline.',
+  statement: 'The text of the report.',
+  at: 'When the report was filed.',
+  key: 'A unique key for this row.',
+});
+const duty = rowOf(accounts.tables.duty, DUTY_COLUMNS);
 
 @Controller('reports')
 export class ReportController {
@@ -39,7 +46,10 @@ export class ReportController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Report what a clause asks for', 'For oneself, or by a representative for transfers. The next one is due as long after it as the clause says.')
+  @Describes(
+    'File a report that a clause requires',
+    'Report for yourself, or for a party you represent in transfers. The next reporting period starts from this report.',
+  )
   @Rejects('NotTheParty', 'InAnotherName', 'NothingToReport')
   file(@Command(FileReport) command: FileReport, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -47,7 +57,7 @@ export class ReportController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Reports, newest first', 'Members see all; others those of whom they represent.')
+  @Describes('Reports, newest first', 'Members see them all. Others see those of the parties they represent.')
   @Answers(report, 'page')
   async list(@Reading() at: Reading, @Listing(ReportListing) { cursor, ...filter }: ReportListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(accounts, at);
@@ -56,7 +66,7 @@ export class ReportController {
 
   @Get('due')
   @ForLinkedPersons()
-  @Describes('Reports that are owed, overdue ones first', 'Up to 500. Members see all; others those of whom they represent.')
+  @Describes('Reports due, overdue ones first', 'Up to 500. Members see them all. Others see those of the parties they represent.')
   @Answers(duty, 'page')
   async due(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(accounts, at);

@@ -27,7 +27,7 @@ const FLOWS = objectOf({
     source: { type: ['string', 'null'], description: 'The provenance of the lots; null for the rest, after the first 500 sums.' },
   }),
   holders: sums('Kilograms of each material by holder.', {
-    holder: { type: ['string', 'null'], format: 'uuid', description: 'PartyId; null for everything that individual people hold.' },
+    holder: { type: ['string', 'null'], format: 'uuid', description: 'The holder’s id; null for everything that individual people hold.' },
     names: namesOf(NAMED),
   }),
   unweighed: sums('Stock that is not measured by mass. It is never converted.'),

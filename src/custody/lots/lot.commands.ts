@@ -4,59 +4,60 @@ import { IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '../../kernel/index.ts';
 import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
-import { IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
 
 /** Never read as a PartyId: nobody’s share is used up by what others get. */
 const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;
 
 export class StatedQuantity {
-  /** Plain decimal text, up to 15 digits before and 9 after the point. */
+  @Doc('A decimal as text, with up to 15 digits before the point and 9 after.')
   @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
   readonly amount!: string;
 
-  /** UN/CEFACT Recommendation 20: kilogram, tonne, gram, litre, cubic metre, piece. */
+  @Doc('UN/CEFACT code of the unit: kilogram, tonne, gram, litre, cubic metre or piece.')
   @IsIn(UNITS)
   readonly unit!: Unit;
 }
 
 export class RegisterLot {
-  /** Code of the catalogue. */
   @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
   readonly material!: string;
 
+  @Doc('How much material the lot contains.')
   @Nested(() => StatedQuantity)
   readonly quantity!: StatedQuantity;
 
+  @Doc('How the quantity was determined.')
   @IsIn(METHODS)
   readonly method!: Method;
 
-  /** What it was weighed or counted with. */
+  @Doc('The instrument used to weigh or count it.')
   @Optional()
   @IsText(200)
   readonly instrument?: string;
 
-  /** Number of the weighbridge ticket or count sheet. */
+  @Doc('Number of the weighbridge ticket or count sheet.')
   @Optional()
   @IsText(200)
   readonly ticket?: string;
 
-  /** PartyId: the community, a member or a registered party. */
+  @Doc('The owner’s id: the community, a member or a registered party.')
   @IsUUID()
   readonly owner!: string;
 
-  /** PartyId of who is responsible for it. */
+  @Doc('Id of the party that holds the lot and is responsible for it.')
   @IsUUID()
   readonly custodian!: string;
 
-  /** Where it is. */
+  @Doc('Where the lot is.')
   @IsText(200)
   readonly location!: string;
 
-  /** Where it comes from. */
+  @Doc('Where the material came from.')
   @IsText(1000)
   readonly provenance!: string;
 
-  /** Chain-of-custody model of ISO 22095. */
+  @Doc('The ISO 22095 chain-of-custody model.')
   @IsIn(CUSTODY_MODELS)
   readonly model!: CustodyModel;
 }
@@ -65,24 +66,25 @@ export class OfferCustody {
   @IsUUID()
   readonly lot!: string;
 
-  /** PartyId: a member, a facility, a carrier, an external party or the community. */
+  @Doc('The recipient’s id: a member, a facility, a carrier, an external party or the community.')
   @IsUUID()
   readonly to!: string;
 
+  @Doc('Whether the offer passes custody alone or ownership too.')
   @IsIn(PASSES)
   readonly passes!: Passes;
 
-  /** The request that the offer answers. */
+  @Doc('Id of the request that the offer answers, if any.')
   @Optional()
   @IsUUID()
   readonly request?: string;
 
-  /** Code of what it is given for, where a clause shares the material out by purposes. */
+  @Doc('The code of the purpose, if a clause allocates the material by purpose.')
   @Optional()
   @Matches(PURPOSE, { message: 'purpose must be lower-case letters, digits and hyphens, at most 64, and no PartyId' })
   readonly purpose?: string;
 
-  /** RFC 3339 instant at which the offer lapses. Absent: it stays until it is answered or withdrawn. */
+  @Doc('When the offer expires. By default it stays open until it is answered or withdrawn.')
   @Optional()
   @IsInstant()
   readonly expiresAt?: string;
@@ -97,7 +99,7 @@ class OnOffer {
 }
 
 export class AcceptOffer extends OnOffer {
-  /** Where the lot is from now on; absent: where it was. */
+  @Doc('The lot’s new location. Unchanged if left out.')
   @Optional()
   @IsText(200)
   readonly location?: string;

@@ -33,61 +33,57 @@ import {
 } from '../../http/index.ts';
 import { UNITS } from '../../kernel/index.ts';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody, RegisterLot, WithdrawOffer } from './lot.commands.ts';
-import { CUSTODY_MODELS, METHODS, OVERDUE } from './lot.events.ts';
 import { lotById, lotCount, lots, lotsFound, overdueLots, summing } from '../lots.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
 import { mayWith } from '../may.queries.ts';
 import { LOT_MAY } from './may.schemas.ts';
 import { GiveUpOwnership } from './trust.commands.ts';
-import { IsText, Optional } from '../../validation/index.ts';
+import { Doc, DocsFrom, IsText, Optional } from '../../validation/index.ts';
+import { LOT_COLUMNS } from '../columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
 
 class LotListing extends Paging {
-  /** PartyId of who holds them. */
+  @Doc('Only lots held by the party with this id.')
   @Optional()
   @IsUUID()
   readonly custodian?: string;
 
-  /** PartyId of who owns them. */
+  @Doc('Only lots owned by the party with this id.')
   @Optional()
   @IsUUID()
   readonly owner?: string;
 
-  /** Code of the catalogue. */
+  @Doc('Only lots of the material with this code.')
   @Optional()
   @Matches(MATERIAL_CODE)
   readonly material?: string;
 
-  /** Words of their number, material, source or place, the last one as a beginning. */
+  @Doc('Words to find in a lot’s number, material, source or location. The last word can be incomplete.')
   @Optional()
   @IsText(200)
   readonly search?: string;
 }
 
+@DocsFrom(LotListing)
 class StockFilter extends OmitType(LotListing, ['cursor', 'limit'] as const) {}
 
-const id = { type: 'string', format: 'uuid' };
 const MOST_OVERDUE = 500;
 const NAMED = ['owner', 'custodian', 'inTrustFor', 'offeredTo'] as const;
-const lotRow = rowOf(shapes.lot, {
-  key: { ...id, description: 'LotId.' },
-  number: { description: 'What people call it, as on its label: the first eight digits of its id.' },
-  unit: { enum: UNITS },
-  method: { enum: METHODS },
-  model: { enum: CUSTODY_MODELS },
-  requests: { type: 'array', items: id, description: 'Ids of requests that wait for an answer.' },
-  leaveBy: { description: 'When a clause in force forbids it to be there any longer.' },
-  overdue: OVERDUE,
-}, { names: namesOf(NAMED) });
+const lotRow = rowOf(shapes.lot, LOT_COLUMNS, { names: namesOf(NAMED) });
 
 const balance = {
   type: 'object',
   properties: {
     material: { type: 'string' },
-    quantity: { type: 'object', properties: { amount: { type: 'string' }, unit: { enum: UNITS } }, required: ['amount', 'unit'] },
-    lots: { type: 'integer', minimum: 1 },
+    quantity: {
+      type: 'object',
+      properties: { amount: { type: 'string' }, unit: { enum: UNITS } },
+      required: ['amount', 'unit'],
+      description: 'The total quantity.',
+    },
+    lots: { type: 'integer', minimum: 1, description: 'The number of lots in the total.' },
   },
   required: ['material', 'quantity', 'lots'],
 };
@@ -104,7 +100,7 @@ export class LotController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Take a lot in', 'By a keeper, or by who acts for the custodian, if that is the community, a member or a facility.')
+  @Describes('Register a lot', 'For keepers, and for anyone acting for the custodian if that is the community, a member or a facility.')
   @Rejects('MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'NothingThere', 'PiecesAreWhole', 'MethodDoesNotFit', 'DeniedByProtocol', 'DeniedByBarrier')
   register(@Command(RegisterLot) command: RegisterLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -114,7 +110,8 @@ export class LotController {
   @ForLinkedPersons()
   @Describes(
     'Offer a lot',
-    'Custody is offered by who holds it, ownership by who owns it; who passes both acts for both. An offer that a protocol denies is refused and on record.',
+    'You must act for the holder to offer custody, and also for the owner to offer ownership. '
+      + 'An offer that a protocol denies is refused and recorded.',
   )
   @Rejects('NoSuchLot', 'NotTheCustodian', 'NotTheOwner', 'InAnotherName', 'HeldInTrust', 'AlreadyOffered', 'OfferedToItsHolder', 'CannotHold')
   @Rejects('NoSuchRequest', 'RequestIsForAnother', 'RequestSettled', 'OfferEndsInThePast', 'DeniedByProtocol', 'DeniedByBarrier')
@@ -124,7 +121,7 @@ export class LotController {
 
   @Post(':lot/offers/:transfer/acceptance')
   @ForLinkedPersons()
-  @Describes('Accept an offer', 'By its recipient. Judged by the protocols in force now: what they deny is refused and on record as a refused request.')
+  @Describes('Accept an offer', 'For the recipient. If a protocol now in force denies the transfer, it is recorded as a refused request.')
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName', 'OfferExpired', 'CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved')
   accept(@Command(AcceptOffer) command: AcceptOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -132,7 +129,7 @@ export class LotController {
 
   @Post(':lot/relinquishment')
   @ForLinkedPersons()
-  @Describes('Give up a lot that one owns', 'By a person, member or not any more. The community owns it from then on; who holds it still does.')
+  @Describes('Give a lot you own to the community', 'For members and former members. The custodian does not change.')
   @Rejects('NoSuchLot', 'NotYourLot')
   giveUp(@Command(GiveUpOwnership) command: GiveUpOwnership, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -140,7 +137,10 @@ export class LotController {
 
   @Post(':lot/offers/:transfer/confirmation')
   @ForLinkedPersons()
-  @Describes('Confirm an offer as a second person', 'By a member who neither made it nor accepts it. Where a clause in force asks for a second person, it has to come before the acceptance.')
+  @Describes(
+    'Confirm an offer as a second person',
+    'For a member who is neither making nor accepting the offer. If a clause requires confirmation, it must come before acceptance.',
+  )
   @Rejects('NoSuchLot', 'NoSuchOffer', 'MayNotConfirm', 'InAnotherName', 'OwnOffer', 'ConfirmedAlready')
   confirm(@Command(ConfirmTransfer) command: ConfirmTransfer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -148,7 +148,7 @@ export class LotController {
 
   @Post(':lot/offers/:transfer/refusal')
   @ForLinkedPersons()
-  @Describes('Decline an offer', 'By its recipient.')
+  @Describes('Decline an offer', 'For the recipient.')
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName')
   decline(@Command(DeclineOffer) command: DeclineOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -156,7 +156,7 @@ export class LotController {
 
   @Post(':lot/offers/:transfer/withdrawal')
   @ForLinkedPersons()
-  @Describes('Take an offer back', 'By who holds the lot.')
+  @Describes('Withdraw an offer', 'For the lot’s holder.')
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheCustodian', 'InAnotherName')
   withdraw(@Command(WithdrawOffer) command: WithdrawOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -164,7 +164,10 @@ export class LotController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Lots: what, how much, who owns, who holds, where', 'Members see all; others those that they own, hold or are offered. In the order of their intake; what is searched for, the last one first.')
+  @Describes(
+    'Lots, with their owners, holders and locations',
+    'Members see them all. Others see the lots they own, hold or are offered. Oldest first; search results are newest first.',
+  )
   @Answers(lotRow, 'counted page')
   async list(@Reading() at: Reading, @Listing(LotListing) { cursor, ...filter }: LotListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
@@ -174,7 +177,10 @@ export class LotController {
 
   @Get('overdue')
   @ForLinkedPersons()
-  @Describes('Lots that should have left where they are', 'The most overdue first, up to 500. Members see all; others those that they own, hold or are offered.')
+  @Describes(
+    'Lots that have stayed too long',
+    'The most overdue first, up to 500. Members see them all. Others see the lots they own, hold or are offered.',
+  )
   @Answers(lotRow, 'page')
   async overdue(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
@@ -203,8 +209,15 @@ export class BalanceController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('How much of each material there is, in kilograms', 'Lots whose quantity is no mass are listed apart as unbalanced; nothing is converted by assumption.')
-  @Answers({ type: 'object', properties: { balanced: { type: 'array', items: balance }, unbalanced: { type: 'array', items: balance } }, required: ['balanced', 'unbalanced'] })
+  @Describes('How much of each material there is, in kilograms', 'Lots not measured by mass are listed separately, and never converted.')
+  @Answers({
+    type: 'object',
+    properties: {
+      balanced: { type: 'array', items: balance, description: 'Totals by material, in kilograms.' },
+      unbalanced: { type: 'array', items: balance, description: 'Totals of lots that are not measured by mass.' },
+    },
+    required: ['balanced', 'unbalanced'],
+  })
   async all(@Reading() at: Reading, @Listing(StockFilter) filter: StockFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);
     return answer(position, await inTurns(summing(tables, viewer, filter)));

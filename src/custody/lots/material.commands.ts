@@ -1,6 +1,6 @@
 // Commands of the catalogue of materials.
 import { Matches, ValidateBy } from 'class-validator';
-import { IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
 import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
 
 /** Lower-case letters, digits and hyphens: two spellings can never be two materials. */
@@ -21,19 +21,20 @@ export const IsWasteCode = (): PropertyDecorator => (target, property) => {
 };
 
 export class RegisterMaterial {
-  /** The catalogue's code: `pet-flakes`. */
+  @Doc('The material’s code in the catalogue, such as `pet-flakes`.')
   @Matches(MATERIAL_CODE, { message: 'material must be lower-case letters, digits and hyphens, at most 64' })
   readonly material!: string;
 
+  @Doc('The material’s name.')
   @IsText(200)
   readonly name!: string;
 
-  /** Code of the European list of waste: chapter 01 to 20, six digits with or without spaces, `*` where it is hazardous. */
+  @Doc('Its code in the European List of Waste: six digits, with or without spaces, and `*` if it is hazardous.')
   @Optional()
   @IsWasteCode()
   readonly wasteCode?: string;
 
-  /** For what is no waste any more, or never was. */
+  @Doc('The product class, for a material that is not waste.')
   @Optional()
   @IsText(200)
   readonly productClass?: string;

@@ -23,6 +23,12 @@ import { materialCustody } from '../material-custody.view.ts';
 import { RegisterMaterial } from './material.commands.ts';
 
 const { tables: shapes } = materialCustody;
+const materialRow = rowOf(shapes.material, {
+  name: 'The material’s name.',
+  wasteCode: 'Its code in the European List of Waste; null for a product.',
+  productClass: 'The product class, for a material that is not waste.',
+  key: 'The material’s code in the catalogue, such as `pet-flakes`.',
+});
 
 @Controller('materials')
 export class MaterialController {
@@ -33,7 +39,7 @@ export class MaterialController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Put a material into the catalogue', 'By keepers and stewards. It has either a code of the list of waste or a class of product.')
+  @Describes('Add a material to the catalogue', 'For keepers and stewards. Give either a waste code or a product class.')
   @Rejects('NotACataloguer', 'NotClassified', 'MaterialAlreadyRegistered')
   register(@Command(RegisterMaterial) command: RegisterMaterial, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -42,7 +48,7 @@ export class MaterialController {
   @Get()
   @Public()
   @Describes('The catalogue of materials')
-  @Answers(rowOf(shapes.material), 'page')
+  @Answers(materialRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(materialCustody, at);
     return answer(position, materials(tables, { after: cursor, limit }));
@@ -51,7 +57,7 @@ export class MaterialController {
   @Get(':material')
   @Public()
   @Describes('One material, by its code')
-  @Answers(rowOf(shapes.material))
+  @Answers(materialRow)
   async one(@PathId('material') material: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(materialCustody, at);
     return answer(position, tables.material.get(material) ?? notFound('material', material));

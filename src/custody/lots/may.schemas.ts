@@ -2,7 +2,7 @@
 import { objectOf } from '../../http/index.ts';
 import type { LotMay } from '../may.queries.ts';
 
-const party = { type: 'string', format: 'uuid', description: 'PartyId that the caller would act for.' };
+const party = { type: 'string', format: 'uuid', description: 'Id of the party the caller would act for.' };
 const refused = objectOf({
   may: { const: false, description: 'The caller cannot do this.' },
   why: { type: 'string', description: 'The reason: the name of a refusal, or `AskedAlready`.' },
@@ -25,5 +25,5 @@ export const LOT_MAY = {
     reply: act('Answer requests for the lot.', { as: party }),
     giveUp: act('Give up ownership to the community.'),
   }),
-  description: 'What the caller can do with the lot, and why not. A protocol may still refuse the act: a dry run tells.',
+  description: 'What the caller can do with the lot. A protocol may still refuse: use a dry run to check.',
 };

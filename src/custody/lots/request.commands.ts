@@ -1,16 +1,16 @@
 // Commands on requests for material.
 import { IsUUID } from 'class-validator';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 
 export class RequestMaterial {
-  /** PartyId of the registered party that asks. */
+  @Doc('Id of the party making the request.')
   @IsUUID()
   readonly party!: string;
 
   @IsUUID()
   readonly lot!: string;
 
-  /** What the party wants it for. */
+  @Doc('What the party wants it for.')
   @IsText(1000)
   readonly purpose!: string;
 }

@@ -22,36 +22,33 @@ import {
   rowOf,
   withTotal,
 } from '../../http/index.ts';
-import { BECAUSE } from '../enforcement/grandfathering.ts';
 import { requestById, requestCount, requests, REQUEST_STATES, type RequestState } from '../material-custody.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
+import { REQUEST_COLUMNS } from '../columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
 const NAMED = ['party', 'holder', 'requestedBy'] as const;
-const requestRow = rowOf(
-  shapes.request,
-  { because: BECAUSE, key: { format: 'uuid', description: 'RequestId.' }, state: { enum: REQUEST_STATES } },
-  { names: namesOf(NAMED) },
-);
+const requestRow = rowOf(shapes.request, REQUEST_COLUMNS, { names: namesOf(NAMED) });
 
 class RequestListing extends Paging {
-  /** PartyId of who asks. */
+  @Doc('Only requests from the party with this id.')
   @Optional()
   @IsUUID()
   readonly party?: string;
 
+  @Doc('Only requests for the lot with this id.')
   @Optional()
   @IsUUID()
   readonly lot?: string;
 
-  /** PartyId of who holds the lot. */
+  @Doc('Only requests to the holder with this id.')
   @Optional()
   @IsUUID()
   readonly holder?: string;
 
-  /** With `holder` alone it is `open` unless said otherwise. */
+  @Doc('Only requests in this state. Defaults to `open` if `holder` is the only other filter.')
   @Optional()
   @IsIn(REQUEST_STATES)
   readonly state?: RequestState;
@@ -67,7 +64,7 @@ export class RequestController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Ask for a lot', 'By a representative of a registered party. What a protocol in force denies is refused and on record as a refused request.')
+  @Describes('Request a lot', 'For representatives of a registered party. A request that a protocol denies is refused and recorded.')
   @Rejects('MayNotRequest', 'InAnotherName', 'NoSuchLot', 'HeldAlready', 'DeniedByProtocol', 'DeniedByBarrier')
   ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -75,7 +72,7 @@ export class RequestController {
 
   @Post(':request/refusal')
   @ForLinkedPersons()
-  @Describes('Decline a request', 'By who holds the lot. It is met by an offer that names it.')
+  @Describes('Decline a request', 'For the lot’s holder. To grant a request instead, make an offer that names it.')
   @Rejects('NoSuchRequest', 'NotTheCustodian', 'InAnotherName', 'RequestSettled', 'RequestBeingAnswered')
   decline(@Command(DeclineRequest) command: DeclineRequest, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -83,7 +80,7 @@ export class RequestController {
 
   @Post(':request/withdrawal')
   @ForLinkedPersons()
-  @Describes('Take a request back', 'By a representative of who asked.')
+  @Describes('Withdraw a request', 'For representatives of the party that made it.')
   @Rejects('NoSuchRequest', 'MayNotRequest', 'InAnotherName', 'RequestSettled', 'RequestBeingAnswered')
   withdraw(@Command(WithdrawRequest) command: WithdrawRequest, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -91,7 +88,7 @@ export class RequestController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Requests and what became of them, newest first', 'Members see all; others their own, and those for lots that they hold.')
+  @Describes('Requests and what became of them, newest first', 'Members see them all. Others see their own, and those for lots they hold.')
   @Answers(requestRow, 'counted page')
   async list(@Reading() at: Reading, @Listing(RequestListing) { cursor, ...filter }: RequestListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);

@@ -5,36 +5,32 @@ import type { Viewer } from '../../community/index.ts';
 import {
   Answers, Describes, ForLinkedPersons, Listing, Names, Paging, PathId, Reading, Viewing, Views, namesOf, notFound, rowOf, withTotal,
 } from '../../http/index.ts';
-import { BECAUSE } from '../enforcement/grandfathering.ts';
-import { PASSES } from './lot.events.ts';
 import { transferById, transferCount, transfers, TRANSFER_STATES, type TransferState } from '../material-custody.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
+import { TRANSFER_COLUMNS } from '../columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
 const NAMED = ['from', 'to', 'owner', 'offeredBy', 'settledBy'] as const;
-const transferRow = rowOf(shapes.transfer, {
-  key: { format: 'uuid', description: 'TransferId.' }, passes: { enum: PASSES }, state: { enum: TRANSFER_STATES },
-  because: BECAUSE,
-  confirmedBy: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'PersonIds of second persons.' },
-}, { names: namesOf(NAMED) });
+const transferRow = rowOf(shapes.transfer, TRANSFER_COLUMNS, { names: namesOf(NAMED) });
 
 class TransferListing extends Paging {
+  @Doc('Only offers of the lot with this id.')
   @Optional()
   @IsUUID()
   readonly lot?: string;
 
-  /** PartyId of the recipient. */
+  @Doc('Only offers to the party with this id.')
   @Optional()
   @IsUUID()
   readonly to?: string;
 
-  /** PartyId of who offers. */
+  @Doc('Only offers from the party with this id.')
   @Optional()
   @IsUUID()
   readonly from?: string;
 
-  /** With `to` or `from` alone it is `offered` unless said otherwise. */
+  @Doc('Only transfers in this state. Defaults to `offered` if `to` or `from` is the only other filter.')
   @Optional()
   @IsIn(TRANSFER_STATES)
   readonly state?: TransferState;
@@ -49,7 +45,7 @@ export class TransferController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('Offers and what became of them, newest first', 'Members see all; others those that they are an end of.')
+  @Describes('Offers and what became of them, newest first', 'Members see them all. Others see the transfers they are a party to.')
   @Answers(transferRow, 'counted page')
   async list(@Reading() at: Reading, @Listing(TransferListing) { cursor, ...filter }: TransferListing, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(materialCustody, at);

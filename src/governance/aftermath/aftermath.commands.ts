@@ -1,7 +1,7 @@
 // Commands between a certificate and its enactment. Those without a route are owed by processes.
 import { IsIn } from 'class-validator';
 import { VETO_GROUNDS, type VetoGround } from '../../community/index.ts';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 import { OnProposal } from '../proposal/proposal.commands.ts';
 
 export class EndContest extends OnProposal {}
@@ -10,10 +10,11 @@ export class EndTimelock extends OnProposal {}
 
 /** One guardian's act, on record under the guardian's name. */
 export class VetoProposal extends OnProposal {
+  @Doc('The ground for the veto.')
   @IsIn(VETO_GROUNDS)
   readonly ground!: VetoGround;
 
-  /** For everybody to read. */
+  @Doc('The guardian’s reasons, which are public.')
   @IsText(10_000)
   readonly reasons!: string;
 }

@@ -9,7 +9,10 @@ export class AftermathController {
 
   @Post('veto')
   @ForLinkedPersons()
-  @Describes('Veto what has passed', 'By a guardian, in the timelock. When as many have done so as the charter asks for, the roll votes on whether they are overridden.')
+  @Describes(
+    'Veto a proposal that has passed',
+    'For guardians, during the timelock. Once enough guardians have vetoed it, the voters decide whether to override them.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'GuardianRequired', 'NoVeto', 'VetoWindowOver', 'OwnCase', 'GroundNotListed', 'VetoedAlready')
   veto(@Command(VetoProposal) command: VetoProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,35 +1,36 @@
 // Commands on disputes. Those without a route are owed by processes.
 import { IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Personal } from '../../runtime/index.ts';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 import { FINDINGS, IRREGULARITIES, REMEDIES, type Finding, type Irregularity, type Remedy } from './dispute.ts';
 import { OnProposal } from '../proposal/proposal.commands.ts';
 
 class Claiming extends OnProposal {
-  /** So many persons' ballots, at least, were touched by it. */
+  @Doc('The minimum number of voters whose ballots are said to be affected.')
   @IsInt()
   @Min(1)
   @Max(100_000_000)
   readonly affected!: number;
 
-  /** In the words of who opens it. */
+  @Doc('Why you dispute the vote. Stored encrypted.')
   @Personal()
   @IsText(10_000)
   readonly reasons!: string;
 }
 
 export class OpenDispute extends Claiming {
+  @Doc('The kind of irregularity alleged.')
   @IsIn(IRREGULARITIES)
   readonly irregularity!: Irregularity;
 
-  /** What is asked for. */
+  @Doc('The remedy requested.')
   @IsIn(REMEDIES)
   readonly remedy!: Remedy;
 }
 
 /** What is claimed and asked for stays: by that it is found who is heard together. */
 export class CorrectDispute extends Claiming {
-  /** The own one, whether it was the first or has joined another. */
+  @Doc('Id of your own dispute, even if it has joined another.')
   @IsUUID()
   readonly dispute!: string;
 }
@@ -42,10 +43,11 @@ class OnDispute extends OnProposal {
 export class DrawArbiters extends OnDispute {}
 
 export class GiveOpinion extends OnDispute {
+  @Doc('The arbiter’s finding.')
   @IsIn(FINDINGS)
   readonly finding!: Finding;
 
-  /** For all members to read. */
+  @Doc('The arbiter’s reasons, which all members can read.')
   @IsText(10_000)
   readonly reasons!: string;
 }

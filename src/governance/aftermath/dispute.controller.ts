@@ -16,25 +16,51 @@ const persons = { type: 'array', items: person };
 const finding = { type: 'string', enum: FINDINGS };
 const reasons = { type: 'string' };
 const disputeRow = rowOf(disputesView.tables.dispute, {
-  key: { format: 'uuid', description: 'DisputeId.' },
-  state: { enum: DISPUTE_STATES },
-  irregularity: { enum: IRREGULARITIES },
-  affected: { minimum: 1, description: 'Persons whose ballots it is said to have touched.' },
-  remedy: { enum: REMEDIES },
-  reasons: { type: ['string', 'null'], description: 'In the clear; null where their key was destroyed.' },
-  heardIn: { format: 'uuid', description: 'Of a claim that has joined a dispute: the one that it is heard in.' },
-  until: { description: 'Until when arbiters have; without a ruling the decision stands.' },
+  key: { format: 'uuid', description: 'The dispute’s id.' },
+  state: { enum: DISPUTE_STATES, description: 'The status of the dispute.' },
+  irregularity: { enum: IRREGULARITIES, description: 'The kind of irregularity alleged.' },
+  affected: { minimum: 1, description: 'The minimum number of voters whose ballots are said to be affected.' },
+  remedy: { enum: REMEDIES, description: 'The remedy requested.' },
+  reasons: { type: ['string', 'null'], description: 'Why the vote is disputed; null if the text was erased.' },
+  heardIn: { format: 'uuid', description: 'Id of the dispute that this one has joined, if any.' },
+  until: 'The deadline for a ruling. Without one, the decision stands.',
   lot: {
     ...objectOf<{ readonly secret: string | null; readonly seed: string; readonly office: Bench; readonly candidates: readonly string[]; readonly arbiters: readonly string[] }>({
-      secret: { type: ['string', 'null'], description: 'The service’s part, which it was held to before the dispute was opened: see `ProposalContestable`.' },
+      secret: {
+        type: ['string', 'null'],
+        description: 'The service’s contribution to the seed. It committed to this beforehand, in the event `ProposalContestable`.',
+      },
       seed: { type: 'string', description: 'SHA-256 over three lines: root of the sealed roll, secret, DisputeId.' },
-      office: { enum: BENCHES, description: 'Which the candidates hold: stewards where there is no arbiter who could rule.' },
-      candidates: persons,
-      arbiters: { ...persons, description: 'Of the candidates those whose SHA-256 over seed, line feed and PersonId is least, in this order; who lost the office before an opinion is replaced by the next who holds it.' },
+      office: { enum: BENCHES, description: 'The candidates’ role. Stewards stand in if no arbiter is eligible.' },
+      candidates: { ...persons, description: 'Ids of everyone who could have been drawn.' },
+      arbiters: {
+        ...persons,
+        description: 'The candidates with the lowest SHA-256 of the seed, a line feed and their id, in that order. '
+          + 'The next in line replaces anyone who leaves office before giving an opinion.',
+      },
     }),
+    description: 'How the arbiters were drawn; null before the draw.',
   },
-  opinions: { type: 'array', items: objectOf<Opinion>({ arbiter: person, finding, reasons, at: { type: 'string', format: 'date-time' } }) },
-  recount: objectOf<RecountOnRecord>({ recounted: recountedVote, agrees: { type: 'boolean', description: 'Whether counts, roll and outcome are those of the certificate.' } }),
+  opinions: {
+    type: 'array',
+    items: objectOf<Opinion>({
+      arbiter: { ...person, description: 'The arbiter’s id.' },
+      finding: { ...finding, description: 'The arbiter’s finding.' },
+      reasons: { ...reasons, description: 'The arbiter’s reasons, which all members can read.' },
+      at: { type: 'string', format: 'date-time', description: 'When the opinion was given.' },
+    }),
+    description: 'The arbiters’ opinions so far.',
+  },
+  recount: {
+    ...objectOf<RecountOnRecord>({
+      recounted: { ...recountedVote, description: 'The result of the recount.' },
+      agrees: { type: 'boolean', description: 'Whether the counts, roll and outcome match the certificate.' },
+    }),
+    description: 'The recount, if there was one.',
+  },
+  round: 'Which vote on the proposal this is about, counting from 1.',
+  by: 'Id of the person who opened the dispute.',
+  openedAt: 'When the dispute was opened.',
 }, {
   joinedAt: { type: ['string', 'null'], format: 'date-time', description: 'When the last claim joined this one.' },
 });
@@ -49,7 +75,12 @@ export class DisputeController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Dispute a vote', 'By whom it concerns: who was on its roll, was struck off it or claimed to be on it, who proposed it, whom its measure is about, and who represents a party that it is about; within its contest. What passed waits for the ruling, but for what an emergency session has decided. Arbiters are drawn by lot; the reasons are kept encrypted. Who claims the same irregularity and asks for the same as an open dispute joins it.')
+  @Describes(
+    'Dispute a vote',
+    'Open during the dispute period to anyone who was on the roll, was struck off it or claimed a place on it, to the proposer, '
+      + 'and to any person or party the measure is about. Enactment waits for the ruling, except for emergency decisions. '
+      + 'Arbiters are drawn at random. A dispute with the same irregularity and remedy as an open one joins it.',
+  )
   @Rejects('NoSuchProposal', 'NotContestable', 'NoStanding', 'DisputedAlready', 'TooManyDisputes', 'RecountedAlready', 'CouldNotChangeOutcome')
   open(@Command(OpenDispute) command: OpenDispute, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -57,7 +88,11 @@ export class DisputeController {
 
   @Put(':dispute')
   @ForLinkedPersons()
-  @Describes('Correct what one has said in a dispute', 'How many were affected, and the reasons, until an arbiter has given an opinion on it. What is claimed and asked for stays, since others may have joined for it.')
+  @Describes(
+    'Correct your dispute',
+    'You can change the number affected and your reasons until an arbiter gives an opinion. '
+      + 'The irregularity and remedy are fixed, because others may have joined.',
+  )
   @Rejects('NoSuchDispute', 'NotTheDisputant', 'DisputeSettled', 'HeardAlready', 'CouldNotChangeOutcome')
   correct(@Command(CorrectDispute) command: CorrectDispute, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -65,7 +100,7 @@ export class DisputeController {
 
   @Post(':dispute/opinions')
   @ForLinkedPersons()
-  @Describes('Rule on a dispute, as one of its arbiters', 'What a majority of those drawn finds is the ruling, and its remedy follows by itself.')
+  @Describes('Rule on a dispute, as one of its arbiters', 'The majority decides, and the remedy is applied automatically.')
   @Rejects('NoSuchDispute', 'DisputeSettled', 'NotAnArbiter', 'OpinionGivenAlready')
   opine(@Command(GiveOpinion) command: GiveOpinion, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

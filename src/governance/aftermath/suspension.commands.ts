@@ -1,23 +1,23 @@
 // Commands on faulty clauses: a guardian suspends one, and the service ends that.
 import { IsIn, Matches } from 'class-validator';
 import { SUSPENSION_GROUNDS, type SuspensionGround } from '../../community/index.ts';
-import { IsInstant, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, Optional } from '../../validation/index.ts';
 import { CODE } from '../proposal/clause.commands.ts';
 
 class OnClause {
   @Matches(CODE, { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' })
   readonly protocol!: string;
 
-  /** Id of the clause within the protocol. */
   @Matches(CODE, { message: 'clause must be lower-case letters, digits and hyphens, at most 64' })
   readonly clause!: string;
 }
 
 export class SuspendClause extends OnClause {
+  @Doc('The ground for suspending the clause.')
   @IsIn(SUSPENSION_GROUNDS)
   readonly ground!: SuspensionGround;
 
-  /** RFC 3339 instant, within 72 hours. Absent: 72 hours from now. */
+  @Doc('When the suspension ends. The default, and the latest allowed, is 72 hours from now.')
   @Optional()
   @IsInstant()
   readonly until?: string;

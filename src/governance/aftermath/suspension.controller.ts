@@ -11,7 +11,9 @@ export class SuspensionController {
   @ForLinkedPersons()
   @Describes(
     'Suspend a faulty clause',
-    'By a guardian, on a ground of the list, for 72 hours in all, and by each guardian once. Then it binds again, unless a vote has changed or repealed its protocol. What is untouchable stays so for everybody outside.',
+    'Each guardian can do this once, for up to 72 hours between them. '
+      + 'The clause then applies again, unless a vote has changed or repealed its protocol. '
+      + 'Untouchable materials stay off limits to outsiders.',
   )
   @Rejects('GuardianRequired', 'ProtocolNotInForce', 'NoSuchClause', 'OwnCase', 'SuspendedBefore', 'SuspensionTooLong')
   suspend(@Command(SuspendClause) command: SuspendClause, @Acting() acting: Acting) {

@@ -5,7 +5,7 @@ import {
   Acting, Answers, answer, Command, Commands, Describes, ForLinkedPersons, Inquiries, Listing, LogReader, NOBODY, notFound, objectOf, Paging, PathId, Public, Reading, Rejects, ServiceClock, timeOfPosition, Viewing, Views,
 } from '../../http/index.ts';
 import { msOf } from '../../kernel/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { protocolStatus } from '../proposal/protocol-status.view.ts';
 import { membersOnly, proposalFor } from '../proposal/queries.ts';
 import { recountRejections } from '../voting/recount.ts';
@@ -16,26 +16,52 @@ import { delegationsView, STEP_TOLD } from './delegation.view.ts';
 import type { FrozenDelegation } from '../voting/certificate.ts';
 
 class DelegateFilter extends Paging {
-  /** `all`, `topic.<code>` or `proposal.<ProposalId>`. */
+  @Doc('Only delegates for this scope: `all`, `topic.<code>` or `proposal.<id>`.')
   @Optional()
   @IsScope()
   readonly scope?: string;
 }
 
 const person = { type: 'string', format: 'uuid' };
-const scope = { type: 'string', description: '`all`, `topic.<code>` or `proposal.<ProposalId>`.' };
+const scope = { type: 'string', description: 'What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.' };
 const DELEGATION = objectOf<DelegationShown>({
-  person, to: person, scope, named: { type: 'boolean', description: 'Whether others may know whose it is.' }, givenAt: { type: 'string', format: 'date-time' },
+  person: { ...person, description: 'Id of the member who delegated their vote.' },
+  to: { ...person, description: 'The delegate’s id.' },
+  scope,
+  named: { type: 'boolean', description: 'Whether others, including the delegate, may see who gave the delegation.' },
+  givenAt: { type: 'string', format: 'date-time', description: 'When the delegation was given.' },
 });
-const DELEGATE = objectOf<DelegateShown>({ person, scope, direct: { type: 'integer', minimum: STEP_TOLD, multipleOf: STEP_TOLD, description: 'So many delegated to it directly, or up to four more.' } });
+const DELEGATE = objectOf<DelegateShown>({
+  person: { ...person, description: 'The delegate’s id.' },
+  scope,
+  direct: {
+    type: 'integer',
+    minimum: STEP_TOLD,
+    multipleOf: STEP_TOLD,
+    description: 'How many members delegated directly to this person, rounded down to a multiple of five.',
+  },
+});
 const CHAIN = objectOf<OwnChain>({
-  standing: { type: 'string', enum: ['off', 'own-ballot', 'on-paper', 'no-delegation', 'carried', 'over-cap', 'off-roll', 'round', 'further'] },
-  chain: { type: 'array', items: { type: ['string', 'null'] }, description: 'Delegates one after the other; null where the one before does not allow the next to be known.' },
-  choice: { type: ['string', 'null'], description: 'What the vote was used for; null where it was not, or that is not for everybody to read.' },
+  standing: {
+    type: 'string',
+    enum: ['off', 'own-ballot', 'on-paper', 'no-delegation', 'carried', 'over-cap', 'off-roll', 'round', 'further'],
+    description: 'What happens to your vote. `off`: delegation does not apply. `own-ballot`: you voted yourself. '
+      + '`on-paper`: the delegate voted on paper and carries no votes. '
+      + '`over-cap`: the delegate has more votes than allowed, so not all count. The other values say how the chain ends.',
+  },
+  chain: {
+    type: 'array',
+    items: { type: ['string', 'null'] },
+    description: 'The delegates’ ids in order, with null where a delegation is private.',
+  },
+  choice: { type: ['string', 'null'], description: 'How your vote was cast; null if it was not used or the choice is not public.' },
 });
 const LOAD = objectOf<Load, 'beyond'>(
-  { person, carried: { type: 'integer', minimum: 1, description: 'Votes carried beside the own one.' } },
-  { beyond: { type: 'integer', minimum: 1, description: 'Votes given to it beyond the cap, which count for nothing.' } },
+  {
+    person: { ...person, description: 'The delegate’s id.' },
+    carried: { type: 'integer', minimum: 1, description: 'How many votes the delegate carried besides their own.' },
+  },
+  { beyond: { type: 'integer', minimum: 1, description: 'How many delegated votes exceeded the cap and did not count.' } },
 );
 
 @Controller('delegations')
@@ -47,7 +73,11 @@ export class DelegationController {
 
   @Put(':scope')
   @ForLinkedPersons()
-  @Describes('Delegate one’s vote', 'In everything, on a topic, or on one proposal: the most specific one decides, and an own ballot overrides it. Replaces the one of the same scope.')
+  @Describes(
+    'Delegate your vote',
+    'Delegate for everything, a topic or one proposal. The most specific delegation applies, and your own ballot overrides it. '
+      + 'Replaces any delegation with the same scope.',
+  )
   @Rejects('DelegationOff', 'MembersOnly', 'OwnDelegate', 'DelegateNoMember', 'NoSuchTopic', 'NoSuchProposal', 'SameDelegation')
   give(@Command(GiveDelegation) command: GiveDelegation, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -63,7 +93,7 @@ export class DelegationController {
 
   @Get()
   @ForLinkedPersons()
-  @Describes('One’s own delegations')
+  @Describes('Your delegations')
   @Answers(DELEGATION, 'page')
   async own(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(delegationsView, at);
@@ -72,7 +102,7 @@ export class DelegationController {
 
   @Get('named')
   @ForLinkedPersons()
-  @Describes('Delegations whose owners allow it to be known', 'For members: the edges of the graph.')
+  @Describes('Delegations that members have chosen to disclose', 'For members.')
   @Answers(DELEGATION, 'page')
   @Rejects('MembersOnly')
   async named(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
@@ -92,7 +122,11 @@ export class DelegateController {
 
   @Get()
   @Public()
-  @Describes('Delegates, and how many delegated to each directly', 'From five on, in steps of five, and as of the beginning of the week, Monday in UTC: else the numbers would tell who has just delegated, or had.')
+  @Describes(
+    'Delegates, and how many delegated to each directly',
+    'To protect individual members, counts are rounded down to multiples of five and date from the start of the week (Monday, UTC). '
+      + 'Delegates with fewer than five are left out.',
+  )
   @Answers(DELEGATE, 'page')
   async list(@Reading() at: Reading, @Listing(DelegateFilter) filter: DelegateFilter) {
     const asked = await this.views.read(delegationsView, at);
@@ -112,7 +146,10 @@ export class CarriedController {
 
   @Get('delegation')
   @ForLinkedPersons()
-  @Describes('How one’s own vote on a proposal is carried', 'By whom, one after the other, whether it arrives, and what it was used for. After the close: as of the closing time.')
+  @Describes(
+    'What happens to your delegated vote on a proposal',
+    'Shows the chain of delegates and how the vote was cast. After the vote closes, it shows the chain at closing time.',
+  )
   @Answers(CHAIN)
   @Rejects('TooMuchContention', 'ShuttingDown')
   async chain(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
@@ -132,7 +169,10 @@ export class CarriedController {
 
   @Get('delegates')
   @Public()
-  @Describes('What each delegate carried in a vote', 'Counted from the log, most first, once it is certified: while it is on, each ballot that is cast would tell who had carried its voter’s vote.')
+  @Describes(
+    'How many votes each delegate carried',
+    'Highest first. Available once the vote is certified, because live figures would reveal who delegated to whom.',
+  )
   @Answers(LOAD, 'page')
   @Rejects('NotCertified', 'TooMuchContention', 'ShuttingDown')
   async delegates(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {

@@ -7,8 +7,10 @@ import { membersOnly } from '../proposal/queries.ts';
 import { sponsorsView } from './sponsors.view.ts';
 
 const sponsorRow = rowOf(sponsorsView.tables.sponsor, {
-  key: { description: '`<ProposalId>/<PersonId>`.' },
-  textRevision: { minimum: 1, description: 'Number of the text that is supported: for another one it does not count.' },
+  key: '`<ProposalId>/<PersonId>`.',
+  textRevision: { minimum: 1, description: 'The revision sponsored. The sponsorship does not carry over to later revisions.' },
+  sponsor: 'The sponsor’s id.',
+  sponsoredAt: 'When they sponsored the proposal.',
 });
 
 @Controller('proposals/:proposal')
@@ -20,7 +22,7 @@ export class AdmissionController {
 
   @Post('inadmissibility')
   @ForLinkedPersons()
-  @Describes('Find a submitted proposal inadmissible', 'By a steward who is not its proposer, with a reason. As many sponsors as the charter asks for overturn it.')
+  @Describes('Rule a submitted proposal inadmissible', 'For stewards other than the proposer. Enough sponsors can overturn the ruling.')
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'OwnProposal', 'OwnCase', 'TextChanged')
   find(@Command(FindInadmissible) command: FindInadmissible, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -28,7 +30,10 @@ export class AdmissionController {
 
   @Put('sponsorship')
   @ForLinkedPersons()
-  @Describes('Sponsor a proposal that waits to be admitted', 'By members other than its proposer: as many as the charter says admit it. For the text as it is: another one asks anew.')
+  @Describes(
+    'Sponsor a proposal awaiting admission',
+    'For members other than the proposer. The charter says how many sponsors admit it. A revised text must be sponsored again.',
+  )
   @Rejects('NoSuchProposal', 'MembersOnly', 'OwnProposal', 'WrongPhase', 'CommunityNotInForce', 'TextChanged', 'SponsoredAlready')
   sponsor(@Command(SponsorProposal) command: SponsorProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -36,7 +41,7 @@ export class AdmissionController {
 
   @Delete('sponsorship')
   @ForLinkedPersons()
-  @Describes('Withdraw one’s sponsorship', 'Until the proposal is admitted.')
+  @Describes('Withdraw your sponsorship', 'Possible until the proposal is admitted.')
   @Rejects('NoSuchProposal', 'MembersOnly', 'OwnProposal', 'WrongPhase', 'NoSponsorship')
   withdraw(@Command(WithdrawSponsorship) command: WithdrawSponsorship, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -44,7 +49,11 @@ export class AdmissionController {
 
   @Post('takeover')
   @ForLinkedPersons()
-  @Describes('Take over a proposal whose proposer is gone', 'By members, while it is deliberated on or needs a new text: for a week by those who sponsored it, then by whoever is first. From then on it is as if they had proposed it.')
+  @Describes(
+    'Take over a proposal whose proposer has left',
+    'Makes you the proposer. Possible while it is in deliberation or needs a rebase: for its sponsors in the first '
+      + 'week, then for any member.',
+  )
   @Rejects('NoSuchProposal', 'MembersOnly', 'WrongPhase', 'ProposerIsMember', 'OwnCase', 'SponsorsFirst')
   takeOver(@Command(TakeOverProposal) command: TakeOverProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -52,7 +61,7 @@ export class AdmissionController {
 
   @Get('sponsors')
   @ForLinkedPersons()
-  @Describes('Who sponsors the proposal, and which of its texts', 'For members.')
+  @Describes('A proposal’s sponsors', 'For members.')
   @Answers(sponsorRow, 'page')
   @Rejects('MembersOnly')
   async sponsors(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {

@@ -1,8 +1,7 @@
 // Commands on amendments. Why one is rejected is personal: sealed before it is decided on.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
-import { JSONSchema } from 'class-validator-jsonschema';
 import { Personal } from '../../runtime/index.ts';
-import { IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '../../validation/index.ts';
 import { StatedText } from '../proposal/proposal.commands.ts';
 
 /** The text as it would be. */
@@ -10,10 +9,10 @@ export class ProposeAmendment extends StatedText {
   @IsUUID()
   readonly proposal!: string;
 
+  @Doc('The proposal’s `textRevision` that you are amending. If the text has changed since, you get `AmendmentOutdated`.')
   @IsInt()
   @Min(1)
   @Max(1_000_000_000)
-  @JSONSchema({ description: 'Number of the text that it was written against: `textRevision` of `GET /proposals/{proposal}`. When there is another text by now, it is refused (`AmendmentOutdated`).' })
   readonly against!: number;
 }
 
@@ -30,7 +29,7 @@ export class WithdrawAmendment extends OnAmendment {}
 export class AcceptAmendment extends OnAmendment {}
 
 export class RejectAmendment extends OnAmendment {
-  /** In the proposer's words. */
+  @Doc('Why you reject the amendment. Stored encrypted.')
   @Personal()
   @IsText(5_000)
   readonly reason!: string;

@@ -12,13 +12,21 @@ import { differenceAnswer, measure, requires } from './texts.controller.ts';
 import { textsView } from './texts.view.ts';
 
 const AMENDMENT = {
-  key: { format: 'uuid', description: 'AmendmentId.' },
-  against: { minimum: 1, description: 'Number of the text that it is against.' },
-  measure,
+  key: { format: 'uuid', description: 'The amendment’s id.' },
+  against: { minimum: 1, description: 'The revision it amends.' },
+  measure: { ...measure, description: 'What happens if the proposal passes.' },
   requires,
-  state: { enum: AMENDMENT_STATES, description: '`lapsed`: the text has become another one, or the proposal has left deliberation.' },
-  reason: { description: 'Why it was rejected, in the clear; null where it was not, or the key was destroyed.' },
-  into: { minimum: 1, description: 'Number of the text that it became.' },
+  state: {
+    enum: AMENDMENT_STATES,
+    description: 'The amendment’s status. It lapses if the text changes or the proposal leaves deliberation.',
+  },
+  reason: 'Why it was rejected; null if it was not, or the text was erased.',
+  into: { minimum: 1, description: 'The revision it became, if it was accepted.' },
+  author: 'The author’s id.',
+  title: 'The proposal’s title as amended.',
+  privacy: 'The ballot privacy requested; null for the default.',
+  proposedAt: 'When the amendment was proposed.',
+  settledAt: 'When it was accepted, rejected or withdrawn.',
 };
 const amendmentRow = rowOf(amendmentsView.tables.amendment, AMENDMENT);
 const amendmentPage = rowOf(amendmentsView.tables.amendment, AMENDMENT, differenceAnswer);
@@ -33,7 +41,10 @@ export class AmendmentController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Propose an amendment', 'By members other than the proposer, of a proposal in deliberation: the text as it would be, about the same matter, against the text as it is.')
+  @Describes(
+    'Propose an amendment',
+    'For members other than the proposer, during deliberation. Send the whole text as it should read. Its subject must stay the same.',
+  )
   @Rejects(
     'NoSuchProposal', 'MembersOnly', 'OwnProposal', 'WrongPhase', 'AmendmentOutdated', 'CommunityNotInForce', 'NeedsRebase', 'AnotherMatter', 'TextUnchanged', 'TooManyAmendments', ...TEXT_FAULTS,
   )
@@ -43,7 +54,7 @@ export class AmendmentController {
 
   @Delete(':amendment')
   @ForLinkedPersons()
-  @Describes('Withdraw one’s amendment', 'While it is open.')
+  @Describes('Withdraw your amendment', 'Possible while it is open.')
   @Rejects('NoSuchProposal', 'NoSuchAmendment', 'AmendmentSettled', 'WrongPhase', 'AmendmentOutdated', 'NotTheAmender')
   withdraw(@Command(WithdrawAmendment) command: WithdrawAmendment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -51,7 +62,10 @@ export class AmendmentController {
 
   @Post(':amendment/acceptance')
   @ForLinkedPersons()
-  @Describes('Accept an amendment of one’s proposal', 'It becomes the next revision of the text, with its author’s name on it. Other amendments of the old text lapse.')
+  @Describes(
+    'Accept an amendment to your proposal',
+    'It becomes the next revision, credited to its author. Other amendments to the old text lapse.',
+  )
   @Rejects(
     'NoSuchProposal', 'NoSuchAmendment', 'AmendmentSettled', 'WrongPhase', 'AmendmentOutdated', 'NotTheProposer', 'MembersOnly', 'CommunityNotInForce', 'NeedsRebase', 'AnotherMatter',
     'TextUnchanged', ...TEXT_FAULTS,
@@ -62,7 +76,7 @@ export class AmendmentController {
 
   @Post(':amendment/rejection')
   @ForLinkedPersons()
-  @Describes('Reject an amendment of one’s proposal', 'With a reason, which is kept encrypted.')
+  @Describes('Reject an amendment to your proposal', 'You must give a reason.')
   @Rejects('NoSuchProposal', 'NoSuchAmendment', 'AmendmentSettled', 'WrongPhase', 'AmendmentOutdated', 'NotTheProposer')
   reject(@Command(RejectAmendment) command: RejectAmendment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -70,7 +84,7 @@ export class AmendmentController {
 
   @Get()
   @Public()
-  @Describes('Amendments of the proposal, in the order in which they were proposed')
+  @Describes('Amendments to a proposal, oldest first')
   @Answers(amendmentRow, 'page')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(amendmentsView, at);
@@ -80,7 +94,7 @@ export class AmendmentController {
 
   @Get(':amendment')
   @Public()
-  @Describes('One amendment, and what it would change in the text that it is against')
+  @Describes('One amendment, and what it would change')
   @Answers(amendmentPage)
   async one(@PathId('proposal') proposal: string, @PathId('amendment') amendment: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(amendmentsView, at);

@@ -1,7 +1,7 @@
 // Commands on comments. What people say is personal: sealed before it is decided on. What stewards give as reasons they say in office.
 import { IsBoolean, IsUUID } from 'class-validator';
 import { Personal } from '../../runtime/index.ts';
-import { IsText, Optional } from '../../validation/index.ts';
+import { Doc, IsText, Optional } from '../../validation/index.ts';
 
 const MOST = 5_000;
 
@@ -9,11 +9,12 @@ export class MakeComment {
   @IsUUID()
   readonly proposal!: string;
 
+  @Doc('Your comment.')
   @Personal()
   @IsText(MOST)
   readonly text!: string;
 
-  /** The comment on the same proposal that this one answers. */
+  @Doc('Id of the comment this one replies to, if any.')
   @Optional()
   @IsUUID()
   readonly replyTo?: string;
@@ -28,6 +29,7 @@ class OnComment {
 }
 
 export class EditComment extends OnComment {
+  @Doc('The comment’s new text.')
   @Personal()
   @IsText(MOST)
   readonly text!: string;
@@ -36,24 +38,24 @@ export class EditComment extends OnComment {
 export class WithdrawComment extends OnComment {}
 
 export class HideComment extends OnComment {
-  /** Why, in words that stay on record. */
+  @Doc('Why you are hiding the comment. This stays on record.')
   @IsText(2_000)
   readonly reason!: string;
 }
 
 export class AppealHiding extends OnComment {
-  /** Why it should be shown, for stewards. */
+  @Doc('Why the comment should be restored. Shown to stewards.')
   @Personal()
   @IsText(MOST)
   readonly statement!: string;
 }
 
 export class DecideAppeal extends OnComment {
-  /** Whether it is shown again; false: it stays hidden. */
+  @Doc('Whether to show the comment again.')
   @IsBoolean()
   readonly restore!: boolean;
 
-  /** Why, in words that stay on record. */
+  @Doc('The reason for your decision. This stays on record.')
   @IsText(2_000)
   readonly reason!: string;
 }

@@ -10,20 +10,36 @@ import { authorsInConfidence, commentOn, commentsOn, type CommentPage } from './
 import { commentsView } from './comments.view.ts';
 
 const { tables: shapes } = commentsView;
-const TEXT = { type: ['string', 'null'], description: 'In the clear; null where it may not be read, or its key was destroyed.' };
+const TEXT = { type: ['string', 'null'], description: 'The comment’s text; null if you may not read it or it was erased.' };
 const COMMENT = {
-  key: { format: 'uuid', description: 'CommentId.' },
-  replyTo: { description: 'The comment that it answers.' },
+  key: { format: 'uuid', description: 'The comment’s id.' },
+  replyTo: 'Id of the comment this one replies to, if any.',
   shown: { enum: ['community', 'public'], description: 'Who may read it.' },
-  state: { enum: COMMENT_STATES, description: '`restored`: shown again on appeal; `upheld`: hidden for good.' },
-  texts: { minimum: 1, description: 'How many texts it has had.' },
-  reason: { description: 'Why it was hidden.' },
+  state: {
+    enum: COMMENT_STATES,
+    description: 'The comment’s status. After an appeal it is `restored` (shown again) or `upheld` (hidden for good).',
+  },
+  texts: { minimum: 1, description: 'How many versions it has had.' },
+  reason: 'Why it was hidden.',
+  author: 'The author’s id.',
+  madeAt: 'When the comment was posted.',
+  editedAt: 'When it was last edited, if ever.',
+  hiddenBy: 'Id of the steward who hid it, if any.',
+  hiddenAt: 'When it was hidden, if it was.',
+  decidedBy: 'Id of the steward who decided the appeal, if any.',
+  decidedAt: 'When the appeal was decided, if it was.',
+  decisionReason: 'The reason for the decision on the appeal, if any.',
 };
-const OPENED = { text: TEXT, appeal: { ...TEXT, description: 'What its author says against the hiding: for stewards and the author.' } };
+const OPENED = { text: TEXT, appeal: { ...TEXT, description: 'The author’s appeal against hiding it. Shown to stewards and the author.' } };
 const commentRow = rowOf(shapes.comment, COMMENT, OPENED);
-const textRow = rowOf(shapes.commentText, { key: { description: '`<CommentId>.<n>`.' } }, { text: TEXT });
-const history = objectOf<CommentPage['history'], 'next'>({ rows: { type: 'array', items: textRow } }, { next: { type: 'string' } });
-const commentPage = rowOf(shapes.comment, COMMENT, { ...OPENED, history: { ...history, description: 'Every text that it has had, in order.' } });
+const textRow = rowOf(shapes.commentText, { key: '`<CommentId>.<n>`.', writtenAt: 'When this version was written.' }, { text: TEXT });
+const history = objectOf<CommentPage['history'], 'next'>({
+  rows: { type: 'array', items: textRow, description: 'The entries on this page.' },
+}, { next: { type: 'string' } });
+const commentPage = rowOf(shapes.comment, COMMENT, {
+  ...OPENED,
+  history: { ...history, description: 'A page of its versions, oldest first.' },
+});
 
 @Controller('proposals/:proposal/comments')
 export class CommentController {
@@ -36,7 +52,10 @@ export class CommentController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Comment on a proposal, or answer a comment', 'By members. It can be read by whom the proposal can be read when it is made. The text is kept encrypted.')
+  @Describes(
+    'Comment on a proposal, or reply to a comment',
+    'Members only. The comment has the same audience as the proposal at the time of posting. It is stored encrypted.',
+  )
   @Rejects('NoSuchProposal', 'MembersOnly', 'NoSuchComment', 'TooManyComments')
   make(@Command(MakeComment) command: MakeComment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -44,7 +63,7 @@ export class CommentController {
 
   @Put(':comment')
   @ForLinkedPersons()
-  @Describes('Edit one’s comment', 'What it said before stays readable.')
+  @Describes('Edit your comment', 'Earlier versions stay readable.')
   @Rejects('NoSuchComment', 'NotTheAuthor', 'MembersOnly', 'CommentIsWithdrawn', 'CommentIsHidden')
   edit(@Command(EditComment) command: EditComment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -52,7 +71,7 @@ export class CommentController {
 
   @Delete(':comment')
   @ForLinkedPersons()
-  @Describes('Withdraw one’s comment', 'That there was one stays on record; its texts are shown no more, of the past neither.')
+  @Describes('Withdraw your comment', 'The record shows that there was a comment, but none of its versions, even with `asOf`.')
   @Rejects('NoSuchComment', 'NotTheAuthor', 'CommentIsWithdrawn')
   withdraw(@Command(WithdrawComment) command: WithdrawComment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -60,7 +79,10 @@ export class CommentController {
 
   @Post(':comment/hiding')
   @ForLinkedPersons()
-  @Describes('Hide a comment', 'By a steward who neither wrote it nor proposed what it is about, with a reason. Its texts are then for the author, stewards and auditors only.')
+  @Describes(
+    'Hide a comment',
+    'For stewards who wrote neither the comment nor the proposal. Only the author, stewards and auditors can then read it.',
+  )
   @Rejects('NoSuchComment', 'StewardRequired', 'NotImpartial', 'CommentIsWithdrawn', 'CommentIsHidden', 'RestoredOnAppeal')
   hide(@Command(HideComment) command: HideComment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -68,7 +90,7 @@ export class CommentController {
 
   @Post(':comment/appeal')
   @ForLinkedPersons()
-  @Describes('Appeal the hiding of one’s comment', 'Once; another steward decides.')
+  @Describes('Appeal against the hiding of your comment', 'You can appeal once. A different steward decides.')
   @Rejects('NoSuchComment', 'NotTheAuthor', 'CommentIsWithdrawn', 'CommentNotHidden', 'AppealedAlready')
   appeal(@Command(AppealHiding) command: AppealHiding, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -76,7 +98,7 @@ export class CommentController {
 
   @Post(':comment/appeal-decision')
   @ForLinkedPersons()
-  @Describes('Decide an appeal', 'By a steward who neither hid the comment nor has another part in it.')
+  @Describes('Decide an appeal', 'For stewards who did not hide the comment and are not otherwise involved.')
   @Rejects('NoSuchComment', 'StewardRequired', 'NotImpartial', 'CommentIsWithdrawn', 'NoAppeal')
   decide(@Command(DecideAppeal) command: DecideAppeal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -84,7 +106,7 @@ export class CommentController {
 
   @Get()
   @Public()
-  @Describes('Comments on the proposal, in the order in which they were made', 'That one was hidden, by whom and why, everybody sees who could read it.')
+  @Describes('Comments on a proposal, oldest first', 'Anyone who could read a hidden comment sees who hid it and why.')
   @Answers(commentRow, 'page')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, read } = await this.read(at, viewer);
@@ -95,7 +117,7 @@ export class CommentController {
 
   @Get(':comment')
   @Public()
-  @Describes('One comment, with a page of the texts that it has had')
+  @Describes('One comment, with its earlier versions')
   @Answers(commentPage)
   async one(@PathId('proposal') proposal: string, @PathId('comment') comment: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, read } = await this.read(at, viewer);

@@ -13,17 +13,18 @@ import { ChooseOne, ReviseProposal } from '../proposal/proposal.commands.ts';
 import type { TextDiff } from './text-diff.ts';
 import { protocolDiff, protocolHistory, revisionDiff, revisionFor, revisionsFor } from './texts.queries.ts';
 import { ENDINGS, textsView } from './texts.view.ts';
+import { Doc } from '../../validation/index.ts';
 
 /** Two revisions of a text. */
 class Compared {
-  /** Number of the revision to begin with. */
+  @Doc('The revision to compare from.')
   @Type(() => Number)
   @IsInt()
   @Min(1)
   @Max(1_000_000_000)
   readonly from!: number;
 
-  /** Number of the revision to end at. */
+  @Doc('The revision to compare to.')
   @Type(() => Number)
   @IsInt()
   @Min(1)
@@ -32,41 +33,72 @@ class Compared {
 }
 
 const number = { type: 'integer', minimum: 1 };
-const lines = { type: 'integer', minimum: 0, description: 'Lines.' };
-export const requires = { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Proposals without which it is not enacted.' };
+const lines = { type: 'integer', minimum: 0 };
+export const requires = {
+  type: 'array',
+  items: { type: 'string', format: 'uuid' },
+  description: 'Ids of the proposals that must be enacted first.',
+};
 export const measure = { oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne] };
 export const differenceAnswer = {
-  added: lines,
-  removed: lines,
-  diff: { type: 'string', description: 'In the unified format: title, topic, requirements, privacy, prose, and what the machine does as canonical JSON, a value a line. Empty where nothing differs.' },
-};
-const diffAnswer = objectOf<TextDiff>({ from: number, to: number, ...differenceAnswer });
-const revisionRow = rowOf(textsView.tables.revision, {
-  key: { description: '`<ProposalId>.<revision>`.' },
-  proposal: { format: 'uuid' },
-  revision: number,
-  shown: { enum: ['community', 'public'], description: 'Who may read it.' },
-  measure,
-  requires,
-  textHash: { pattern: '^[0-9a-f]{64}$', description: 'SHA-256 over title, prose and measure (RFC 8785): what a freeze of this revision states.' },
-  amendment: {
-    ...objectOf<{ readonly amendment: string; readonly author: string }>({ amendment: { type: 'string', format: 'uuid' }, author: { type: 'string' } }),
-    description: 'The amendment that it is, and whose; null where it is none.',
+  added: { ...lines, description: 'The number of lines added.' },
+  removed: { ...lines, description: 'The number of lines removed.' },
+  diff: {
+    type: 'string',
+    description: 'A unified diff of the title, topic, requirements, privacy, prose and measure (as JSON). Empty if nothing differs.',
   },
-  frozenAt: { description: 'When a freeze fixed this revision last; null where none did.' },
+};
+const diffAnswer = objectOf<TextDiff>({
+  from: { ...number, description: 'The revision to compare from.' },
+  to: { ...number, description: 'The revision to compare to.' },
+  ...differenceAnswer,
+});
+const revisionRow = rowOf(textsView.tables.revision, {
+  key: '`<ProposalId>.<revision>`.',
+  proposal: { format: 'uuid' },
+  revision: { ...number, description: 'The revision’s number, counting from 1.' },
+  shown: { enum: ['community', 'public'], description: 'Who may read it.' },
+  measure: { ...measure, description: 'What happens if the proposal passes.' },
+  requires,
+  textHash: {
+    pattern: '^[0-9a-f]{64}$',
+    description: 'SHA-256 of the title, prose and measure (RFC 8785), as recorded when this revision is frozen.',
+  },
+  amendment: {
+    ...objectOf<{ readonly amendment: string; readonly author: string }>({
+      amendment: { type: 'string', format: 'uuid' },
+      author: { type: 'string', description: 'The author’s id.' },
+    }),
+    description: 'The amendment this revision came from, if any.',
+  },
+  frozenAt: 'When this revision was last frozen, if ever.',
+  title: 'The proposal’s title.',
+  privacy: 'The ballot privacy requested; null for the default.',
+  writtenAgainst: 'The charter revision the text was based on.',
+  writtenAt: 'When this version was written.',
 });
 const protocolTextRow = rowOf(textsView.tables.protocolText, {
-  key: { description: '`<code>.<revision>`.' },
-  revision: number,
-  clauses: { type: 'array', items: { oneOf: Object.values(CLAUSES) } },
+  key: '`<code>.<revision>`.',
+  revision: { ...number, description: 'The revision’s number, counting from 1.' },
+  clauses: { type: 'array', items: { oneOf: Object.values(CLAUSES) }, description: 'The clauses that the service enforces.' },
   origin: {
-    ...objectOf<ProtocolOrigin>({ community: { type: 'string' }, protocol: { type: 'string' }, textHash: { type: 'string', pattern: '^[0-9a-f]{64}$' } }),
-    description: 'Where the text comes from, by its proposer’s word; null where no other community is named.',
+    ...objectOf<ProtocolOrigin>({
+      community: { type: 'string', description: 'The name or web address of the original community.' },
+      protocol: { type: 'string', description: 'The protocol’s code in that community.' },
+      textHash: { type: 'string', pattern: '^[0-9a-f]{64}$', description: 'The SHA-256 hash recorded when that community froze the text.' },
+    }),
+    description: 'The community the text came from, according to its proposer; null if none was named.',
   },
-  from: { ...number, description: 'Position from which it bound.' },
-  endedFrom: { minimum: 1, description: 'Position from which on it did not; null while it is in force.' },
-  ending: { enum: ENDINGS },
-  endedBy: { description: 'ProposalId of the vote that replaced or repealed it.' },
+  from: { ...number, description: 'The log position at which it came into force.' },
+  endedFrom: { minimum: 1, description: 'The log position at which it ceased to apply; null while it is in force.' },
+  ending: { enum: ENDINGS, description: 'How the text ceased to apply; null while it is in force.' },
+  endedBy: 'Id of the proposal that replaced or repealed it, if any.',
+  title: 'The protocol’s title.',
+  until: 'The protocol’s expiry date, if it has one.',
+  proposal: 'Id of the proposal that enacted this text.',
+  charterRevision: 'The charter revision that brought the text into force.',
+  enactedAt: 'When this text came into force.',
+  endedAt: 'When the text ceased to apply; null while it is in force.',
 });
 
 @Controller('proposals/:proposal')
@@ -78,7 +110,10 @@ export class RevisionController {
 
   @Post('revisions')
   @ForLinkedPersons()
-  @Describes('Revise one’s text', 'As a draft, submitted or in deliberation. Once it was admitted, the matter stays: the kind of measure, and the protocol.')
+  @Describes(
+    'Revise your proposal',
+    'Possible while it is a draft, submitted or in deliberation. After admission, the kind of measure and the protocol cannot change.',
+  )
   @Rejects('NoSuchProposal', 'NotTheProposer', 'MembersOnly', 'CommunityNotInForce', 'WrongPhase', 'CharterRevisionRequired', 'NoSuchCharterRevision', 'NeedsRebase', 'AnotherMatter', 'TextUnchanged', ...TEXT_FAULTS)
   revise(@Command(ReviseProposal) command: ReviseProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -86,7 +121,7 @@ export class RevisionController {
 
   @Get('revisions')
   @Public()
-  @Describes('Every text that the proposal has had', 'In order. Who is no member sees those that came before the public.')
+  @Describes('A proposal’s revisions', 'Oldest first. Non-members see only the public ones.')
   @Answers(revisionRow, 'page')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(textsView, at);
@@ -95,16 +130,21 @@ export class RevisionController {
 
   @Get('revisions/:revision')
   @Public()
-  @Describes('One text of the proposal, by its number')
+  @Describes('One revision of a proposal')
   @Answers(revisionRow)
-  async one(@PathId('proposal') proposal: string, @PathId('revision') revision: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+  async one(
+    @PathId('proposal') proposal: string,
+    @PathId('revision', 'The revision’s number, counting from 1.') revision: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+  ) {
     const { position, tables } = await this.views.read(textsView, at);
     return answer(position, revisionFor(tables, viewer, proposal, Number(revision)) ?? notFound('text revision', revision));
   }
 
   @Get('diff')
   @Public()
-  @Describes('How two texts of the proposal differ')
+  @Describes('Compare two revisions of a proposal')
   @Answers(diffAnswer)
   async diff(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Compared) { from, to }: Compared, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(textsView, at);
@@ -119,7 +159,7 @@ export class ProtocolHistoryController {
 
   @Get('history')
   @Public()
-  @Describes('Every text that was ever in force under the code', 'In order: since when, until when, and by which votes.')
+  @Describes('Every version of a protocol', 'Oldest first, with the dates and votes that began and ended each.')
   @Answers(protocolTextRow, 'page')
   async history(@PathId('protocol') protocol: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(textsView, at);
@@ -128,7 +168,7 @@ export class ProtocolHistoryController {
 
   @Get('diff')
   @Public()
-  @Describes('How two texts that were in force under the code differ', 'By their numbers in the history.')
+  @Describes('Compare two versions of a protocol', 'Use the revision numbers from its history.')
   @Answers(diffAnswer)
   async diff(@PathId('protocol') protocol: string, @Reading() at: Reading, @Listing(Compared) { from, to }: Compared) {
     const { position, tables } = await this.views.read(textsView, at);

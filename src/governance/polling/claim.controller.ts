@@ -15,9 +15,19 @@ import { CLAIM_STATES, pollingView, type ClaimRow, type FindingShown } from './p
 const person = { type: 'string', format: 'uuid' };
 const claimRow = rowOf(pollingView.tables.claim, {
   voter: { format: 'uuid' },
-  state: { enum: CLAIM_STATES },
-  grounds: { type: ['string', 'null'], description: 'In the clear; null where their key was destroyed.' },
-  findings: { type: 'array', items: objectOf<FindingShown>({ steward: person, finding: { type: 'string', enum: CLAIM_FINDINGS }, reason: { type: ['string', 'null'], description: 'As the grounds.' } }) },
+  state: { enum: CLAIM_STATES, description: 'The status of the claim.' },
+  grounds: { type: ['string', 'null'], description: 'Why the person claims a place on the roll; null if the text was erased.' },
+  findings: {
+    type: 'array',
+    items: objectOf<FindingShown>({
+      steward: { ...person, description: 'The steward’s id.' },
+      finding: { type: 'string', enum: CLAIM_FINDINGS, description: 'The steward’s finding.' },
+      reason: { type: ['string', 'null'], description: 'The steward’s reason; null if it was erased.' },
+    }),
+    description: 'The stewards’ findings so far.',
+  },
+  castAt: 'When the ballot was cast.',
+  key: '`<vote>/<voter>`.',
 });
 
 @Controller('proposals/:proposal')
@@ -31,7 +41,11 @@ export class ClaimController {
 
   @Put('provisional-ballot')
   @ForLinkedPersons()
-  @Describes('Cast a provisional ballot', 'By who is not on the roll and should be. It is kept apart, and counts if two stewards uphold the claim by the end of the canvass. Replaces an earlier one until the polls close.')
+  @Describes(
+    'Cast a provisional ballot',
+    'For people who should be on the roll but are not. It counts if two stewards uphold the claim before the canvass ends. '
+      + 'You can replace it until the polls close.',
+  )
   @Rejects('NoSuchProposal', 'VotingNotOpen', 'VotesInOwnName', 'NoProvisionalBallots', 'OnRollAlready', 'HasVotedOnPaper', 'ClaimIsSettled', 'InvalidChoice')
   cast(@Command(CastProvisionalBallot) command: CastProvisionalBallot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -39,7 +53,7 @@ export class ClaimController {
 
   @Get('provisional-ballot')
   @ForLinkedPersons()
-  @Describes('What has become of one’s own provisional ballot')
+  @Describes('The status of your provisional ballot')
   @Answers(claimRow)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, vote, voted, tables } = await this.claims(proposal, at, viewer);
@@ -49,7 +63,10 @@ export class ClaimController {
 
   @Get('claims')
   @ForLinkedPersons()
-  @Describes('Who claims a place on the roll of the last vote', 'For stewards. What the ballots say nobody can read before the claim is upheld.')
+  @Describes(
+    'Claims to a place on the roll of the latest vote',
+    'For stewards. No one can read a provisional ballot until its claim is upheld.',
+  )
   @Answers(claimRow, 'page')
   @Rejects('StewardRequired')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
@@ -62,7 +79,10 @@ export class ClaimController {
 
   @Post('claims/:voter/findings')
   @ForLinkedPersons()
-  @Describes('Find on a claim', 'By a steward, until the canvass ends. It is decided when two find the same; what is not decided by then does not count.')
+  @Describes(
+    'Rule on a claim',
+    'For stewards, until the canvass ends. Two matching findings decide it. If it is still undecided then, the ballot does not count.',
+  )
   @Rejects('NoSuchProposal', 'StewardRequired', 'OwnCase', 'CanvassOver', 'NoSuchClaim', 'ClaimIsSettled')
   find(@Command(FindOnClaim) command: FindOnClaim, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -15,13 +15,22 @@ import { CLAIM_STATES, pollingView, type FindingShown, type ObjectionFound } fro
 
 const person = { type: 'string', format: 'uuid' };
 const objectionRow = rowOf(pollingView.tables.objection, {
-  key: { format: 'uuid', description: 'ObjectionId.' },
-  person: { format: 'uuid' },
-  by: { format: 'uuid' },
-  says: { enum: OBJECTIONS },
-  state: { enum: CLAIM_STATES },
-  grounds: { type: ['string', 'null'], description: 'In the clear; null where their key was destroyed.' },
-  findings: { type: 'array', items: objectOf<FindingShown>({ steward: person, finding: { type: 'string', enum: OBJECTION_FINDINGS }, reason: { type: ['string', 'null'], description: 'As the grounds.' } }) },
+  key: { format: 'uuid', description: 'The objection’s id.' },
+  person: { format: 'uuid', description: 'Id of the person the objection is about.' },
+  by: { format: 'uuid', description: 'Id of the person who objected.' },
+  says: { enum: OBJECTIONS, description: '`missing` if the person should be on the roll, `not-entitled` if they should not.' },
+  state: { enum: CLAIM_STATES, description: 'The status of the objection.' },
+  grounds: { type: ['string', 'null'], description: 'The grounds for the objection; null if they were erased.' },
+  findings: {
+    type: 'array',
+    items: objectOf<FindingShown>({
+      steward: { ...person, description: 'The steward’s id.' },
+      finding: { type: 'string', enum: OBJECTION_FINDINGS, description: 'The steward’s finding.' },
+      reason: { type: ['string', 'null'], description: 'The steward’s reason; null if it was erased.' },
+    }),
+    description: 'The stewards’ findings so far.',
+  },
+  madeAt: 'When the objection was made.',
 });
 
 interface Listed {
@@ -32,8 +41,11 @@ interface Listed {
 
 const LISTED = objectOf<Listed>({
   person,
-  name: { type: ['string', 'null'], description: 'null when it was erased.' },
-  onRoll: { type: 'boolean', description: 'Whether the person will be on the roll, if nothing is objected to that. Others are no members for long enough.' },
+  name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' },
+  onRoll: {
+    type: 'boolean',
+    description: 'Whether the person will be on the roll, barring objections. False if they have not been a member long enough.',
+  },
 });
 
 @Controller('proposals/:proposal')
@@ -46,7 +58,11 @@ export class ObjectionController {
 
   @Post('provisional-roll')
   @ForLinkedPersons()
-  @Describes('Lay the roll of a coming vote open', 'By a steward, or who else may freeze it, while the proposal is deliberated on, for as long as the charter’s objections. Whoever is admitted from then on is not on it.')
+  @Describes(
+    'Open the roll for inspection',
+    'Anyone who may freeze the proposal can do this during deliberation. The roll stays open for the charter’s objection period. '
+      + 'Members admitted later are not on it.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'NoObjections', 'RollLiesOpen')
   lay(@Command(LayOpenRoll) command: LayOpenRoll, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -54,7 +70,7 @@ export class ObjectionController {
 
   @Get('provisional-roll')
   @ForLinkedPersons()
-  @Describes('The roll as it lies open', 'For members: everybody, and who would have a vote.')
+  @Describes('The provisional roll', 'Shows members who would be entitled to vote, and who would not.')
   @Answers(LISTED, 'page')
   @Rejects('MembersOnly', 'RollNotLaidOpen')
   async roll(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {
@@ -72,7 +88,10 @@ export class ObjectionController {
 
   @Post('objections')
   @ForLinkedPersons()
-  @Describes('Object to the roll', 'By members: somebody is missing, or not entitled. About oneself by whoever is known here.')
+  @Describes(
+    'Object to the roll',
+    'Members can object that someone is missing or not entitled to vote. Non-members can object only about themselves.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'MembersOnly', 'RollNotLaidOpen', 'PersonNotLinked', 'ObjectedAlready', 'TooManyObjections')
   object(@Command(ObjectToRoll) command: ObjectToRoll, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -80,7 +99,10 @@ export class ObjectionController {
 
   @Post('objections/:objection/findings')
   @ForLinkedPersons()
-  @Describes('Find on an objection', 'By a steward who is no part of it. It is decided when two find the same; what is not decided in time changes nothing.')
+  @Describes(
+    'Rule on an objection',
+    'For stewards who are not involved. Two matching findings decide it. An objection that is not decided in time changes nothing.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'NoSuchObjection', 'OwnCase', 'ObjectionIsSettled')
   find(@Command(FindOnObjection) command: FindOnObjection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -88,7 +110,7 @@ export class ObjectionController {
 
   @Get('objections')
   @ForLinkedPersons()
-  @Describes('Objections to the roll, and what was found on them', 'For members.')
+  @Describes('Objections to the roll, with the findings on them', 'For members.')
   @Answers(objectionRow, 'page')
   @Rejects('MembersOnly')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {

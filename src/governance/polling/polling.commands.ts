@@ -1,22 +1,21 @@
 // Commands of those who hold a vote on paper.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsBoolean, IsInt, IsUUID, Matches, Max, MaxLength, Min } from 'class-validator';
-import { IsText, ListOf, Optional } from '../../validation/index.ts';
+import { Doc, IsText, ListOf, Optional } from '../../validation/index.ts';
 import { LONGEST_CHOICE } from '../voting/ballot.commands.ts';
 import { CODE } from '../proposal/clause.commands.ts';
 import { OnProposal } from '../proposal/proposal.commands.ts';
 
 class AtStation extends OnProposal {
-  /** Code of the polling station. */
   @Matches(CODE, { message: 'station must be lower-case letters, digits and hyphens, at most 64' })
   readonly station!: string;
 }
 
 export class OpenStation extends AtStation {
-  /** As people know it. */
+  @Doc('The polling station’s name.')
   @IsText(200)
   readonly name!: string;
 
-  /** PersonIds of members. Each mark and each batch takes two of them. */
+  @Doc('Ids of the members who staff it. It takes two of them to mark a voter or enter a batch.')
   @IsArray()
   @ArrayMinSize(2)
   @ArrayMaxSize(50)
@@ -26,13 +25,12 @@ export class OpenStation extends AtStation {
 }
 
 class OnVoter extends AtStation {
-  /** PersonId of who has voted. */
   @IsUUID()
   readonly voter!: string;
 }
 
 export class MarkVoter extends OnVoter {
-  /** Somebody whom the voter chose has helped to fill in the paper. */
+  @Doc('Whether someone chosen by the voter helped fill in the ballot paper.')
   @Optional()
   @IsBoolean()
   readonly assisted?: boolean;
@@ -51,11 +49,11 @@ export function IsChoice(): PropertyDecorator {
 const MOST_PAPERS = 1_000_000;
 
 export class StatedPapers {
-  /** As on a ballot of this vote. */
+  @Doc('The choice, written as for an online ballot in this vote.')
   @IsChoice()
   readonly choice!: string;
 
-  /** How many papers say so. */
+  @Doc('The number of papers with this choice.')
   @IsInt()
   @Min(1)
   @Max(MOST_PAPERS)
@@ -63,35 +61,37 @@ export class StatedPapers {
 }
 
 export class EnterBatch extends AtStation {
-  /** Code of the batch, unique at the station. */
   @Matches(CODE, { message: 'batch must be lower-case letters, digits and hyphens, at most 64' })
   readonly batch!: string;
 
-  /** What the papers say, each choice once. */
+  @Doc('The count for each choice. List each choice once.')
   @ListOf(() => StatedPapers, 2_000)
   readonly papers!: readonly StatedPapers[];
 
-  /** Papers that say nothing that can be counted. */
+  @Doc('The number of invalid papers.')
   @Optional()
   @IsInt()
   @Min(0)
   @Max(MOST_PAPERS)
   readonly invalid?: number;
 
-  /** Papers beyond the number of marks, drawn by lot and unread: they do not count. */
+  @Doc('How many papers were removed at random, unread, because there were more papers than marked voters.')
   @Optional()
   @IsInt()
   @Min(0)
   @Max(MOST_PAPERS)
   readonly drawn?: number;
 
-  /** SHA-256 of the scanned papers, filed as evidence before. In a secret vote the officers keep the file: every member reads evidence. */
+  @Doc(
+    'SHA-256 of the scanned papers, already filed as evidence. '
+      + 'In a secret vote the officers keep the file instead, since all members can read evidence.',
+  )
   @Matches(/^[0-9a-f]{64}$/, { message: 'scan must be the SHA-256 of a file, 64 hexadecimal digits' })
   readonly scan!: string;
 }
 
 export class CorrectBatch extends EnterBatch {
-  /** What was wrong: on record with the new figures, for everybody who may read them. */
+  @Doc('What was wrong. This is shown with the new figures.')
   @IsText(2_000)
   readonly reason!: string;
 }

@@ -10,23 +10,51 @@ import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeM
 import type { PapersSaying } from './polling.ts';
 import { pollingView, type CorrectionShown } from './polling.view.ts';
 
-const officers = { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'PersonIds.' };
+const officers = { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'The polling officers’ ids.' };
 const count = { type: 'integer', minimum: 0 };
-const stationRow = rowOf(pollingView.tables.station, { officers, papers: { ...count, description: 'Papers that two officers have agreed on, the invalid ones included.' }, drawn: count });
+const stationRow = rowOf(pollingView.tables.station, {
+  officers,
+  papers: { ...count, description: 'The number of papers that two officers have agreed on, including invalid ones.' },
+  drawn: { ...count, description: 'How many papers were removed at random, unread, because there were more papers than marked voters.' },
+  name: 'The polling station’s name.',
+  key: '`<vote>/<station>`.',
+});
 const batchRow = rowOf(pollingView.tables.batch, {
   officers,
-  counted: { type: 'array', items: objectOf<PapersSaying>({ choice: { type: 'string' }, papers: { type: 'integer', minimum: 1 } }), description: 'null where the vote is secret.' },
-  papers: { ...count, description: 'The invalid ones included.' },
-  invalid: count,
-  drawn: count,
-  scan: { description: 'SHA-256 of the scanned papers, on file as evidence; of a secret vote the officers keep the file.' },
+  counted: {
+    type: 'array',
+    items: objectOf<PapersSaying>({
+      choice: { type: 'string', description: 'The choice, written as for an online ballot in this vote.' },
+      papers: { type: 'integer', minimum: 1, description: 'The number of papers with this choice.' },
+    }),
+    description: 'The count for each choice; null in a secret vote.',
+  },
+  papers: { ...count, description: 'The number of papers that two officers have agreed on, including invalid ones.' },
+  invalid: { ...count, description: 'The number of invalid papers.' },
+  drawn: { ...count, description: 'How many papers were removed at random, unread, because there were more papers than marked voters.' },
+  scan: 'SHA-256 of the scanned papers, already filed as evidence. '
+    + 'In a secret vote the officers keep the file instead, since all members can read evidence.',
   corrections: {
     type: 'array',
-    items: objectOf<CorrectionShown>({ officers, reasons: { type: ['array', 'null'], items: { type: 'string' }, description: 'In the order of the officers; null where the vote is secret.' }, at: { type: 'string', format: 'date-time' } }),
-    description: 'The figures are those of the last one.',
+    items: objectOf<CorrectionShown>({
+      officers,
+      reasons: {
+        type: ['array', 'null'],
+        items: { type: 'string' },
+        description: 'Each officer’s reason, in the order of `officers`; null in a secret vote.',
+      },
+      at: { type: 'string', format: 'date-time', description: 'When the correction was made.' },
+    }),
+    description: 'Corrections to the batch. The figures shown come from the latest.',
   },
+  key: 'A unique key made of the vote, station and batch.',
 });
-const markRow = rowOf(protocolStatus.tables.onPaper, { voter: { format: 'uuid' } });
+const markRow = rowOf(protocolStatus.tables.onPaper, {
+  voter: { format: 'uuid' },
+  assisted: 'Whether someone chosen by the voter helped fill in the ballot paper.',
+  markedAt: 'When the voter was marked as having voted.',
+  key: '`<vote>/<voter>`.',
+});
 
 @Controller('proposals/:proposal')
 export class PollingController {
@@ -37,7 +65,11 @@ export class PollingController {
 
   @Put('stations/:station')
   @ForLinkedPersons()
-  @Describes('Open a polling station, or name other officers for it', 'By two stewards, one after the other, who name the same and not themselves, until the polls close. From the opening of the vote on others are named only beside who is left alone, during the canvass, too.')
+  @Describes(
+    'Open a polling station, or change its officers',
+    'Two stewards must each name the same officers, not including themselves, before the polls close. '
+      + 'Once voting has opened, officers can be added only if just one is left. That is also possible during the canvass.',
+  )
   @Rejects('NoSuchProposal', 'StewardRequired', 'WrongPhase', 'NoPaperVote', 'OfficersStay', 'OfficerIsParty', 'AnotherSteward')
   open(@Command(OpenStation) command: OpenStation, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -45,7 +77,10 @@ export class PollingController {
 
   @Put('stations/:station/voters/:voter')
   @ForLinkedPersons()
-  @Describes('Mark a person as having voted on paper', 'By two officers of the polling station, one after the other. With the second the online ballot is withdrawn, and no other is taken.')
+  @Describes(
+    'Mark a person as having voted on paper',
+    'Two of the station’s officers must each do this. The person’s online ballot is then withdrawn, and they cannot cast another.',
+  )
   @Rejects('NoSuchProposal', 'VotingNotOpen', 'NoSuchStation', 'NotAnOfficer', 'OwnMark', 'NotOnRoll', 'HasVotedOnPaper', 'SecondOfficerNeeded')
   mark(@Command(MarkVoter) command: MarkVoter, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -53,7 +88,10 @@ export class PollingController {
 
   @Delete('stations/:station/voters/:voter')
   @ForLinkedPersons()
-  @Describes('Strike a mark that was made by mistake', 'By two officers of the polling station, one after the other, until the polls close. The person can vote again.')
+  @Describes(
+    'Remove a mark made by mistake',
+    'Two of the station’s officers must each do this before the polls close. The person can then vote again.',
+  )
   @Rejects('NoSuchProposal', 'VotingNotOpen', 'MarksStand', 'NoSuchStation', 'NotAnOfficer', 'OwnMark', 'NotMarked', 'SecondOfficerNeeded')
   strike(@Command(StrikeMark) command: StrikeMark, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -61,7 +99,10 @@ export class PollingController {
 
   @Put('stations/:station/batches/:batch')
   @ForLinkedPersons()
-  @Describes('Enter the figures of a batch of papers', 'By two officers, each on the own count: it counts when both have entered the same. Neither sees what the other has entered before.')
+  @Describes(
+    'Enter the count for a batch of papers',
+    'Two officers count separately, without seeing each other’s figures. The batch counts once their figures match.',
+  )
   @Rejects('NoSuchProposal', 'CanvassOver', 'NoSuchStation', 'NotAnOfficer', 'InvalidFigures', 'EvidenceNotFiled', 'BatchSettled', 'MorePapersThanMarks', 'SecondOfficerNeeded')
   enter(@Command(EnterBatch) command: EnterBatch, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -69,7 +110,11 @@ export class PollingController {
 
   @Put('stations/:station/batches/:batch/correction')
   @ForLinkedPersons()
-  @Describes('Correct a batch on which two officers have agreed', 'By two officers, each on the own count and with a reason: until the canvass ends. A batch that was counted twice is corrected to no papers.')
+  @Describes(
+    'Correct an agreed batch',
+    'Two officers must each enter their count and a reason before the canvass ends. '
+      + 'If a batch was entered twice, correct one to zero papers.',
+  )
   @Rejects('NoSuchProposal', 'CanvassOver', 'NoSuchStation', 'NotAnOfficer', 'InvalidFigures', 'EvidenceNotFiled', 'BatchNotAgreed', 'BatchSettled', 'MorePapersThanMarks', 'SecondOfficerNeeded')
   correct(@Command(CorrectBatch) command: CorrectBatch, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -77,7 +122,7 @@ export class PollingController {
 
   @Post('canvass/closure')
   @ForLinkedPersons()
-  @Describes('End the canvass before its time', 'By an officer, when there are as many papers as marks at every polling station.')
+  @Describes('End the canvass early', 'An officer can do this once every station has as many papers as marked voters.')
   @Rejects('NoSuchProposal', 'WrongPhase', 'NotAnOfficer', 'OwnCase', 'CanvassIncomplete')
   close(@Command(CloseCanvass) command: CloseCanvass, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -105,7 +150,7 @@ export class PollingController {
 
   @Get('voters-on-paper')
   @ForLinkedPersons()
-  @Describes('Who has voted on paper in the last vote, and where', 'For members. What they have voted nobody can tell.')
+  @Describes('Who has voted on paper in the last vote, and where', 'For members. It does not show how they voted.')
   @Answers(markRow, 'page')
   @Rejects('MembersOnly')
   async marks(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {

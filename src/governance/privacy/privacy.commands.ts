@@ -1,6 +1,7 @@
 // Commands of trustees, who open sealed ballots together.
 import { IsUUID, Matches } from 'class-validator';
 import { OnProposal } from '../proposal/proposal.commands.ts';
+import { Doc } from '../../validation/index.ts';
 
 const KEY = /^[A-Za-z0-9_-]{43}$/;
 
@@ -8,7 +9,7 @@ export class BringTrusteeKey {
   @IsUUID()
   readonly proposal!: string;
 
-  /** X25519 public key, 32 bytes as base64url: made for this vote alone. */
+  @Doc('An X25519 public key generated for this vote only: 32 bytes as base64url.')
   @Matches(KEY, { message: 'key must be 32 bytes as base64url' })
   readonly key!: string;
 }
@@ -18,7 +19,7 @@ export class ReleaseTrusteeKey {
   @IsUUID()
   readonly proposal!: string;
 
-  /** The private key that belongs to the public one: 32 bytes as base64url. */
+  @Doc('The matching private key: 32 bytes as base64url.')
   @Matches(KEY, { message: 'privateKey must be 32 bytes as base64url' })
   readonly privateKey!: string;
 }

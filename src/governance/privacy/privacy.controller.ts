@@ -22,17 +22,35 @@ interface KeyShown extends Trustee {
 }
 
 const instant = { type: 'string', format: 'date-time' };
-const trustee = { trustee: { type: 'string', description: 'PersonId; `service` where the service opens ballots alone.' }, key: { type: 'string', description: 'X25519 public key, base64url.' } };
+const trustee = {
+  trustee: { type: 'string', description: 'The trustee’s id, or `service` if the service opens the ballots alone.' },
+  key: { type: 'string', description: 'X25519 public key, base64url.' },
+};
 export const sealing = objectOf<Sealing & { readonly release: object }>({
-  length: { ...count, description: 'Characters to which every choice is padded.' },
-  threshold: { ...count, description: 'So many trustees open the ballots together.' },
-  trustees: { type: 'array', items: objectOf<Trustee>(trustee) },
-  release: { ...duration, description: 'How long trustees have for that.' },
+  length: { ...count, description: 'The length, in characters, to which every choice is padded.' },
+  threshold: { ...count, description: 'How many trustees it takes to open the ballots.' },
+  trustees: { type: 'array', items: objectOf<Trustee>(trustee), description: 'The trustees and their public keys.' },
+  release: { ...duration, description: 'How long trustees have to release their keys after the vote closes.' },
 });
 const sealingShown = objectOf<SealingShown>({
-  vote: { type: 'string', description: 'Names the vote in a sealed ballot.' },
-  sealing: { oneOf: [sealing, { type: 'null' }], description: 'Fixed by the freeze; null before it, and where the vote is not sealed.' },
-  keys: { type: 'array', items: objectOf<KeyShown>({ ...trustee, broughtAt: instant, releasedAt: { type: ['string', 'null'], format: 'date-time' } }), description: 'Brought for this vote; at most 500.' },
+  vote: { type: 'string', description: 'The vote’s id, as used in sealed ballots.' },
+  sealing: {
+    oneOf: [sealing, { type: 'null' }],
+    description: 'The settings for encrypting ballots; null before the freeze, or if the vote is not sealed.',
+  },
+  keys: {
+    type: 'array',
+    items: objectOf<KeyShown>({
+      ...trustee,
+      broughtAt: { ...instant, description: 'When the trustee submitted the public key.' },
+      releasedAt: {
+        type: ['string', 'null'],
+        format: 'date-time',
+        description: 'When the trustee released the private key; null until then.',
+      },
+    }),
+    description: 'The keys submitted for this vote, up to 500.',
+  },
 });
 
 @Controller('proposals/:proposal')
@@ -44,7 +62,10 @@ export class PrivacyController {
 
   @Get('sealing')
   @Public()
-  @Describes('What the ballots of a sealed vote are sealed for', 'With the keys that trustees have brought, which the freeze chooses from.')
+  @Describes(
+    'The keys and settings for sealing a ballot',
+    'Also lists the submitted keys, from which the trustees are chosen at the freeze.',
+  )
   @Answers(sealingShown)
   async sealing(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatus, at);
@@ -57,7 +78,10 @@ export class PrivacyController {
 
   @Post('trustee-keys')
   @ForLinkedPersons()
-  @Describes('Bring a key, to be a trustee of a sealed vote', 'By a member, before the freeze. It is made for this vote alone; keep the private one until the close.')
+  @Describes(
+    'Submit a key to become a trustee of a sealed vote',
+    'For members, before the freeze. Generate a key pair for this vote only, and keep the private key until the vote closes.',
+  )
   @Rejects('MembersOnly', 'NoSuchProposal', 'WrongPhase', 'KeyUsedBefore', 'KeyNotUsable')
   bring(@Command(BringTrusteeKey) command: BringTrusteeKey, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -65,7 +89,7 @@ export class PrivacyController {
 
   @Post('trustee-keys/release')
   @ForLinkedPersons()
-  @Describes('Release one’s private key after the close', 'When as many have done it as it takes, the ballots are opened and counted.')
+  @Describes('Release your private key after the vote closes', 'Once enough trustees have done so, the ballots are opened and counted.')
   @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheTrustee', 'KeyReleasedAlready')
   release(@Command(ReleaseTrusteeKey) command: ReleaseTrusteeKey, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

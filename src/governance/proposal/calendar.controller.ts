@@ -19,7 +19,11 @@ export class CalendarController {
 
   @Get()
   @Public()
-  @Describes('Deadlines as a calendar to subscribe to', 'iCalendar: when votes open and close, when sessions begin, and when protocols, barriers and rallies end. Of what everybody may see; members’ own is `/my-page/calendar`.')
+  @Describes(
+    'Deadlines as a calendar to subscribe to',
+    'Public dates in iCalendar format: when votes open and close, sessions begin, and protocols, barriers and rallies end. '
+      + 'Your personal calendar is at `/my-page/calendar`.',
+  )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   async calendar(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position: asOf, tables } = await this.views.read(communityView, at);

@@ -4,7 +4,7 @@ import { JSONSchema } from 'class-validator-jsonschema';
 import { ROLES, type Allocation, type BarrierResponse, type CertifiedKeeper, type ClauseKind, type Dwell, type Mandate, type Quota, type Reporting, type Role, type TwoPerson, type Untouchable } from '../../community/index.ts';
 import { StatedDuration, StatedFraction } from '../../community/shared-commands/index.ts';
 import { AMOUNT, isUuid, msOfDuration, type Duration, type Quantity } from '../../kernel/index.ts';
-import { IsText, ListOf, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsText, ListOf, Nested, Optional } from '../../validation/index.ts';
 
 export const CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const MOST_LISTED = 500;
@@ -40,21 +40,21 @@ export const IsParties = (): PropertyDecorator => (target, property) => {
 
 /** What clauses of every kind say. */
 class OnMaterials {
-  /** Names the clause within its protocol. */
+  @Doc('An id for the clause, unique within its protocol.')
   @Matches(CODE, ID)
   readonly id!: string;
 
-  /** Codes of the catalogue, or `all`. */
+  @Doc('Codes of the materials covered, or `all`.')
   @IsAllOrListOf('all', MATERIALS)
   readonly materials!: readonly string[] | 'all';
 }
 
 export class StatedMandate implements Mandate {
-  /** PartyId that is free … */
+  @Doc('Id of the exempt party.')
   @IsUUID()
   readonly party!: string;
 
-  /** … while the protocol of this code is in force. */
+  @Doc('Code of the protocol that must be in force for the exemption to apply.')
   @Matches(CODE, { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' })
   readonly protocol!: string;
 }
@@ -62,11 +62,11 @@ export class StatedMandate implements Mandate {
 const MASSES = ['KGM', 'TNE', 'GRM'] as const;
 
 export class StatedMass implements Quantity {
-  /** Plain decimal text, up to 15 digits before and 9 after the point. */
+  @Doc('A decimal as text, with up to 15 digits before the point and 9 after.')
   @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
   readonly amount!: string;
 
-  /** Kilogram, tonne or gram. */
+  @Doc('Kilogram, tonne or gram.')
   @IsIn(MASSES)
   readonly unit!: (typeof MASSES)[number];
 }
@@ -85,131 +85,136 @@ const IsLasting = (): PropertyDecorator => {
 
 /** What a party and its declared affiliates may take together. */
 export class StatedQuota implements Quota {
-  /** PartyId of a registered party. */
+  @Doc('Id of a registered party.')
   @IsUUID()
   readonly party!: string;
 
+  @Doc('The most the party and its affiliates may take within the window.')
   @Nested(() => StatedMass)
   readonly quantity!: StatedMass;
 
-  /** Within any time of this length. */
+  @Doc('The length of the rolling window.')
   @IsLasting()
   readonly window!: StatedDuration;
 }
 
 export class UntouchableClause extends OnMaterials implements Untouchable {
+  @Doc('Keeps the materials from going to certain parties.')
   @Equals('untouchable')
   readonly kind!: 'untouchable';
 
-  /** PartyIds that the clause binds, or `all-external`. */
+  @Doc('Ids of the parties that may not receive the materials, or `all-external`.')
   @IsAllOrListOf('all-external', PARTIES)
   readonly parties!: readonly string[] | 'all-external';
 
-  /** PartyIds that this clause leaves free. */
+  @Doc('Ids of the parties that are exempt.')
   @Optional()
   @IsParties()
   readonly exceptions: readonly string[] = [];
 
-  /** PartyIds that may take custody of what they carry, and never ownership. */
+  @Doc('Ids of carriers that may take custody, but never ownership.')
   @Optional()
   @IsParties()
   readonly carriers?: readonly string[];
 
-  /** Parties that are free while another protocol is in force. */
+  @Doc('Parties that are exempt while another protocol is in force.')
   @Optional()
   @ListOf(() => StatedMandate, 100)
   readonly mandates?: readonly StatedMandate[];
 
-  /** Parties that may take over so much within a time, and no more. */
+  @Doc('Parties that may take a limited amount in a given period.')
   @Optional()
   @ListOf(() => StatedQuota, 50)
   readonly quotas?: readonly StatedQuota[];
 }
 
-/** Who may take the materials over, at intake and from somebody else. */
 export class CertifiedKeeperClause extends OnMaterials implements CertifiedKeeper {
+  @Doc('Lets only people with certain roles receive the materials, at intake or by transfer.')
   @Equals('certified-keeper')
   readonly kind!: 'certified-keeper';
 
-  /** The person who takes it over has one of these. */
+  @Doc('The person receiving the materials must hold one of these roles.')
   @IsArray()
   @ArrayMinSize(1)
   @ArrayUnique()
   @IsIn(ROLES, { each: true })
   readonly roles!: readonly Role[];
 
-  /** PartyIds that take over through whom they like. */
+  @Doc('Ids of the parties that are exempt.')
   @Optional()
   @IsParties()
   readonly exceptions?: readonly string[];
 }
 
-/** What passes from hand to hand is confirmed by a second person first. */
 export class TwoPersonClause extends OnMaterials implements TwoPerson {
+  @Doc('Requires a second person to confirm each transfer.')
   @Equals('two-person')
   readonly kind!: 'two-person';
 
-  /** Role of the second person. */
+  @Doc('The role the second person must hold.')
   @IsIn(ROLES)
   readonly second!: Role;
 }
 
-/** How long the materials may stay with somebody. */
 export class DwellClause extends OnMaterials implements Dwell {
+  @Doc('Limits how long the materials may stay with one custodian.')
   @Equals('dwell')
   readonly kind!: 'dwell';
 
+  @Doc('The longest stay allowed: 1 minute to 366 days.')
   @IsLasting()
   readonly longest!: StatedDuration;
 
-  /** PartyIds with whom they may stay. */
+  @Doc('Ids of the parties that are exempt.')
   @Optional()
   @IsParties()
   readonly exceptions?: readonly string[];
 }
 
-/** What who holds or gets the materials has to report, again and again. */
 export class ReportingClause extends OnMaterials implements Reporting {
+  @Doc('Requires regular reports from anyone who holds or receives the materials.')
   @Equals('reporting')
   readonly kind!: 'reporting';
 
-  /** What is to be reported, in words. */
+  @Doc('What the reports must cover.')
   @IsText(1000)
   readonly report!: string;
 
+  @Doc('How often a report is due.')
   @IsLasting()
   readonly every!: StatedDuration;
 
-  /** Who is overdue gets no more of the materials until it has reported. */
+  @Doc('Whether a party with an overdue report is barred from receiving more until it reports.')
   @Optional()
   @IsBoolean()
   readonly closes?: boolean;
 
-  /** PartyIds that need not report. */
+  @Doc('Ids of the parties that are exempt.')
   @Optional()
   @IsParties()
   readonly exceptions?: readonly string[];
 }
 
 export class StatedShare {
-  /** PartyId, or the code of a purpose that an offer names. */
+  @Doc('The recipient: a party’s id, or the code of a purpose named in offers.')
   @Matches(/^[a-z0-9][a-z0-9-]{0,63}$/, { message: 'to must be a PartyId, or lower-case letters, digits and hyphens, at most 64' })
   readonly to!: string;
 
+  @Doc('The largest fraction of the intake that this recipient may get.')
   @Nested(() => StatedFraction)
   readonly share!: StatedFraction;
 }
 
-/** To whom or for what the community gives the materials away: at most so much of what comes in. */
 export class AllocationClause extends OnMaterials implements Allocation {
+  @Doc('Limits the share of the intake that goes to each party or purpose.')
   @Equals('allocation')
   readonly kind!: 'allocation';
 
-  /** Who and what is not listed gets nothing. */
+  @Doc('Each recipient’s share. Parties and purposes not listed get nothing.')
   @ListOf(() => StatedShare, 100)
   readonly shares!: readonly StatedShare[];
 
-  /** What came in during so many days is shared out, today included. */
+  @Doc('How many days of intake are shared out, including today.')
   @IsInt()
   @Min(1)
   @Max(366)
@@ -217,17 +222,17 @@ export class AllocationClause extends OnMaterials implements Allocation {
 }
 
 export class StatedClosure {
-  /** So many refused requests of one party … */
+  @Doc('How many refused requests get a party barred.')
   @IsInt()
   @Min(1)
   @Max(100)
   readonly attempts!: number;
 
-  /** … within such a time … */
+  @Doc('The period in which those requests are counted.')
   @IsLasting()
   readonly within!: StatedDuration;
 
-  /** … close the materials to it for so long. */
+  @Doc('How long the party is barred.')
   @IsLasting()
   readonly lasting!: StatedDuration;
 }
@@ -241,17 +246,18 @@ const SaysSomething = (): PropertyDecorator =>
     },
   });
 
-/** How the materials are closed when somebody tries to get them out. */
 export class BarrierResponseClause extends OnMaterials implements BarrierResponse {
+  @Doc('Tightens access when someone tries to get the materials out. Give `closes`, `hands` or both.')
   @Equals('barrier-response')
   @SaysSomething()
   readonly kind!: 'barrier-response';
 
+  @Doc('Bars a party from the materials after repeated refused requests.')
   @Optional()
   @Nested(() => StatedClosure)
   readonly closes?: StatedClosure;
 
-  /** While a barrier keeps the materials in, who takes them over has one of these. */
+  @Doc('While a barrier covers the materials, anyone receiving them must hold one of these roles.')
   @Optional()
   @IsArray()
   @ArrayMinSize(1)

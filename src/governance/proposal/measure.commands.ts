@@ -3,51 +3,52 @@ import { Equals, IsIn, IsUUID, Matches } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '../../community/index.ts';
 import { StatedRules } from '../../community/shared-commands/index.ts';
 import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from '../session/mandate.commands.ts';
-import { IsInstant, IsText, ListOfKinds, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, ListOfKinds, Nested, Optional } from '../../validation/index.ts';
 import { CLAUSES, CODE } from './clause.commands.ts';
 
 export const PROTOCOL = { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' };
 
 /** Of a text that was another community's before. */
 class StatedOrigin implements ProtocolOrigin {
-  /** Its name, or its address on the net. */
+  @Doc('The name or web address of the original community.')
   @IsText(200)
   readonly community!: string;
 
-  /** Code of the protocol there. */
+  @Doc('The protocol’s code in that community.')
   @Matches(CODE, PROTOCOL)
   readonly protocol!: string;
 
-  /** SHA-256 of its text, as the freeze there has stated it. */
+  @Doc('The SHA-256 hash recorded when that community froze the text.')
   @Matches(/^[0-9a-f]{64}$/, { message: 'textHash must be a SHA-256, 64 hexadecimal digits' })
   readonly textHash!: string;
 }
 
-/** Puts a protocol in force, or its new text in the place of the one in force. */
 export class AdoptProtocol {
+  @Doc('Enacts a protocol, or replaces its text.')
   @Equals('adopt-protocol')
   readonly kind!: 'adopt-protocol';
 
-  /** Code of the protocol: an older text of the same code gives way. */
+  @Doc('The protocol’s code. Any protocol in force with this code is replaced.')
   @Matches(CODE, PROTOCOL)
   readonly protocol!: string;
 
-  /** What the machine enforces. */
+  @Doc('The clauses that the service enforces.')
   @ListOfKinds(CLAUSES, 100)
   readonly clauses!: readonly Clause[];
 
-  /** Where the text comes from, changed or not, if another community had it before. */
+  @Doc('The source of the text, if it was copied or adapted from another community.')
   @Optional()
   @Nested(() => StatedOrigin)
   readonly origin?: StatedOrigin;
 
-  /** RFC 3339 instant at which it ends by itself; absent: it is in force until another decision. */
+  @Doc('When the protocol expires. By default it has no end date.')
   @Optional()
   @IsInstant()
   readonly until?: string;
 }
 
 export class RepealProtocol {
+  @Doc('Repeals a protocol.')
   @Equals('repeal-protocol')
   readonly kind!: 'repeal-protocol';
 
@@ -55,102 +56,104 @@ export class RepealProtocol {
   readonly protocol!: string;
 }
 
-/** Lets a guardian's suspension stand for longer, so that there is time to change the text: in an emergency session, say. */
 export class RatifySuspension {
+  @Doc('Extends a guardian’s suspension of a clause, to allow time to change it.')
   @Equals('ratify-suspension')
   readonly kind!: 'ratify-suspension';
 
   @Matches(CODE, PROTOCOL)
   readonly protocol!: string;
 
-  /** Id of the clause, which is suspended still. */
+  @Doc('Id of the suspended clause.')
   @Matches(CODE, { message: 'clause must be lower-case letters, digits and hyphens, at most 64' })
   readonly clause!: string;
 
-  /** RFC 3339 instant at which it binds again, unless its text is another one by then. */
+  @Doc('When the clause applies again, unless its text has been replaced.')
   @IsInstant()
   readonly until!: string;
 }
 
-/** Decided under the charter's stricter rule, and where it changes that, under the stricter of the old and the new one. */
 export class ChangeRules {
+  @Doc('Changes the rules. The vote uses the charter’s decision rule or, if that is being changed, the stricter of the old and the new.')
   @Equals('change-rules')
   readonly kind!: 'change-rules';
 
-  /** What is to be otherwise; the rest stays. */
+  @Doc('The rules to change. The rest stay as they are.')
   @Nested(() => StatedRules)
   readonly rules!: StatedRules;
 }
 
 class OnRole {
-  /** PersonId of a member. */
+  @Doc('The member’s id.')
   @IsUUID()
   readonly person!: string;
 
-  /** `member` is none of them: it comes with the membership. */
+  @Doc('The role to grant or recall.')
   @IsIn(OFFICES)
   readonly role!: Office;
 }
 
-/** Elects somebody: for a term, or until another decision. */
 export class GrantRole extends OnRole {
+  @Doc('Elects a member to a role.')
   @Equals('grant-role')
   readonly kind!: 'grant-role';
 
-  /** RFC 3339 instant at which the term ends by itself; absent: it has no end of its own. */
+  @Doc('When the term ends. By default it has no end date.')
   @Optional()
   @IsInstant()
   readonly until?: string;
 }
 
-/** Takes a role back, at once. */
 export class RecallRole extends OnRole {
+  @Doc('Removes a member from a role immediately.')
   @Equals('recall-role')
   readonly kind!: 'recall-role';
 }
 
-/** Ends a membership. Decided as changes of the rules are. */
 export class ExpelMember {
+  @Doc('Expels a member. The vote uses the same decision rule as a rule change.')
   @Equals('expel-member')
   readonly kind!: 'expel-member';
 
-  /** PersonId of a member. */
+  @Doc('The member’s id.')
   @IsUUID()
   readonly person!: string;
 }
 
-/** Enters a party into the books. */
 export class RegisterPartyByVote {
+  @Doc('Registers a party.')
   @Equals('register-party')
   readonly kind!: 'register-party';
 
+  @Doc('What kind of organisation or place the party is.')
   @IsIn(PARTY_KINDS)
   readonly partyKind!: PartyKind;
 
-  /** Name of the organisation or place. */
+  @Doc('Name of the organisation or place.')
   @IsText(200)
   readonly name!: string;
 }
 
 class OnParty {
-  /** PartyId of a registered party. */
+  @Doc('Id of a registered party.')
   @IsUUID()
   readonly party!: string;
 }
 
 export class AllyParty extends OnParty {
+  @Doc('Makes a party an ally.')
   @Equals('ally-party')
   readonly kind!: 'ally-party';
 }
 
-/** What it holds it still holds, and may hand over; it gets nothing more. */
 export class ExpelParty extends OnParty {
+  @Doc('Expels a party. It may keep or hand over what it holds, but receives nothing more.')
   @Equals('expel-party')
   readonly kind!: 'expel-party';
 }
 
-/** Words only. */
 export class Resolution {
+  @Doc('Adopts a statement, with nothing for the service to enforce.')
   @Equals('resolution')
   readonly kind!: 'resolution';
 }

@@ -1,50 +1,51 @@
 // Commands on proposals. Those without a route are owed by processes.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, Equals, IsArray, IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
-import { JSONSchema } from 'class-validator-jsonschema';
 import { MOST_OPENING, MOST_TRUSTEES, PRIVACIES, type Privacy } from '../../community/index.ts';
 import { CHOICES, NONE, STATUS_QUO } from '../voting/choice.ts';
 import { CODE } from './clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
 import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from './measure.ts';
-import { IsInstant, IsText, ListOf, OneOf, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, ListOf, OneOf, Optional } from '../../validation/index.ts';
 
 /** What stands on ballots beside options. */
 const RESERVED = [...CHOICES, NONE, STATUS_QUO];
 const OPTION = new RegExp(`^(?!(?:${RESERVED.join('|')})$)[a-z0-9][a-z0-9-]{0,63}$`);
 
 class Words {
+  @Doc('The title that voters see.')
   @IsText(200)
   readonly title!: string;
 
-  /** What people are asked to agree to, in words. */
+  @Doc('The text that people are asked to agree to.')
   @IsText(50_000)
   readonly prose!: string;
 }
 
 export class StatedOption extends Words {
-  /** Names the option on ballots. */
+  @Doc('The option’s code on ballots.')
   @Matches(OPTION, { message: `option must be lower-case letters, digits and hyphens, at most 64, and none of ${RESERVED.join(', ')}` })
   readonly option!: string;
 
-  /** What is done when this option is elected. */
+  @Doc('What happens if this option wins.')
   @OneOf(SINGLE_MEASURES)
   readonly measure!: StatedMeasure;
 }
 
-/** One way out of several, or none: that nothing changes is always open, and is not listed. */
 export class ChooseOne {
+  @Doc('Lets voters choose between several options.')
   @Equals('choose-one')
   readonly kind!: 'choose-one';
 
-  /** How people choose: each approves any number of options, or ranks them (Schulze's method). */
+  @Doc('Whether voters approve any number of options, or rank them (Schulze method).')
   @IsIn(ELECTION_METHODS)
   readonly method!: ElectionMethod;
 
-  /** What becomes of equally good options: one is drawn by lot from the roll's root, or nothing changes. */
+  @Doc('Whether a tie is broken by a draw seeded with the roll’s root, or leaves things as they are (the default).')
   @Optional()
   @IsIn(ELECTION_TIES)
   readonly tie: ElectionTie = 'status-quo';
 
+  @Doc('The options. Do not list the status quo: it is always available.')
   @ListOf(() => StatedOption, 100)
   @ArrayMinSize(2)
   readonly options!: readonly StatedOption[];
@@ -54,38 +55,38 @@ export class ChooseOne {
 export class StatedText extends Words {
   @Optional()
   @Matches(CODE, { message: 'topic must be lower-case letters, digits and hyphens, at most 64' })
-  @JSONSchema({ description: 'Code of one of the charter’s topics: delegations may be for it alone.' })
   readonly topic?: string;
 
+  @Doc('Ids of the proposals that must be enacted first. This one waits for them, and fails if any of them does.')
   @Optional()
   @IsArray()
   @ArrayMaxSize(10)
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
-  @JSONSchema({ description: 'ProposalIds of those without which it is not to be enacted: it waits until they are, and ends when one of them will not be.' })
   readonly requires?: readonly string[];
 
+  @Doc('Who can read the ballots. Default: the charter’s setting for this kind of vote.')
   @Optional()
   @IsIn(PRIVACIES)
-  @JSONSchema({ description: 'Who is to be able to read ballots; absent: as is usual for such a vote.' })
   readonly privacy?: Privacy;
 
-  /** What is done when it passes. */
+  @Doc('What happens if the proposal passes.')
   @OneOf({ ...SINGLE_MEASURES, 'choose-one': ChooseOne })
   readonly measure!: StatedMeasure | ChooseOne;
 }
 
 /** A text that its proposer has written. */
 class WrittenText extends StatedText {
+  @Doc(
+    'The `charterRevision` of the community or protocol when you copied the text. '
+      + 'It keeps you from overwriting later changes (`NeedsRebase`). '
+      + 'Required when drafting or rebasing a change to the rules or to a current or former protocol (`CharterRevisionRequired`). '
+      + 'Otherwise it defaults to the current revision or, when revising, to that of the previous text.',
+  )
   @Optional()
   @IsInt()
   @Min(1)
   @Max(1_000_000_000)
-  @JSONSchema({
-    description: 'Revision of the charter that the text was written from: `charterRevision` of `GET /community` or of the protocol, as it was when the text was copied. What has changed since is not ' +
-      'overwritten (`NeedsRebase`). A draft and a rebase must say it where they are about the rules, or about a protocol that is or was in force: else they are refused (`CharterRevisionRequired`; in its ' +
-      '`details` the present `revision`, and the path to `read`). Absent otherwise: the present one; of a revision of the text, the one that the text before it was written from.',
-  })
   readonly writtenAgainst?: number;
 }
 
@@ -112,17 +113,17 @@ export class SubmitProposal extends OnProposal {}
 
 /** On the text of a proposal, which its proposer may have changed since it was read. */
 class OnText extends OnProposal {
+  @Doc('The proposal’s `textRevision` that you read. If the text has changed since, you get `TextChanged`.')
   @IsInt()
   @Min(1)
   @Max(1_000_000_000)
-  @JSONSchema({ description: 'Number of the text that was read: `textRevision` of `GET /proposals/{proposal}`. When there is another text by now, nothing is done (`TextChanged`).' })
   readonly textRevision!: number;
 }
 
 export class AdmitProposal extends OnText {}
 
 export class FindInadmissible extends OnText {
-  /** Why it cannot be put to a vote, in words that stay on record: said in office, they are not personal. */
+  @Doc('Why it cannot be put to a vote. This is an official statement and stays on record.')
   @IsText(5_000)
   readonly reason!: string;
 }
@@ -139,29 +140,32 @@ export class WithdrawProposal extends OnProposal {}
 export class TakeOverProposal extends OnProposal {}
 
 export class FreezeProposal extends OnText {
+  @Doc('When the vote opens. The default, and the earliest allowed, is the end of the reading period.')
   @Optional()
   @IsInstant()
-  @JSONSchema({ description: 'When the vote opens: at the earliest, and if it is absent, when the charter’s reading time is over.' })
   readonly opensAt?: string;
 
+  @Doc('When the vote closes. The default, and the earliest allowed, is the end of the minimum voting period.')
   @Optional()
   @IsInstant()
-  @JSONSchema({ description: 'When it closes: at the earliest, and if it is absent, when the charter’s shortest voting time is over.' })
   readonly closesAt?: string;
 
+  @Doc(
+    'Required for a sealed vote: three or more public keys submitted by trustees. '
+      + 'With `[]` the service opens the ballots alone, which is less secure.',
+  )
   @Optional()
   @IsArray()
   @ArrayMaxSize(MOST_TRUSTEES)
   @ArrayUnique()
   @Matches(/^[A-Za-z0-9_-]{43}$/, { each: true, message: 'trusteeKeys must be 32 bytes each, as base64url' })
-  @JSONSchema({ description: 'Of a sealed vote, which always says it: public keys of its trustees, three or more, as they brought them. `[]`: the service opens the ballots alone, which is weaker.' })
   readonly trusteeKeys?: readonly string[];
 
+  @Doc('How many trustees it takes to open the ballots. It must be fewer than all of them. Default: a majority.')
   @Optional()
   @IsInt()
   @Min(2)
   @Max(MOST_OPENING)
-  @JSONSchema({ description: 'So many of the trustees open the ballots together, fewer than there are; absent: more than half of them.' })
   readonly threshold?: number;
 }
 
@@ -208,7 +212,7 @@ export class RenewProtocol {
   @Matches(CODE, PROTOCOL)
   readonly protocol!: string;
 
-  /** RFC 3339 instant at which it ends by itself again; absent: it has no end of its own any more. */
+  @Doc('When the protocol expires. By default it has no end date.')
   @Optional()
   @IsInstant()
   readonly until?: string;

@@ -45,36 +45,37 @@ import { PROPOSAL_MAY } from './possible.schemas.ts';
 import { possibleWithProposal } from './possible.ts';
 import { proposalCount, proposalFor, proposalsFor, shownTo } from './queries.ts';
 import { StatedFraction } from '../../community/shared-commands/index.ts';
-import { IsText, Optional } from '../../validation/index.ts';
+import { Doc, IsText, Optional } from '../../validation/index.ts';
 import type { FrozenDelegation, FrozenEmergency, Aftermath } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
 
 class ProposalFilter extends Paging {
-  /** Phase that the proposals are in. */
+  @Doc('Only proposals in this phase.')
   @Optional()
   @IsIn(PROPOSAL_STATES)
   readonly state?: ProposalState;
 
-  /** What is looked for in title, prose and protocol code: all words, the last one as a beginning; case and accents do not matter. */
+  @Doc('Words that must all appear in the title, prose or protocol code. The last can be incomplete. Case and accents are ignored.')
   @Optional()
   @IsText(200)
   readonly search?: string;
 
-  /** What the measure does. */
+  @Doc('Only proposals with this kind of measure.')
   @Optional()
   @IsIn(MEASURE_KINDS)
   readonly kind?: Measure['kind'];
 
+  @Doc('Only proposals in this decision class.')
   @Optional()
   @IsIn(VOTE_CLASSES)
   readonly decisionClass?: VoteClass;
 
-  /** PersonId. */
+  @Doc('Only proposals by the person with this id.')
   @Optional()
   @IsUUID()
   readonly proposer?: string;
 
-  /** Code of the protocol that the measure is about. */
+  @Doc('Only proposals about the protocol with this code.')
   @Optional()
   @Matches(CODE)
   readonly protocol?: string;
@@ -85,70 +86,139 @@ const { tables: shapes } = protocolStatus;
 const ground = { type: 'string', enum: VETO_GROUNDS };
 const aftermathShown = {
   ...objectOf<Aftermath, keyof Aftermath>({}, {
-    contest: duration,
-    close: { ...duration, description: 'The contest after a close vote.' },
-    timelock: duration,
-    veto: objectOf<NonNullable<Aftermath['veto']>>({ guardians: count, grounds: { type: 'array', items: ground }, window: duration, override: rule, voting: duration }),
-    disputes: objectOf<NonNullable<Aftermath['disputes']>>({ arbiters: count, ruling: duration }),
+    contest: { ...duration, description: 'How long a certified vote can be disputed. Enactment waits until then.' },
+    close: { ...duration, description: 'The dispute period after a narrow result.' },
+    timelock: { ...duration, description: 'The delay between the end of the dispute period and enactment.' },
+    veto: {
+      ...objectOf<NonNullable<Aftermath['veto']>>({
+        guardians: { ...count, description: 'How many guardians it takes to veto the proposal.' },
+        grounds: { type: 'array', items: ground, description: 'The permitted grounds for a veto.' },
+        window: { ...duration, description: 'How long guardians have to veto. Enactment waits until then.' },
+        override: { ...rule, description: 'The rule for a vote to override a veto.' },
+        voting: { ...duration, description: 'How long a vote to override a veto stays open.' },
+      }),
+      description: 'Rules for the guardians’ veto during the timelock.',
+    },
+    disputes: {
+      ...objectOf<NonNullable<Aftermath['disputes']>>({
+        arbiters: { ...count, description: 'How many arbiters are drawn for each dispute.' },
+        ruling: { ...duration, description: 'How long the arbiters have to rule. Enactment waits for them.' },
+      }),
+      description: 'Rules for hearing disputes about a vote.',
+    },
   }),
-  description: 'What stands between the certificate and enactment, as of the freeze.',
+  description: 'The steps between certification and enactment, as fixed at the freeze.',
 };
-const veto = objectOf<VetoShown>({ guardian: { type: 'string', format: 'uuid' }, ground, reasons: { type: 'string' }, at: { type: 'string', format: 'date-time' } });
+const veto = objectOf<VetoShown>({
+  guardian: { type: 'string', format: 'uuid', description: 'The guardian’s id.' },
+  ground: { ...ground, description: 'The ground for the veto.' },
+  reasons: { type: 'string', description: 'The guardian’s reasons, which are public.' },
+  at: { type: 'string', format: 'date-time', description: 'When the veto was cast.' },
+});
 const NAMED = ['proposer'] as const;
 const proposalPage = rowOf(
   shapes.proposal,
   {
-    key: { format: 'uuid', description: 'ProposalId.' },
-    state: { enum: PROPOSAL_STATES },
+    key: { format: 'uuid', description: 'The proposal’s id.' },
+    state: { enum: PROPOSAL_STATES, description: 'The proposal’s phase.' },
     shown: { enum: ['community', 'public'], description: 'Who may read it.' },
-    kind: { enum: MEASURE_KINDS },
-    protocol: { description: 'Code of the protocol that the measure is about.' },
-    textRevision: { minimum: 1, description: 'Number of the text that this is: see its revisions.' },
-    standsSince: { description: 'When it was admitted or last written anew, whichever was later. What no steward freezes within 30 days of that, its proposer may freeze.' },
-    sponsors: { minimum: 0, description: 'How many members sponsor the present text.' },
-    inadmissible: objectOf<{ readonly by: string; readonly reason: string }>({ by: { type: 'string', description: 'PersonId of the steward.' }, reason: { type: 'string' } }),
-    round: { minimum: 0, description: 'How many times it was voted on, from its freeze on.' },
-    measure: { oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne] },
-    touched: { description: 'Of what passed and could not be enacted: what had moved since the freeze, `rules` or `protocol <code>`. Before a vote, the freeze tells.' },
-    corrections: { ...objectOf<RollCorrections>({ added: { type: 'array', items: { type: 'string' } }, struck: { type: 'array', items: { type: 'string' } } }), description: 'What upheld objections have changed about its roll; null to who is no member.' },
-    movedClauses: { type: 'array', items: { type: 'string' }, description: 'Of what needs a rebase: clauses in force that say something else since its freeze.' },
-    supersededBy: { description: 'ProposalId of what did, or undid, what this one would have done.' },
-    renews: { description: 'The proposal by which the text that it takes over is in force, or was.' },
-    requires: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Proposals without which it is not enacted.' },
-    failure: { description: 'Why what passed could not be carried out: the name of a refusal.' },
-    decisionClass: { enum: VOTE_CLASSES },
-    membershipBeforeFreeze: duration,
-    outage: { ...duration, description: 'An outage of the service that is longer extends the vote, once.' },
-    rule,
+    kind: { enum: MEASURE_KINDS, description: 'The kind of measure.' },
+    protocol: 'Code of the protocol that the measure is about.',
+    textRevision: { minimum: 1, description: 'The number of the text’s current revision.' },
+    standsSince: 'When it was admitted or last rewritten, whichever is later. The proposer may freeze it 30 days after this.',
+    sponsors: { minimum: 0, description: 'How many members sponsor the current text.' },
+    inadmissible: {
+      ...objectOf<{ readonly by: string; readonly reason: string }>({
+        by: { type: 'string', description: 'The steward’s id.' },
+        reason: { type: 'string', description: 'Why it cannot be put to a vote.' },
+      }),
+      description: 'A steward’s ruling that the proposal is inadmissible, if any.',
+    },
+    round: { minimum: 0, description: 'How many votes it has been put to, including one that is frozen but not yet open.' },
+    measure: { oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne], description: 'What happens if the proposal passes.' },
+    touched: 'What changed after the freeze and prevented enactment, if anything: `rules` or `protocol <code>`.',
+    corrections: {
+      ...objectOf<RollCorrections>({
+        added: { type: 'array', items: { type: 'string' }, description: 'Ids of the people added to the roll.' },
+        struck: { type: 'array', items: { type: 'string' }, description: 'Ids of the people struck off the roll.' },
+      }),
+      description: 'Changes to the roll from upheld objections; null for non-members.',
+    },
+    movedClauses: {
+      type: 'array',
+      items: { type: 'string' },
+      description: 'If it needs a rebase, the clauses in force that have changed since the freeze.',
+    },
+    supersededBy: 'Id of the proposal that made this one obsolete, if any.',
+    renews: 'For a renewal, the id of the proposal that enacted the original text.',
+    requires: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of the proposals that must be enacted first.' },
+    failure: 'If it passed but could not be carried out, the name of the refusal.',
+    decisionClass: { enum: VOTE_CLASSES, description: 'Which of the charter’s decision rules applies.' },
+    membershipBeforeFreeze: { ...duration, description: 'How long someone must have been a member at the freeze to be on the roll.' },
+    outage: { ...duration, description: 'An outage longer than this extends the vote, once.' },
+    rule: { ...rule, description: 'What it takes to pass; null before the freeze.' },
     rollRoot: root,
     extended,
-    outcome,
-    elected: { description: 'The option that was elected, where there were several.' },
-    certificate,
+    outcome: { ...outcome, description: 'The outcome of the vote; null until there is one.' },
+    elected: 'The code of the winning option, if any.',
+    certificate: { ...certificate, description: 'The certified result of the vote.' },
     aftermath: aftermathShown,
-    sealing: { ...sealing, description: 'Of a sealed vote: what its ballots are sealed for.' },
-    unsealingUntil: { description: 'Until when trustees can open sealed ballots.' },
-    topic: { description: 'Code of one of the charter’s topics.' },
-    privacy: { enum: [...PRIVACIES, null], description: 'What its vote is asked to be; null: what is usual. From the freeze on, what it is.' },
-    delegation: { ...objectOf<FrozenDelegation, keyof FrozenDelegation>({}, { topic: { type: 'string' }, cap: count }), description: 'Fixed by the freeze where votes can be carried by delegates.' },
-    emergency: {
-      ...objectOf<FrozenEmergency>({ session: { type: 'string', format: 'uuid' }, presence: StatedFraction, effect: duration }),
-      description: 'Of a vote of those present at an emergency session: what has to be present, and how long it holds without ratification.',
+    sealing: { ...sealing, description: 'The settings for encrypting ballots; null before the freeze, or if the vote is not sealed.' },
+    unsealingUntil: 'The deadline for trustees to open sealed ballots.',
+    topic: 'Code of one of the charter’s topics.',
+    privacy: {
+      enum: [...PRIVACIES, null],
+      description: 'Who can read the ballots. Before the freeze this is the level requested, or null for the default.',
     },
-    contestableUntil: { description: 'Until when the vote can be disputed: with enactment waiting, but for a vote in an emergency.' },
+    delegation: {
+      ...objectOf<FrozenDelegation, keyof FrozenDelegation>({}, {
+        topic: { type: 'string' },
+        cap: { ...count, description: 'The most votes a delegate can carry besides their own. No limit if absent.' },
+      }),
+      description: 'The delegation rules fixed at the freeze, if delegation applies.',
+    },
+    emergency: {
+      ...objectOf<FrozenEmergency>({
+        session: { type: 'string', format: 'uuid' },
+        presence: { allOf: [StatedFraction], description: 'The share of eligible voters who must be present.' },
+        effect: { ...duration, description: 'How long the decision lasts unless it is ratified.' },
+      }),
+      description: 'The terms of the vote, if it is held in an emergency session.',
+    },
+    contestableUntil: 'The deadline for disputing the vote. Enactment waits until then, except for emergency votes.',
     disputes: { minimum: 0, description: 'How many disputes are open on its vote.' },
-    timelockedUntil: { description: 'Until when it waits after that.' },
-    vetoUntil: { description: 'Until when guardians may veto it.' },
-    vetoes: { type: 'array', items: veto },
-    vetoedCertificate: { ...certificate, description: 'Of the vote that guardians stopped.' },
+    timelockedUntil: 'When the delay before enactment ends.',
+    vetoUntil: 'The deadline for a veto.',
+    vetoes: { type: 'array', items: veto, description: 'The vetoes that guardians have cast.' },
+    vetoedCertificate: { ...certificate, description: 'The certificate of the vote that guardians vetoed, if any.' },
+    proposer: 'The proposer’s id.',
+    title: 'The proposal’s title.',
+    writtenAgainst: 'The charter revision the text was based on.',
+    draftedAt: 'When the proposal was drafted.',
+    frozenAt: 'The log position of the freeze; null before it.',
+    frozenTime: 'When the proposal was frozen; null until then.',
+    charterRevision: 'The charter revision at the freeze; null before it.',
+    opensAt: 'When the vote opens; null before the freeze.',
+    closesAt: 'When the vote closes; null before the freeze.',
+    swingFrom: 'A change in the outcome after this time extends the vote.',
+    equalLinks: 'How a ranked count orders links with equal support: `less-opposed` favours the one with less opposition; '
+      + 'null treats them as equal.',
+    rollSize: 'The number of people on the roll; null until it is sealed.',
+    pollsClosedAt: 'The log position at which the polls closed; null until then.',
+    canvassUntil: 'The deadline for counting paper ballots, if any.',
   },
   {
     names: namesOf(NAMED),
     counts: {
       oneOf: [plainCounts, markedCounts, unreadCounts, { type: 'null' }],
-      description: 'Ballots on record, and once the vote is certified what the certificate counts; null before the vote opens, and to who is no member until it is certified.',
+      description: 'The ballots so far, or the certified counts. '
+        + 'It is null before the vote opens, and for non-members until certification.',
     },
-    certificateHash: { type: ['string', 'null'], pattern: '^[0-9a-f]{64}$', description: 'SHA-256 of the canonical JSON of the certificate: what a recount gives as well.' },
+    certificateHash: {
+      type: ['string', 'null'],
+      pattern: '^[0-9a-f]{64}$',
+      description: 'SHA-256 of the certificate’s canonical JSON. A recount returns the same hash.',
+    },
   },
 );
 
@@ -166,7 +236,7 @@ export class ProposalController {
   @ForLinkedPersons()
   @Describes(
     'Draft a proposal',
-    'Its measure says what is done when it passes: a protocol adopted or repealed, rules changed, a role granted or recalled, a party registered, made an ally or expelled, nothing but words, or one of several options.',
+    'Its measure says what happens if it passes, such as adopting a protocol, changing the rules or electing someone.',
   )
   @Rejects('CommunityNotInForce', 'MembersOnly', 'CharterRevisionRequired', 'NoSuchCharterRevision', 'NeedsRebase', ...TEXT_FAULTS)
   draft(@Command(DraftProposal) command: DraftProposal, @Acting() acting: Acting) {
@@ -175,7 +245,7 @@ export class ProposalController {
 
   @Post(':proposal/submission')
   @ForLinkedPersons()
-  @Describes('Submit one’s draft')
+  @Describes('Submit your draft')
   @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheProposer', 'MembersOnly')
   submit(@Command(SubmitProposal) command: SubmitProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -183,7 +253,7 @@ export class ProposalController {
 
   @Post(':proposal/admission')
   @ForLinkedPersons()
-  @Describes('Admit a proposal', 'By a steward who is not its proposer, and has read the text as it is.')
+  @Describes('Admit a proposal', 'For stewards other than the proposer, after reading the current text.')
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'OwnProposal', 'OwnCase', 'TextChanged')
   admit(@Command(AdmitProposal) command: AdmitProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -191,7 +261,7 @@ export class ProposalController {
 
   @Post(':proposal/withdrawal')
   @ForLinkedPersons()
-  @Describes('Withdraw one’s proposal', 'Until it is frozen, and when it needs a rebase.')
+  @Describes('Withdraw your proposal', 'Possible before the freeze, or when it needs a rebase.')
   @Rejects('NoSuchProposal', 'NotTheProposer', 'WrongPhase', 'NoLongerWithdrawable', 'NotOnesOwn')
   withdrawProposal(@Command(WithdrawProposal) command: WithdrawProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -199,7 +269,11 @@ export class ProposalController {
 
   @Post(':proposal/freeze')
   @ForLinkedPersons()
-  @Describes('Freeze a proposal and set its vote', 'By a steward; by its proposer, too, when its text has stood for 30 days. Fixes text, charter revision, roll, decision rule and deadlines. The rest follows by itself.')
+  @Describes(
+    'Freeze a proposal and schedule its vote',
+    'For stewards, or the proposer once the text has been unchanged for 30 days. '
+      + 'Fixes the text, charter revision, roll, decision rule and deadlines. The vote then runs automatically.',
+  )
   @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'OwnCase', 'TextChanged', 'CommunityNotInForce', 'NeedsRebase', 'CannotBeRequired', 'SunsetTooEarly', 'ReadingTooShort', 'VotingTooShort', 'VotingTooFar', 'PrivacyNotAllowed', 'InvalidTrustees', 'RegisterBeingEntered', 'RollNotLaidOpen', 'ObjectionsOpen')
   freeze(@Command(FreezeProposal) command: FreezeProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -207,7 +281,10 @@ export class ProposalController {
 
   @Post(':proposal/rebase')
   @ForLinkedPersons()
-  @Describes('Write one’s text anew against the charter as it is now', 'When what it changes has moved since it was written. It goes back to deliberation.')
+  @Describes(
+    'Rewrite your proposal against the current charter',
+    'Use this if the rules or protocol it affects have changed since you wrote it. It returns to deliberation.',
+  )
   @Rejects('NoSuchProposal', 'NotTheProposer', 'MembersOnly', 'CommunityNotInForce', 'WrongPhase', 'NoRebaseNeeded', 'AnotherMatter', 'CharterRevisionRequired', 'NoSuchCharterRevision', 'NeedsRebase', ...TEXT_FAULTS)
   rebase(@Command(RebaseProposal) command: RebaseProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -215,7 +292,7 @@ export class ProposalController {
 
   @Get()
   @Public()
-  @Describes('The proposal board: proposals in motion and decided', 'Newest first, also as of any past position. Every filter that is given must fit. Who is no member finds those that were admitted.')
+  @Describes('Proposals, open and decided', 'Newest first. All filters must match. Non-members see only proposals that have been admitted.')
   @Answers(proposalPage, 'counted page')
   async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(protocolStatus, at);

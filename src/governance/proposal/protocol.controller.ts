@@ -10,12 +10,30 @@ import { protocolStatus, type SuspendedClause } from './protocol-status.view.ts'
 const { tables: shapes } = protocolStatus;
 const clauses = { type: 'array', items: { oneOf: Object.values(CLAUSES) } };
 const suspended = objectOf<SuspendedClause>({
-  clause: { type: 'string' }, ground: { type: 'string', enum: SUSPENSION_GROUNDS }, by: { type: 'string', format: 'uuid' }, until: { type: 'string', format: 'date-time' },
+  clause: { type: 'string' },
+  ground: { type: 'string', enum: SUSPENSION_GROUNDS, description: 'The ground for suspending the clause.' },
+  by: { type: 'string', format: 'uuid', description: 'Id of the guardian who suspended it.' },
+  until: { type: 'string', format: 'date-time', description: 'When the clause applies again, unless its text has been replaced.' },
 });
 const protocolRow = rowOf(shapes.protocol, {
-  key: { description: 'Code of the protocol.' }, charterRevision: { minimum: 1, description: 'Revision of the charter with which this text came into force: what is written from it says so in `writtenAgainst`.' }, clauses, suspended: { type: 'array', items: suspended },
+  key: 'Code of the protocol.',
+  charterRevision: {
+    minimum: 1,
+    description: 'The charter revision that brought this text into force. Proposals to change it quote this in `writtenAgainst`.',
+  },
+  clauses: { ...clauses, description: 'The clauses that the service enforces.' },
+  suspended: { type: 'array', items: suspended, description: 'The clauses that are currently suspended.' },
+  title: 'The protocol’s title.',
+  proposal: 'Id of the proposal that enacted this text.',
+  enactedAt: 'When this text came into force.',
+  until: 'The protocol’s expiry date, if it has one.',
+  announcedAt: 'When its upcoming expiry was announced; null until then.',
 });
-const resolutionRow = rowOf(shapes.resolution, { key: { format: 'uuid', description: 'ProposalId.' } });
+const resolutionRow = rowOf(shapes.resolution, {
+  key: { format: 'uuid', description: 'The proposal’s id.' },
+  title: 'The resolution’s title.',
+  adoptedAt: 'When the resolution was adopted.',
+});
 
 @Controller('protocols')
 export class ProtocolController {
@@ -26,7 +44,10 @@ export class ProtocolController {
 
   @Post(':protocol/renewal')
   @ForLinkedPersons()
-  @Describes('Propose a protocol anew', 'Drafts the text that is in force, for another time or for good. It is revised, admitted and voted on like any other proposal.')
+  @Describes(
+    'Propose renewing a protocol',
+    'Creates a draft from the text in force, with a new end date or none. It then goes through the same steps as any proposal.',
+  )
   @Rejects('CommunityNotInForce', 'MembersOnly', ...TEXT_FAULTS)
   renew(@Command(RenewProtocol) command: RenewProtocol, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -34,7 +55,7 @@ export class ProtocolController {
 
   @Get()
   @Public()
-  @Describes('Protocols in force: since when, and by which vote')
+  @Describes('Protocols in force')
   @Answers(protocolRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(protocolStatus, at);
@@ -57,7 +78,7 @@ export class ResolutionController {
 
   @Get()
   @Public()
-  @Describes('Resolutions: words that were agreed to')
+  @Describes('Adopted resolutions')
   @Answers(resolutionRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(protocolStatus, at);

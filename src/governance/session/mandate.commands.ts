@@ -1,87 +1,92 @@
 // Measures on barriers, rallies and what emergencies have decided, as proposals state them; and what a barrier is owed.
 import { Equals, IsIn, IsUUID } from 'class-validator';
 import { TRANSITS, type BarrierScope, type Transit } from '../../community/index.ts';
-import { IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
 import { IsAllOrListOf, IsParties, MATERIALS, PARTIES } from '../proposal/clause.commands.ts';
 
 export class StatedScope implements BarrierScope {
-  /** Codes of the catalogue that do not leave the community's hands, or `all`. */
+  @Doc('Codes of the materials covered, or `all`.')
   @IsAllOrListOf('all', MATERIALS)
   readonly materials!: readonly string[] | 'all';
 
-  /** PartyIds that get none of it, or `all-external`. */
+  @Doc('Ids of the parties that may not receive the materials, or `all-external`.')
   @IsAllOrListOf('all-external', PARTIES)
   readonly parties!: readonly string[] | 'all-external';
 
-  /** PartyIds that it lets through. */
+  @Doc('Ids of the parties that are exempt.')
   @Optional()
   @IsParties()
   readonly exceptions: readonly string[] = [];
 }
 
 class StatedBarrier {
+  @Doc('The materials and parties the barrier covers.')
   @Nested(() => StatedScope)
   readonly scope!: StatedScope;
 
-  /** Goods that a carrier has when it is raised: `finish`, they may be handed over; `return`, they only come back. */
+  @Doc('What happens to goods already with a carrier: `finish` allows delivery, `return` only lets them come back.')
   @Optional()
   @IsIn(TRANSITS)
   readonly transit: Transit = 'return';
 
-  /** Why, for everybody whom it stops to read. */
+  @Doc('The reasons for the barrier, shown to anyone it blocks.')
   @IsText(2_000)
   readonly reasons!: string;
 
-  /** RFC 3339 instant at which it ends by itself. */
+  @Doc('When the barrier expires.')
   @IsInstant()
   readonly until!: string;
 }
 
-/** Keeps goods in the community's hands for a time. */
 export class RaiseBarrier extends StatedBarrier {
+  @Doc('Temporarily stops materials from leaving the community.')
   @Equals('raise-barrier')
   readonly kind!: 'raise-barrier';
 }
 
 /** A guardian's: it stands for 72 hours at the most, and until then if it is ratified. */
 export class OrderBarrier extends StatedBarrier {
+  @Doc('The barrier’s title.')
   @IsText(200)
   readonly title!: string;
 }
 
 export class LiftBarrier {
+  @Doc('Lifts a barrier.')
   @Equals('lift-barrier')
   readonly kind!: 'lift-barrier';
 
-  /** Id of the barrier: that of the proposal which raised it, or of a guardian’s order. */
   @IsUUID()
   readonly barrier!: string;
 }
 
-/** Calls people together for something, by a time. */
 export class MandateRally {
+  @Doc('Calls a rally.')
   @Equals('mandate-rally')
   readonly kind!: 'mandate-rally';
 
-  /** What for. */
+  @Doc('The purpose of the rally.')
   @IsText(2_000)
   readonly purpose!: string;
 
-  /** Where, in words. */
+  @Doc('Where people should gather.')
   @IsText(500)
   readonly place!: string;
 
-  /** RFC 3339 instant until which it is called. */
+  @Doc('When the call to rally ends.')
   @IsInstant()
   readonly until!: string;
 }
 
-/** Lets stand, until its own time, what an emergency session has decided or a guardian ordered; what is over stays so, and can be decided on in an emergency again. */
 export class RatifyEmergency {
+  @Doc(
+    'Lets an emergency decision or a guardian’s order run its full term. '
+      + 'One that has expired stays expired, but its subject can be decided in an emergency again.',
+  )
   @Equals('ratify-emergency')
   readonly kind!: 'ratify-emergency';
 
-  /** Id of the proposal that the session passed, or of the order. */
+  @Doc('Id of the proposal that the session passed, or of the order.')
   @IsUUID()
   readonly decision!: string;
 }

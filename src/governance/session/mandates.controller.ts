@@ -3,26 +3,33 @@ import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { listing, TRANSITS } from '../../community/index.ts';
 import { Acting, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, Paging, PathId, Public, Reading, Rejects, Views, answer, notFound, rowOf } from '../../http/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { OrderBarrier, StatedScope } from './mandate.commands.ts';
 import { BARRIER_STATES, EMERGENCY_DEEDS, mandatesView } from './mandates.view.ts';
 
 class BarrierFilter extends Paging {
+  @Doc('Only barriers in this state.')
   @Optional()
   @IsIn(BARRIER_STATES)
   readonly state?: (typeof BARRIER_STATES)[number];
 }
 
 const barrierRow = rowOf(mandatesView.tables.barrier, {
-  key: { format: 'uuid', description: 'Id of the barrier: that of the proposal which raised it, or of a guardian’s order.' },
-  orderedBy: { format: 'uuid', description: 'The guardian who ordered it; null where a vote has raised it.' },
-  state: { enum: BARRIER_STATES },
-  scope: StatedScope,
-  transit: { enum: TRANSITS },
-  until: { description: 'When it ends by itself; to the instant, whenever that is written down.' },
-  ifRatified: { description: 'Raised in an emergency, or ordered: until when it would stand if an ordinary vote ratified it.' },
-  liftedUntil: { description: 'Lifted in an emergency: when it stands again, unless that is ratified, or it is over by then.' },
-  liftedBy: { format: 'uuid', description: 'ProposalId.' },
+  key: { format: 'uuid', description: 'The barrier’s id, which is that of the proposal or guardian’s order that raised it.' },
+  orderedBy: { format: 'uuid', description: 'Id of the guardian who ordered it; null if a vote raised it.' },
+  state: { enum: BARRIER_STATES, description: 'The status of the barrier.' },
+  scope: { allOf: [StatedScope], description: 'The materials and parties the barrier covers.' },
+  transit: {
+    enum: TRANSITS,
+    description: 'What happens to goods already with a carrier: `finish` allows delivery, `return` only lets them come back.',
+  },
+  until: 'When the barrier expires.',
+  ifRatified: 'For an emergency barrier or a guardian’s order, when it would expire if an ordinary vote ratified it.',
+  liftedUntil: 'If it was lifted in an emergency, when it applies again, unless the lifting is ratified or the barrier has expired.',
+  liftedBy: { format: 'uuid', description: 'Id of the proposal that lifted it, if any.' },
+  title: 'The barrier’s title.',
+  reasons: 'The reasons for the barrier, shown to anyone it blocks.',
+  raisedAt: 'When the barrier was raised.',
 });
 
 @Controller('barriers')
@@ -34,7 +41,10 @@ export class BarrierController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Order a barrier', 'By a guardian, for 72 hours at the most, and on the same matter once. It stands longer if a session or a vote of all decides that.')
+  @Describes(
+    'Order a barrier',
+    'For guardians, once per subject. It lasts up to 72 hours, unless a session or an ordinary vote extends it.',
+  )
   @Rejects('GuardianRequired', 'OwnCase', 'CommunityNotInForce', 'TooManyNamed', 'SunsetTooEarly', 'NotInTheCatalogue', 'PartyNotRegistered', 'AwaitsRatification')
   order(@Command(OrderBarrier) command: OrderBarrier, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -42,7 +52,7 @@ export class BarrierController {
 
   @Get()
   @Public()
-  @Describes('Barriers: what does not leave the community’s hands, and until when', 'Newest first, those that are over among them.')
+  @Describes('Barriers that keep materials in the community', 'Newest first, including those that have ended.')
   @Answers(barrierRow, 'page')
   async list(@Reading() at: Reading, @Listing(BarrierFilter) { state, ...paging }: BarrierFilter) {
     const { position, tables } = await this.views.read(mandatesView, at);
@@ -61,8 +71,12 @@ export class BarrierController {
 
 const rallyRow = rowOf(mandatesView.tables.rally, {
   key: { format: 'uuid', description: 'Id of the proposal that mandated it.' },
-  until: { description: 'Until when it is called.' },
-  ifRatified: { description: 'Mandated in an emergency: until when it would be called if an ordinary vote ratified it.' },
+  until: 'When the call to rally ends.',
+  ifRatified: 'For a rally called in an emergency, when the call would end if an ordinary vote ratified it.',
+  title: 'The rally’s title.',
+  purpose: 'The purpose of the rally.',
+  place: 'Where people should gather.',
+  calledAt: 'When the rally was called.',
 });
 
 @Controller('rallies')
@@ -71,7 +85,7 @@ export class RallyController {
 
   @Get()
   @Public()
-  @Describes('Rallies that votes have called: what for, where, and until when', 'Newest first, those that are over among them.')
+  @Describes('Rallies called by a vote', 'Newest first, including those that have ended.')
   @Answers(rallyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(mandatesView, at);
@@ -81,13 +95,15 @@ export class RallyController {
 
 const decisionRow = rowOf(mandatesView.tables.decision, {
   key: { format: 'uuid', description: 'Id of the proposal that an emergency session passed, or of a guardian’s order.' },
-  what: { enum: EMERGENCY_DEEDS },
-  until: { description: 'When it ends, or has ended, unless an ordinary vote ratifies it until then.' },
-  ratifiedBy: { format: 'uuid', description: 'ProposalId.' },
+  what: { enum: EMERGENCY_DEEDS, description: 'The kind of decision.' },
+  until: 'When it expires, unless an ordinary vote ratifies it first.',
+  ratifiedBy: { format: 'uuid', description: 'Id of the proposal that ratified it, if any.' },
+  decidedAt: 'When the decision was made.',
+  ratified: 'Whether an ordinary vote has ratified it.',
 });
 
 class DecisionFilter extends Paging {
-  /** Whether an ordinary vote has ratified it. */
+  @Doc('Only decisions that have, or have not, been ratified.')
   @Optional()
   @IsIn(['true', 'false'])
   readonly ratified?: 'true' | 'false';
@@ -99,7 +115,10 @@ export class EmergencyController {
 
   @Get()
   @Public()
-  @Describes('What emergency sessions have decided and guardians ordered, and what waits to be ratified', 'Newest first. The same matter is not decided in an emergency again before it is ratified, even when it is over.')
+  @Describes(
+    'Emergency decisions and guardians’ orders',
+    'Newest first. Until a decision is ratified, its subject cannot be decided in an emergency again, even after it expires.',
+  )
   @Answers(decisionRow, 'page')
   async list(@Reading() at: Reading, @Listing(DecisionFilter) { ratified, ...paging }: DecisionFilter) {
     const { position, tables } = await this.views.read(mandatesView, at);

@@ -1,16 +1,16 @@
 // Commands on sessions of the council. Those without a route are owed by processes.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
-import { IsInstant, IsText, ListOf, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, ListOf, Optional } from '../../validation/index.ts';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
 
 export class StatedItem {
-  /** What is to be talked about, in words. */
+  @Doc('The subject to discuss.')
   @IsText(500)
   readonly words!: string;
 }
 
 class StatedAgenda {
-  /** ProposalIds, in the order in which they are to be dealt with. */
+  @Doc('Ids of the proposals on the agenda, in order.')
   @Optional()
   @IsArray()
   @ArrayMaxSize(100)
@@ -18,36 +18,37 @@ class StatedAgenda {
   @IsUUID(undefined, { each: true })
   readonly proposals: readonly string[] = [];
 
-  /** What else there is to talk about. */
+  @Doc('Other items to discuss.')
   @Optional()
   @ListOf(() => StatedItem, 100)
   readonly items: readonly StatedItem[] = [];
 }
 
 export class ConveneSession extends StatedAgenda {
-  /** `emergency`: within the charter's limits. It can decide by itself what its call names. */
+  @Doc('Default: `ordinary`. An `emergency` session can decide the proposals on its agenda, within the charter’s limits.')
   @Optional()
   @IsIn(SESSION_KINDS)
   readonly kind: SessionKind = 'ordinary';
 
+  @Doc('The session’s title.')
   @IsText(200)
   readonly title!: string;
 
-  /** Where people meet, in words: a hall, or an address on the net. */
+  @Doc('Where people meet: a venue or a web address.')
   @IsText(500)
   readonly place!: string;
 
-  /** Why, where that is not plain from the agenda. */
+  @Doc('Why the session is being held, if the agenda does not make that clear.')
   @Optional()
   @IsText(5_000)
   readonly reasons?: string;
 
-  /** RFC 3339 instant. Absent: as soon as it may. */
+  @Doc('When the session begins. Default: as soon as the rules allow.')
   @Optional()
   @IsInstant()
   readonly beginsAt?: string;
 
-  /** RFC 3339 instant at which it is over, if nobody closes it before. Absent: 12 hours after it begins. */
+  @Doc('When the session ends, unless it is closed earlier. Default: 12 hours after it begins.')
   @Optional()
   @IsInstant()
   readonly endsAt?: string;
@@ -65,6 +66,7 @@ class OnSession {
 }
 
 export class CallOffSession extends OnSession {
+  @Doc('Why the session is cancelled.')
   @IsText(5_000)
   readonly reason!: string;
 }
@@ -72,13 +74,13 @@ export class CallOffSession extends OnSession {
 export class OpenSession extends OnSession {}
 
 export class NoteItem extends OnSession {
-  /** Number of the item on the agenda, from 1. */
+  @Doc('Number of the item on the agenda, from 1.')
   @IsInt()
   @Min(1)
   @Max(200)
   readonly item!: number;
 
-  /** What came of it. */
+  @Doc('The outcome, for the minutes.')
   @IsText(5_000)
   readonly note!: string;
 }

@@ -7,7 +7,7 @@ import {
   Viewing, Views,
 } from '../../http/index.ts';
 import { instantOf, timeInWords, msOf } from '../../kernel/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { calendarEntries } from '../proposal/deadline.words.ts';
 import { protocolStatus } from '../proposal/protocol-status.view.ts';
 import { proposalFor } from '../proposal/queries.ts';
@@ -21,10 +21,12 @@ import type { SessionTables } from './sessions.queries.ts';
 import { SESSION_STATES, sessionsView, type SessionState } from './sessions.view.ts';
 
 class SessionFilter extends Paging {
+  @Doc('Only sessions in this state.')
   @Optional()
   @IsIn(SESSION_STATES)
   readonly state?: SessionState;
 
+  @Doc('Only sessions of this kind.')
   @Optional()
   @IsIn(SESSION_KINDS)
   readonly kind?: SessionKind;
@@ -33,20 +35,37 @@ class SessionFilter extends Paging {
 const text = { type: 'string' };
 const item = {
   oneOf: [
-    { type: 'object', properties: { proposal: { ...text, format: 'uuid' }, textRevision: { type: 'integer', minimum: 1, description: 'Number of the text that it had when the session was convened.' } }, required: ['proposal', 'textRevision'] },
-    { type: 'object', properties: { words: text }, required: ['words'] },
+    {
+      type: 'object',
+      properties: {
+        proposal: { ...text, format: 'uuid' },
+        textRevision: { type: 'integer', minimum: 1, description: 'The proposal’s revision when the session was convened.' },
+      },
+      required: ['proposal', 'textRevision'],
+    },
+    { type: 'object', properties: { words: { ...text, description: 'The subject to discuss.' } }, required: ['words'] },
   ],
 };
 const sessionRow = rowOf(
   sessionsView.tables.session,
   {
-    key: { format: 'uuid', description: 'SessionId.' },
-    state: { enum: SESSION_STATES },
-    kind: { enum: SESSION_KINDS },
-    endsAt: { description: 'When it is over, if nobody closes it before.' },
-    agenda: { type: 'array', items: item },
+    key: { format: 'uuid', description: 'The session’s id.' },
+    state: { enum: SESSION_STATES, description: 'The status of the session.' },
+    kind: { enum: SESSION_KINDS, description: 'Whether it is an ordinary or an emergency session.' },
+    endsAt: 'When it ends, unless it is closed earlier.',
+    agenda: { type: 'array', items: item, description: 'The proposals and other items, in order.' },
+    title: 'The session’s title.',
+    place: 'Where people meet: a venue or a web address.',
+    reasons: 'Why the session is being held, if the agenda does not make that clear.',
+    convenedBy: 'Id of the person who convened it.',
+    convenedAt: 'When it was announced.',
+    beginsAt: 'When it is scheduled to begin.',
+    openedAt: 'When it was opened, if it was.',
+    closedAt: 'When it was closed, if it was.',
+    calledOffBecause: 'Why it was cancelled, if it was.',
+    idle: 'Whether it was an emergency session that closed without a vote. Such a session does not delay other conveners.',
   },
-  { present: { type: 'integer', minimum: 0, description: 'How many are there, or were at its end.' } },
+  { present: { type: 'integer', minimum: 0, description: 'How many members are present, or were when it ended.' } },
 );
 
 /** A session with how many are there. */
@@ -70,7 +89,8 @@ export class SessionController {
   @ForLinkedPersons()
   @Describes(
     'Convene a session',
-    'By a steward. An emergency session is convened by whom the charter says, with its notice and not too often, for proposals that were admitted: it decides those, as they are now, and nothing else.',
+    'Stewards convene ordinary sessions. The charter says who may convene an emergency session, how often and with what notice. '
+      + 'It can decide only the admitted proposals on its agenda, as they read now.',
   )
   @Rejects(
     'CommunityNotInForce', 'MayNotConvene', 'NoticeTooShort', 'InvalidSessionTime', 'NoSuchProposal', 'NoEmergencySessions', 'EmergencyTooSoon', 'NothingToDecide', 'WrongPhase', 'NotForEmergency',
@@ -82,7 +102,7 @@ export class SessionController {
 
   @Put(':session/agenda')
   @ForLinkedPersons()
-  @Describes('Revise the agenda of an ordinary session', 'Given whole; until it is closed, by who may convene such a one.')
+  @Describes('Revise the agenda of an ordinary session', 'Replaces the whole agenda. Any steward can do this until the session closes.')
   @Rejects('NoSuchSession', 'MayNotConvene', 'AgendaIsCalled', 'AgendaUnchanged', 'NoSuchProposal')
   revise(@Command(ReviseAgenda) command: ReviseAgenda, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -90,7 +110,10 @@ export class SessionController {
 
   @Post(':session/cancellation')
   @ForLinkedPersons()
-  @Describes('Call a session off, before it is opened', 'By who may convene such a one; in an emergency by who has convened it.')
+  @Describes(
+    'Cancel a session before it opens',
+    'Any steward can cancel an ordinary session. Only its convener can cancel an emergency session.',
+  )
   @Rejects('NoSuchSession', 'MayNotConvene', 'NotTheConvener', 'SessionIsOpen')
   callOff(@Command(CallOffSession) command: CallOffSession, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -98,7 +121,7 @@ export class SessionController {
 
   @Post(':session/opening')
   @ForLinkedPersons()
-  @Describes('Open a session', 'By who may convene such a one, from the time on for which it was convened.')
+  @Describes('Open a session', 'Anyone who may convene this kind of session can open it, once it is due to begin.')
   @Rejects('NoSuchSession', 'MayNotConvene', 'SessionIsOpen', 'SessionNotBegun', 'EmergencyTooSoon')
   open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -106,7 +129,11 @@ export class SessionController {
 
   @Post(':session/notes')
   @ForLinkedPersons()
-  @Describes('Note what came of an item of the agenda', 'While the session is open, by who may convene such a one. It is in the minutes; another note on the same item takes its place.')
+  @Describes(
+    'Record the outcome of an agenda item',
+    'For anyone who may convene this kind of session, while it is open. '
+      + 'The note goes in the minutes, replacing any earlier note on the item.',
+  )
   @Rejects('NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'NoSuchItem')
   note(@Command(NoteItem) command: NoteItem, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -114,7 +141,11 @@ export class SessionController {
 
   @Post(':session/close')
   @ForLinkedPersons()
-  @Describes('Close a session', 'By who may convene such a one; in an emergency by who has convened it. Votes that it has opened go on to their end.')
+  @Describes(
+    'Close a session',
+    'Any steward can close an ordinary session. Only its convener can close an emergency session. '
+      + 'Open votes continue until their deadline.',
+  )
   @Rejects('NoSuchSession', 'MayNotConvene', 'NotTheConvener', 'SessionNotOpen', 'WrongPhase')
   close(@Command(CloseSession) command: CloseSession, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -122,7 +153,7 @@ export class SessionController {
 
   @Put(':session/presence')
   @ForLinkedPersons()
-  @Describes('Check in at a session', 'By members. Those who are there when an emergency vote opens are its roll.')
+  @Describes('Check in at a session', 'Members only. The roll of an emergency vote consists of those present when it opens.')
   @Rejects('MembersOnly', 'NoSuchSession', 'SessionNotBegun', 'PresentAlready', 'CameTooOften')
   checkIn(@Command(CheckIn) command: CheckIn, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -139,8 +170,8 @@ export class SessionController {
   @Post(':session/votes')
   @ForLinkedPersons()
   @Describes(
-    'Put a proposal to the vote of those present, in an emergency session',
-    'Open at once, for as long as the charter says. What passes is enacted at once, and ends after a time unless an ordinary vote ratifies it.',
+    'Put a proposal to a vote in an emergency session',
+    'The vote opens at once for those present. If it passes, it takes effect immediately, but expires unless an ordinary vote ratifies it.',
   )
   @Rejects(
     'NoSuchProposal', 'WrongPhase', 'NoSuchSession', 'NoEmergencySessions', 'MayNotConvene', 'SessionNotOpen', 'NotOnAgenda', 'VotedOnHere', 'NeedsRebase', 'NotForEmergency', 'AwaitsRatification', 'SunsetTooEarly', 'RegisterBeingEntered',
@@ -151,7 +182,7 @@ export class SessionController {
 
   @Get()
   @Public()
-  @Describes('Sessions of the council, newest call first')
+  @Describes('Council sessions, most recently convened first')
   @Answers(sessionRow, 'page')
   async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter) {
     const { position, tables } = await this.views.read(sessionsView, at);
@@ -181,7 +212,10 @@ export class SessionController {
 
   @Get(':session/minutes')
   @Public()
-  @Describes('A session’s minutes, as Markdown', 'Made from the log, each entry with its position: who was there (names for members), what was handled, and with what result; also as of any past moment.')
+  @Describes(
+    'A session’s minutes, as Markdown',
+    'Attendance, business and results, each with its position in the log. Only members see names.',
+  )
   @Answers(text, 'one', { mediaType: 'text/markdown' })
   @Rejects('TooMuchContention', 'ShuttingDown')
   async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
@@ -192,7 +226,10 @@ export class SessionController {
 
   @Get(':session/calendar')
   @Public()
-  @Describes('A session as an entry for a calendar', 'iCalendar, with one event, which is CANCELLED once the session is called off. `/calendar` has all of them, to subscribe to.')
+  @Describes(
+    'A session as a calendar entry',
+    'One iCalendar event, marked CANCELLED if the session is cancelled. Subscribe to `/calendar` for all sessions.',
+  )
   @Answers(text, 'one', { mediaType: 'text/calendar' })
   async calendar(@PathId('session') session: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(sessionsView, at);

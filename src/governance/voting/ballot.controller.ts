@@ -8,7 +8,11 @@ import { protocolStatus } from '../proposal/protocol-status.view.ts';
 import { membersOnly, presentVote, proposalFor } from '../proposal/queries.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 
-const ballotRow = rowOf(protocolStatus.tables.ballot, { choice: { description: 'As it was cast, in its one form; null while the vote is sealed, where the ballot is spoiled, and where the vote is secret.' } });
+const ballotRow = rowOf(protocolStatus.tables.ballot, {
+  choice: 'The choice in canonical form; null if the ballot is still sealed, spoiled or secret.',
+  castAt: 'When the ballot was cast.',
+  key: '`<vote>/<voter>`.',
+});
 
 @Controller('proposals/:proposal')
 export class BallotController {
@@ -27,7 +31,7 @@ export class BallotController {
 
   @Delete('ballot')
   @ForLinkedPersons()
-  @Describes('Withdraw one’s ballot')
+  @Describes('Withdraw your ballot')
   @Rejects('NoSuchProposal', 'VotingNotOpen', 'NotOnRoll', 'VotesOnPaper', 'HasVotedOnPaper', 'VotesInOwnName', 'NoBallot')
   withdraw(@Command(WithdrawBallot) command: WithdrawBallot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -35,7 +39,10 @@ export class BallotController {
 
   @Get('ballots')
   @ForLinkedPersons()
-  @Describes('Ballots on record in the last vote, by name', 'For members. Of a sealed vote before its ballots are opened, and of a secret one: who voted, and when.')
+  @Describes(
+    'Ballots in the latest vote, by voter',
+    'For members. If the ballots are secret or still sealed, it shows only who voted and when.',
+  )
   @Answers(ballotRow, 'page')
   @Rejects('MembersOnly')
   async ballots(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Viewer) {

@@ -21,58 +21,84 @@ import { CountAsked, RuleAsked } from './rule-asked.commands.ts';
 import type { Counted } from './certificate.ts';
 
 const hash = { type: 'string', pattern: '^[0-9a-f]{64}$' };
-const recountedRoll = { ...count, description: 'Persons on the roll, by the admissions on record.' };
-export const recountedVote = withCounts(objectOf<Omit<RecountedVote, keyof Counted>, 'delegation' | 'paper' | 'provisional' | 'spoiled'>({ roll: recountedRoll, outcome }, { delegation, paper, provisional, spoiled }));
+const recountedRoll = { ...count, description: 'The number of people on the roll, rebuilt from the recorded admissions.' };
+export const recountedVote = withCounts(objectOf<Omit<RecountedVote, keyof Counted>, 'delegation' | 'paper' | 'provisional' | 'spoiled'>({
+  roll: recountedRoll,
+  outcome: { ...outcome, description: 'The outcome according to the recount.' },
+}, { delegation, paper, provisional, spoiled }));
 const recounted = withCounts(objectOf<Omit<Recounted, keyof Counted>, 'delegation' | 'paper' | 'provisional' | 'spoiled'>({
   roll: recountedRoll,
-  ballotsHash: { ...hash, description: 'SHA-256 over a line `voter choice position`, ended by a line feed, for each ballot that counts, as they are on record, in the order of positions.' },
-  outcome,
+  ballotsHash: {
+    ...hash,
+    description: 'SHA-256 of one line, `voter choice position` and a line feed, for each counted ballot as recorded, in log order.',
+  },
+  outcome: { ...outcome, description: 'The outcome according to the recount.' },
 }, { delegation, paper, provisional, spoiled }));
 const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(
   {
     proposal: { type: 'string', format: 'uuid' },
-    round: position,
-    certificate,
+    round: { ...position, description: 'Which vote on the proposal this is about, counting from 1.' },
+    certificate: { ...certificate, description: 'The certified result of the vote.' },
     certificateHash: { ...hash, description: 'SHA-256 of the canonical JSON of the certificate.' },
-    recounted,
-    agrees: { type: 'boolean', description: 'Whether counts, roll and outcome are those of the certificate.' },
+    recounted: { ...recounted, description: 'The result of the recount.' },
+    agrees: { type: 'boolean', description: 'Whether the counts, roll and outcome match the certificate.' },
   },
   {
-    leftOut: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Voters whose ballots were left out as spoiled although the keys on record open them. They are in the recount.' },
-    otherwise: { ...objectOf<Otherwise, 'election'>({ rule, outcome }, { election }), description: 'By the rule and the method that were asked for.' },
+    leftOut: {
+      type: 'array',
+      items: { type: 'string', format: 'uuid' },
+      description: 'Voters whose ballots were left out as spoiled although the keys on record open them. They are in the recount.',
+    },
+    otherwise: {
+      ...objectOf<Otherwise, 'election'>({
+        rule: { ...rule, description: 'The decision rule applied.' },
+        outcome: { ...outcome, description: 'The outcome under that rule.' },
+      }, { election: { ...election, description: 'How the options fared.' } }),
+      description: 'The result under the rule and method you asked for.',
+    },
   },
 );
 const open = {
-  roll: { ...count, description: 'Persons on the roll.' },
-  rule,
-  closesAt: { type: 'string', format: 'date-time', description: 'A late swing can still extend it.' },
-  outcome: { ...outcome, description: 'If the vote closed now.' },
-  outstanding: { ...count, description: 'Persons on the roll without a ballot.' },
+  roll: { ...count, description: 'The number of people on the roll.' },
+  rule: { ...rule, description: 'The decision rule applied.' },
+  closesAt: { type: 'string', format: 'date-time', description: 'When the vote closes, unless it is extended.' },
+  outcome: { ...outcome, description: 'The outcome if the vote closed now.' },
+  outstanding: { ...count, description: 'How many people on the roll have not voted.' },
 };
 const outlook = {
   oneOf: [
     objectOf<VoteOutlook>({
-      ...plainCounts.properties, ...open,
-      yesNeeded: { type: ['integer', 'null'], minimum: 0, description: 'Least number of further ballots, all yes, with which it passes; null: not even all that are outstanding would do.' },
+      ...plainCounts.properties,
+      ...open,
+      yesNeeded: {
+        type: ['integer', 'null'],
+        minimum: 0,
+        description: 'How many more yes ballots it needs to pass; null if too few voters remain.',
+      },
     }),
     objectOf<ElectionOutlook>({ ...electionCounts.properties, ...open }),
   ],
 };
 const rollEntryAnswer = objectOf<RollEntry>({
-  person: { type: 'string', format: 'uuid' },
-  salt: hash,
+  person: { type: 'string', format: 'uuid', description: 'Your id.' },
+  salt: { ...hash, description: 'The salt hashed into your entry, in hex.' },
   index: { ...count, description: 'Place on the roll, from 0.' },
-  size: { type: 'integer', minimum: 1 },
-  path: { type: 'array', items: hash, description: 'Siblings from the entry upwards.' },
-  root: hash,
+  size: { type: 'integer', minimum: 1, description: 'The number of people on the roll.' },
+  path: { type: 'array', items: hash, description: 'The Merkle proof: sibling hashes from your entry up to the root.' },
+  root: { ...hash, description: 'The Merkle root of the sealed roll.' },
 });
 const ownBallotAnswer = objectOf<OwnBallot & { readonly position: number | null }>({
-  choice: { type: ['string', 'null'], description: 'null as well while the vote is sealed, and where it is secret.' },
-  castAt: { type: ['string', 'null'], format: 'date-time' },
-  position: { type: ['integer', 'null'], minimum: 1, description: 'Of the ballot in the log: `GET /receipts/{position}` gives a receipt for it.' },
+  choice: { type: ['string', 'null'], description: 'Your choice; null if you have no ballot, or it is secret or still sealed.' },
+  castAt: { type: ['string', 'null'], format: 'date-time', description: 'When you cast your ballot; null if you have none.' },
+  position: {
+    type: ['integer', 'null'],
+    minimum: 1,
+    description: 'The ballot’s position in the log. `GET /receipts/{position}` returns a receipt for it.',
+  },
   standing: {
-    type: 'string', enum: STANDINGS,
-    description: '`no-ballot`: none of one’s own; whether a delegate has carried the vote, `/proposals/{proposal}/delegation` tells.',
+    type: 'string',
+    enum: STANDINGS,
+    description: 'Whether your ballot counts. With `no-ballot`, a delegate may have voted for you: see `/proposals/{proposal}/delegation`.',
   },
 });
 
@@ -91,7 +117,7 @@ export class CheckingController {
 
   @Get('ballot')
   @ForLinkedPersons()
-  @Describes('One’s own ballot in the last vote, and whether it counts')
+  @Describes('Your ballot in the latest vote, and whether it counts')
   @Answers(ownBallotAnswer)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(protocolStatus, at);
@@ -106,7 +132,10 @@ export class CheckingController {
 
   @Get('roll-entry')
   @ForLinkedPersons()
-  @Describes('One’s own entry on the sealed roll, with its proof', 'A leaf is SHA-256(0x00 ‖ salt ‖ PersonId), a node SHA-256(0x01 ‖ left ‖ right): RFC 6962. The root is the one that was sealed.')
+  @Describes(
+    'Your entry on the sealed roll, with its proof',
+    'A leaf is SHA-256(0x00 ‖ salt ‖ PersonId), a node SHA-256(0x01 ‖ left ‖ right): RFC 6962. The root is the one that was sealed.',
+  )
   @Answers(rollEntryAnswer)
   @Rejects('RollNotSealed', 'NotOnRoll', 'RollDiffers', 'TooMuchContention', 'ShuttingDown')
   async rollEntry(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
@@ -118,7 +147,10 @@ export class CheckingController {
 
   @Get('outlook')
   @ForLinkedPersons()
-  @Describes('How an open vote stands, and what it needs to pass', 'For members; by its own rule, or with parts of another in its place. Between options: which of them would be elected.')
+  @Describes(
+    'How an open vote stands, and what it needs to pass',
+    'For members. Use the parameters to try a different decision rule. If there are several options, it shows which would win.',
+  )
   @Answers(outlook)
   @Rejects('MembersOnly', 'VotingNotOpen', 'InvalidRules', 'CountsNotTold', 'TooMuchContention', 'ShuttingDown')
   async outlook(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(RuleAsked) asked: RuleAsked, @Viewing() viewer: Somebody) {
@@ -135,7 +167,11 @@ export class CheckingController {
 
   @Get('recount')
   @ForLinkedPersons()
-  @Describes('Count the last certified vote once more', 'For members. From the log alone: ballots, roll and outcome, held against the certificate; and by another rule or method, if one is given.')
+  @Describes(
+    'Recount the latest certified vote',
+    'For members. Rebuilds the ballots, roll and outcome from the log and compares them with the certificate. '
+      + 'Use the parameters to try a different rule or method.',
+  )
   @Answers(recountAnswer)
   @Rejects('MembersOnly', 'NotCertified', 'InvalidRules', 'NotAnElection', 'CountsNotTold', 'TooMuchContention', 'ShuttingDown')
   async recount(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(CountAsked) asked: CountAsked, @Viewing() viewer: Somebody) {

@@ -12,75 +12,131 @@ export const count = { type: 'integer', minimum: 0 };
 export const position = { type: 'integer', minimum: 1 };
 export const root = { type: 'string', description: 'Merkle root of the roll.' };
 export const outcome = { type: 'string', enum: OUTCOMES };
-export const extended = { type: 'string', enum: [...EXTENSIONS, 'Both'], description: 'Why the vote went on after a close: it turned at the last moment, or people could not vote for too long.' };
+export const extended = {
+  type: 'string',
+  enum: [...EXTENSIONS, 'Both'],
+  description: 'Why the vote was extended: a late swing, an outage, or both.',
+};
 
-export const plainCounts = objectOf<PlainCounts>({ yes: count, no: count, abstain: count });
-export const markedCounts = objectOf<MarkedCounts>({ marked: { ...count, description: 'Ballots that approve or rank options.' }, abstain: count });
-export const unreadCounts = objectOf<UnreadCounts>({ cast: { ...count, description: 'Ballots that are not for everybody to read.' } });
+export const plainCounts = objectOf<PlainCounts>({
+  yes: { ...count, description: 'The number of yes votes.' },
+  no: { ...count, description: 'The number of no votes.' },
+  abstain: { ...count, description: 'The number of abstentions.' },
+});
+export const markedCounts = objectOf<MarkedCounts>({
+  marked: { ...count, description: 'The number of ballots that approve or rank options.' },
+  abstain: { ...count, description: 'The number of abstentions.' },
+});
+export const unreadCounts = objectOf<UnreadCounts>({
+  cast: { ...count, description: 'The number of ballots cast. Their contents are hidden.' },
+});
 const codes = { type: 'array', items: { type: 'string' } };
 const matrix = { type: 'array', items: { type: 'array', items: count } };
 type Shared = keyof Election & ('eligible' | 'options');
 type Result<M extends Election['method']> = Omit<Extract<Election, { readonly method: M }>, 'method'> & { readonly method: M };
-const elected = { eligible: { ...codes, description: 'Options that meet threshold and floor against the status quo.' }, options: codes } satisfies Record<Shared, object>;
-const settled = { tied: { ...codes, description: 'Best of the eligible, where there is more than one.' }, elected: { type: 'string', description: 'Code of the option.' } };
+const elected = {
+  eligible: { ...codes, description: 'Options that meet threshold and floor against the status quo.' },
+  options: { ...codes, description: 'The option codes, in the order used by the counts.' },
+} satisfies Record<Shared, object>;
+const settled = {
+  tied: { ...codes, description: 'The eligible options tied for first place, if there is a tie.' },
+  elected: { type: 'string', description: 'The code of the winning option, if any.' },
+};
 export const election = {
   oneOf: [
-    objectOf<Result<'approval'>, 'tied' | 'elected'>({ method: { type: 'string', const: 'approval' }, ...elected, approvals: { type: 'array', items: count } }, settled),
+    objectOf<Result<'approval'>, 'tied' | 'elected'>({
+      method: { type: 'string', const: 'approval', description: 'Voters approved any number of options.' },
+      ...elected,
+      approvals: { type: 'array', items: count, description: 'The number of approvals for each option.' },
+    }, settled),
     objectOf<Result<'ranked'>, 'tied' | 'elected' | 'opposed'>({
-      method: { type: 'string', const: 'ranked' },
+      method: { type: 'string', const: 'ranked', description: 'Voters ranked the options.' },
       ...elected,
       pairwise: { ...matrix, description: '`[i][j]`: ballots that put option i above option j; the status quo is the last option.' },
       paths: { ...matrix, description: 'Strongest paths, by Schulze’s method: the support of the weakest link of each.' },
-      order: { type: 'array', items: codes, description: 'Best first; those of one group are not told apart.' },
-    }, { ...settled, opposed: { ...matrix, description: 'Opposition to that link: of equal support the less opposed is stronger. Absent of votes that were frozen before that was so.' } }),
+      order: { type: 'array', items: codes, description: 'The options from best to worst, with tied options grouped together.' },
+    }, {
+      ...settled,
+      opposed: {
+        ...matrix,
+        description: 'The opposition to each weakest link. With equal support, the less opposed link is stronger. '
+          + 'Absent for votes frozen without this rule.',
+      },
+    }),
   ],
 };
-export const electionCounts = objectOf<ElectionCounts>({ ballots: { ...count, description: 'Those that approve or rank options.' }, abstain: count, election });
-export const unopenedCount = objectOf<UnopenedCount>({ unopened: { ...count, description: 'Sealed ballots that were not opened in time.' } });
+export const electionCounts = objectOf<ElectionCounts>({
+  ballots: { ...count, description: 'The number of ballots that approve or rank options.' },
+  abstain: { ...count, description: 'The number of abstentions.' },
+  election: { ...election, description: 'How the options fared.' },
+});
+export const unopenedCount = objectOf<UnopenedCount>({
+  unopened: { ...count, description: 'Sealed ballots that were not opened in time.' },
+});
 export const delegation = {
   ...objectOf<DelegatedVotes>({
-    delegates: { ...count, description: 'How many carried votes.' },
-    carried: { ...count, description: 'Votes that they carried beside their own.' },
+    delegates: { ...count, description: 'How many delegates carried votes.' },
+    carried: { ...count, description: 'How many votes they carried besides their own.' },
     largest: { ...count, description: 'The most that one of them carried.' },
-    hash: { type: 'string', description: 'SHA-256 over a line `delegate number` for each, in the order of PersonIds.' },
+    hash: { type: 'string', description: 'SHA-256 of one line, `delegate number`, for each delegate, sorted by id.' },
   }),
-  description: 'Votes that were carried by delegates: they are in the counts.',
+  description: 'Delegated votes, which are included in the counts.',
 };
 export const paper = {
   ...objectOf<PaperVotes>({
-    stations: count,
-    marked: { ...count, description: 'Persons marked as having voted on paper.' },
+    stations: { ...count, description: 'The number of polling stations.' },
+    marked: { ...count, description: 'How many people were marked as having voted on paper.' },
     papers: { ...count, description: 'Papers that count.' },
-    invalid: count,
+    invalid: { ...count, description: 'The number of invalid papers.' },
     differences: {
       type: 'array',
-      items: objectOf<PaperDifference>({ station: { type: 'string' }, marked: count, papers: count, drawn: { ...count, description: 'Papers beyond the number of marks, drawn by lot and not counted.' } }),
-      description: 'Polling stations where marks and papers are not the same number.',
+      items: objectOf<PaperDifference>({
+        station: { type: 'string' },
+        marked: { ...count, description: 'How many people were marked as having voted on paper.' },
+        papers: { ...count, description: 'The number of papers at the station.' },
+        drawn: {
+          ...count,
+          description: 'How many papers were removed at random, unread, because there were more papers than marked voters.',
+        },
+      }),
+      description: 'Polling stations where the numbers of papers and marked voters differ.',
     },
     hash: { type: 'string', description: 'Content hash of the batches that two officers have agreed on.' },
   }),
-  description: 'Votes on paper: they are in the counts.',
+  description: 'Paper votes, which are included in the counts.',
 };
 export const provisional = {
   ...objectOf<ProvisionalVotes>({
-    claimed: { ...count, description: 'Persons who claimed a place on the roll.' },
-    upheld: { ...count, description: 'Whose claims two stewards upheld: their ballots count.' },
-    rejected: count,
+    claimed: { ...count, description: 'How many people claimed a place on the roll.' },
+    upheld: { ...count, description: 'How many claims two stewards upheld.' },
+    rejected: { ...count, description: 'How many claims were rejected.' },
   }),
-  description: 'Provisional ballots: those that were upheld are in the counts, and their voters on the roll.',
+  description: 'Provisional ballots. Upheld ones are included in the counts and the roll.',
 };
-export const spoiled = { ...count, description: 'Of a sealed vote: ballots that could not be opened, or said nothing that fits. They are in no count.' };
+export const spoiled = {
+  ...count,
+  description: 'How many sealed ballots could not be opened or held no valid choice. They are not counted.',
+};
 const certified = objectOf<Certified, 'extended' | 'override' | 'delegation' | 'canvassedAt' | 'paper' | 'provisional' | 'spoiled'>({
-  roll: { ...count, description: 'Persons on the roll, with those whose claims were upheld.' },
+  roll: { ...count, description: 'The number of people on the roll, including upheld claims.' },
   rollRoot: root,
-  rule,
+  rule: { ...rule, description: 'The decision rule applied.' },
   frozenAt: { ...position, description: 'Position at which the roll was fixed.' },
   pollsClosedAt: { ...position, description: 'Position up to which ballots count.' },
-  stampedLater: { type: 'array', items: position, description: 'Ballots that count although the log stamped them at or after the closing time.' },
-  outcome,
+  stampedLater: {
+    type: 'array',
+    items: position,
+    description: 'Log positions of ballots that count even though their timestamp is at or after the closing time.',
+  },
+  outcome: { ...outcome, description: 'The outcome under that rule.' },
 }, {
   spoiled,
-  delegation, paper, provisional, canvassedAt: { ...position, description: 'Position up to which papers count.' }, extended, override: { type: 'boolean', enum: [true], description: 'Of a vote on whether guardians are overridden.' },
+  delegation,
+  paper,
+  provisional,
+  canvassedAt: { ...position, description: 'Position up to which papers count.' },
+  extended,
+  override: { type: 'boolean', enum: [true], description: 'Present if this was a vote to override a veto.' },
 });
 
 /** With the counts of either kind of vote. */

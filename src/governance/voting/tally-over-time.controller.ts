@@ -4,7 +4,7 @@ import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
 import type { Viewer } from '../../community/index.ts';
 import { answer, Answers, Describes, Inquiries, Listing, LogReader, NOBODY, notFound, objectOf, PathId, Public, Reading, Rejects, timeOfPosition, Viewing, Views } from '../../http/index.ts';
-import { Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
 import { protocolStatus } from '../proposal/protocol-status.view.ts';
 import { countsTold, membersOnly, proposalFor } from '../proposal/queries.ts';
 import { ballotRejections } from './ballot.ts';
@@ -13,7 +13,7 @@ import { election, markedCounts, plainCounts, position } from './result.schemas.
 import { tallyOverTime, type TallyOverTime, type TallyPoint } from './tally-over-time.ts';
 
 class PointsAsked {
-  /** How many moments, the opening and the end among them; default 50. Between options at most 20. */
+  @Doc('How many points to return, including the start and end. Default: 50. At most 20 for a vote between options.')
   @Optional()
   @Type(() => Number)
   @IsInt()
@@ -25,15 +25,19 @@ class PointsAsked {
 const instant = { type: 'string', format: 'date-time' };
 const overTime = objectOf<TallyOverTime>({
   proposal: { type: 'string', format: 'uuid' },
-  round: { type: 'integer', minimum: 1 },
-  closesAt: instant,
+  round: { type: 'integer', minimum: 1, description: 'Which vote on the proposal this is about, counting from 1.' },
+  closesAt: { ...instant, description: 'When the vote closes, unless it is extended.' },
   points: {
     type: 'array',
     items: objectOf<TallyPoint, 'election'>({
-      at: instant,
+      at: { ...instant, description: 'The time of this tally.' },
       position: { ...position, description: 'The counts are as of this position.' },
-      counts: { oneOf: [plainCounts, markedCounts], description: 'Of yes and no: with the votes that delegates carried.' },
-    }, { election: { ...election, description: 'Between options: what it would have come to then, with the votes that delegates carried.' } }),
+      counts: {
+        oneOf: [plainCounts, markedCounts],
+        description: 'The counts at that time. In a yes/no vote they include delegated votes.',
+      },
+    }, { election: { ...election, description: 'In a vote between options, the result at that time, including delegated votes.' } }),
+    description: 'The tally at evenly spaced times, oldest first.',
   },
 });
 
@@ -47,7 +51,10 @@ export class TallyOverTimeController {
 
   @Get()
   @Public()
-  @Describes('How the tally of the last vote grew', 'At moments evenly spread from its opening to its close, or to now. For members while the vote is on, for everybody once it is certified.')
+  @Describes(
+    'The tally of the latest vote over time',
+    'Runs from the opening to the close, or to now. Only members can see it until the vote is certified.',
+  )
   @Answers(overTime)
   @Rejects('MembersOnly', 'VotingNotOpen', 'CountsNotTold', 'TooMuchContention', 'ShuttingDown')
   async overTime(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(PointsAsked) { points = 50 }: PointsAsked, @Viewing() viewer: Viewer) {

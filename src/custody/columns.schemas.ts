@@ -1,0 +1,67 @@
+// The API's descriptions of the rows that both custody's routes and `/my-page` return.
+import { UNITS } from '../kernel/index.ts';
+import { BECAUSE } from './enforcement/grandfathering.ts';
+import { CUSTODY_MODELS, METHODS, OVERDUE, PASSES } from './lots/lot.events.ts';
+import { REQUEST_STATES, TRANSFER_STATES } from './material-custody.queries.ts';
+
+const id = { type: 'string', format: 'uuid' };
+
+export const LOT_COLUMNS = {
+  key: { ...id, description: 'The lot’s id.' },
+  number: 'The number on its label: the first eight characters of its id.',
+  unit: { enum: UNITS },
+  method: { enum: METHODS, description: 'How the quantity was determined.' },
+  model: { enum: CUSTODY_MODELS, description: 'The ISO 22095 chain-of-custody model.' },
+  requests: { type: 'array', items: id, description: 'Ids of the requests awaiting an answer.' },
+  leaveBy: 'When it must leave its custodian, if a clause limits its stay.',
+  overdue: OVERDUE,
+  instrument: 'The instrument used to weigh or count it.',
+  ticket: 'Number of the weighbridge ticket or count sheet.',
+  owner: 'The owner’s id: the community, a member or a registered party.',
+  custodian: 'Id of the party that holds the lot and is responsible for it.',
+  inTrustFor: 'Id of the suspended or former member for whom the community holds the lot in trust, if any.',
+  heldFrom: 'When the current custodian took it over.',
+  location: 'Where the lot is.',
+  provenance: 'Where the material came from.',
+  transfer: 'Id of the open offer, if any.',
+  offeredTo: 'Id of the open offer’s recipient, if any.',
+};
+
+export const TRANSFER_COLUMNS = {
+  key: { format: 'uuid', description: 'The transfer’s id.' },
+  passes: { enum: PASSES, description: 'Whether the offer passes custody alone or ownership too.' },
+  state: { enum: TRANSFER_STATES, description: 'The status of the transfer.' },
+  because: BECAUSE,
+  confirmedBy: {
+    type: 'array',
+    items: { type: 'string', format: 'uuid' },
+    description: 'Ids of the people who confirmed the offer as a second person.',
+  },
+  from: 'Id of the party that held the lot when it was offered.',
+  owner: 'Id of the party that owned the lot when it was offered.',
+  to: 'The recipient’s id.',
+  request: 'Id of the request that the offer answers, if any.',
+  offeredBy: 'Id of the person who made the offer.',
+  offeredAt: 'When the offer was made.',
+  expiresAt: 'When the offer expires; null if it has no deadline.',
+  settledBy: 'Who accepted, declined or otherwise ended the offer; null while it is open.',
+  settledAt: 'When the offer was accepted or ended; null while it is open.',
+};
+
+export const REQUEST_COLUMNS = {
+  because: BECAUSE,
+  key: { format: 'uuid', description: 'The request’s id.' },
+  state: { enum: REQUEST_STATES, description: 'The status of the request.' },
+  party: 'Id of the party making the request.',
+  holder: 'Id of the lot’s custodian, who has to answer. It follows the lot while the request is open.',
+  purpose: 'What the party wants the lot for.',
+  transfer: 'Id of the offer made in response, if any.',
+  requestedBy: 'Id of the person who made the request.',
+  requestedAt: 'When the request was made.',
+};
+
+export const DUTY_COLUMNS = {
+  missed: 'Whether the deadline has passed.',
+  due: 'When the report is due.',
+  key: 'A unique key for this row.',
+};
