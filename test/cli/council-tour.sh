@@ -49,7 +49,7 @@ brought=$(TYPE=text/csv api POST /register/imports $zara 'number,name
 ')
 import=$(jq -r .import <<< $brought)
 api POST /register/imports/$import/confirmation $zara | happened
-#→ OwnImport: an import is confirmed by another steward
+#→ OwnImport: you have already uploaded or confirmed this register
 look /register/imports/$import/persons $oren | jq -c '[.rows[].name]'
 #→ ["Nils Lind","Mara Ito","Pia Ram","Kim Ode"]
 for who in $oren $iva; do api POST /register/imports/$import/confirmation $who | happened; done; later 0

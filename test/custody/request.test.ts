@@ -122,7 +122,7 @@ describe('once a protocol forbids it', () => {
     const refused = await refusal(
       commons.does('meridian-agent', RequestMaterial, { party: meridian, lot, purpose: 'Samples' }, { onBehalfOf: meridian }),
     );
-    expect(refused).toMatchObject({ name: 'DeniedByProtocol', status: 422, rule: expect.stringContaining('protocols') });
+    expect(refused).toMatchObject({ name: 'DeniedByProtocol', status: 422, rule: expect.stringContaining('Read the clause') });
     expect(refused.details).toMatchObject({
       charterRevision: 3,
       clauses: [

@@ -167,7 +167,7 @@ describe('nobody is signed in', () => {
 
   test('who declines at the issuer', async () => {
     const browser = new Browser(here.url);
-    expect(await told(browser, await comesBack(browser, 'zara', { says: 'no' }))).toEqual([403, expect.stringContaining('you did not agree')]);
+    expect(await told(browser, await comesBack(browser, 'zara', { says: 'no' }))).toEqual([403, expect.stringContaining('permission was declined')]);
   });
 
   test('with the account that runs the service', async () => {
@@ -200,7 +200,7 @@ describe('nobody is signed in', () => {
     const browser = new Browser(here.url);
     const answer = await comesBack(browser, 'zara');
     issuer.faults.forgets = true;
-    expect(await told(browser, answer)).toEqual([400, expect.stringContaining('too long ago')]);
+    expect(await told(browser, answer)).toEqual([400, expect.stringContaining('This sign-in has expired')]);
   });
 
   test.each<[string, TestIssuer['faults']]>([
