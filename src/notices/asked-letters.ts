@@ -26,6 +26,11 @@ const SIGN_IN: Readonly<Record<NoticeLanguage, (words: SignInWords) => Said>> = 
     subject: `Anmelden bei ${inOneLine(community)}`,
     text: `Mit diesem Link melden Sie sich als ${name} an. Er gilt einmal, bis ${until}:\n\n${url}\n\n-- \nJemand hat diesen Link für Ihre Adresse angefordert. Wenn Sie das nicht waren, ignorieren Sie diese Nachricht: Ohne den Link kann sich niemand anmelden.\n`,
   }),
+  pt: ({ community, name, url, until }) => ({
+    subject: `Entrar em ${inOneLine(community)}`,
+    text: `Esta ligação inicia sessão como ${name}, uma só vez, até ${until}:\n\n${url}\n\n-- \n`
+      + 'Alguém pediu esta ligação com o seu endereço. Se o pedido não foi seu, ignore a mensagem: sem ela, ninguém consegue entrar.\n',
+  }),
 };
 
 export const signInLetter = (language: NoticeLanguage, words: SignInWords): Said => SIGN_IN[language](words);
@@ -33,6 +38,7 @@ export const signInLetter = (language: NoticeLanguage, words: SignInWords): Said
 const TEST: Readonly<Record<NoticeLanguage, (community: string) => Said>> = {
   en: (community) => ({ subject: `Letters from ${inOneLine(community)} arrive`, text: 'You sent yourself this letter to see whether letters arrive. They do.\n' }),
   de: (community) => ({ subject: `Briefe von ${inOneLine(community)} kommen an`, text: 'Sie haben sich diesen Brief geschickt, um zu sehen, ob Briefe ankommen. Das tun sie.\n' }),
+  pt: (community) => ({ subject: `Os e-mails de ${inOneLine(community)} estão a chegar`, text: 'Este é o e-mail de teste que pediu. O envio funciona.\n' }),
 };
 
 export const testLetter = (language: NoticeLanguage, community: string): Said => TEST[language](community);

@@ -4,6 +4,7 @@ import { resultIn } from '../governance/index.ts';
 import { deadlineInWords, timeInWords } from '../kernel/index.ts';
 import type { Facts } from './addressing.ts';
 import { GERMAN } from './letters.de.ts';
+import { PORTUGUESE } from './letters.pt.ts';
 import { isBinding, type NoticeKind } from './notice.ts';
 
 /** `title`, `at` and how a vote went as they are said there; `code` proves a new address. */
@@ -67,7 +68,7 @@ const ENGLISH: Phrases = {
   orOpen: 'Or open this on the device that you are signed in with:',
 };
 
-const PHRASES: Readonly<Record<NoticeLanguage, Phrases>> = { en: ENGLISH, de: GERMAN };
+const PHRASES: Readonly<Record<NoticeLanguage, Phrases>> = { en: ENGLISH, de: GERMAN, pt: PORTUGUESE };
 
 /** Subjects are one line, and no longer than mail programs show. */
 export const inOneLine = (text: string): string => text.replaceAll(/[\p{Cc}\s]+/gu, ' ').trim().slice(0, 200);

@@ -28,6 +28,12 @@ const SAID: Readonly<Record<NoticeLanguage, { readonly title: string; readonly a
     button: 'Keine Mitteilungen mehr',
     done: 'Sie bekommen keine Mitteilungen mehr. Auf Ihrer Seite können Sie sie wieder bestellen.',
   },
+  pt: {
+    title: 'Avisos por e-mail',
+    ask: 'Quer deixar de receber avisos? Continuará a receber aqueles de que dependa uma decisão sobre si.',
+    button: 'Deixar de receber avisos',
+    done: 'Deixou de receber avisos. Pode voltar a ativá-los na sua página.',
+  },
 };
 
 /** A page for browsers. Opening it changes nothing: links in letters are opened by machines, too. */

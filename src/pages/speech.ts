@@ -21,7 +21,7 @@ const STYLES = {
 } as const satisfies Readonly<Record<string, Style>>;
 
 /** English as it is written where a day comes before its month. */
-const LOCALES: Readonly<Record<NoticeLanguage, string>> = { en: 'en-GB', de: 'de-DE' };
+const LOCALES: Readonly<Record<NoticeLanguage, string>> = { en: 'en-GB', de: 'de-DE', pt: 'pt-PT' };
 
 // Formats take much longer to make than to use.
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -88,8 +88,8 @@ export class Speech {
   date = (at: Instant | number): string => this.format(at, this.isThisYear(at) ? 'date' : 'full');
   /** `29 September`. */
   day = (at: Instant | number): string => this.format(at, 'day') + this.yearOf(at);
-  /** `29 Sep`. */
-  short = (at: Instant | number): string => this.format(at, 'short');
+  /** `29 Sep`. Intl's own form for Portugal is `29/09`. */
+  short = (at: Instant | number): string => (this.language === 'pt' ? `${this.dayOfMonth(at)} ${this.month(at)}` : this.format(at, 'short'));
   month = (at: Instant | number): string => this.format(at, 'month');
   /** `29`, where the month stands beside. */
   dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
@@ -138,7 +138,7 @@ export class Speech {
 
   private lastDay = (at: Instant | number): Instant | number => dayEndedBy(inMs(at), this.timeZone) ?? at;
   private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
-  private yearOf = (at: Instant | number): string => (this.isThisYear(at) ? '' : ` ${this.year(at)}`);
+  private yearOf = (at: Instant | number): string => (this.isThisYear(at) ? '' : `${this.language === 'pt' ? ' de' : ''} ${this.year(at)}`);
 }
 
 const inMs = (at: Instant | number): number => (typeof at === 'number' ? at : msOf(at));

@@ -16,10 +16,12 @@ const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?$/;
 /** Columns that hold amounts: everywhere else figures are codes, whose zeros count. */
 const isAmount = (name: string): boolean => name === 'amount';
 
+const hasDecimalComma = ({ say }: Visit): boolean => say.number(0.5).includes(',');
+
 function textOf(visit: Visit, name: string, value: unknown): string {
-  const { say: { language, local } } = visit;
+  const { say: { local } } = visit;
   if (value === null || value === undefined) return '';
-  if (typeof value === 'number' || (isAmount(name) && typeof value === 'string' && DECIMAL.test(value))) return language === 'de' ? String(value).replace('.', ',') : String(value);
+  if (typeof value === 'number' || (isAmount(name) && typeof value === 'string' && DECIMAL.test(value))) return hasDecimalComma(visit) ? String(value).replace('.', ',') : String(value);
   if (typeof value !== 'string') return typeof value === 'boolean' ? (value ? visit.words.readable.yes : visit.words.readable.no) : JSON.stringify(value);
   if (INSTANT.test(value)) return local(value).replace('T', ' ');
   return value.replace(FORMULA, "$1'");
@@ -35,7 +37,7 @@ function columnsOf(rows: readonly Row[]): string[] {
 
 export function spreadsheet(visit: Visit, rows: readonly Row[]): string {
   // Where a comma is the decimal sign, spreadsheets part columns by semicolons.
-  const separator = visit.say.language === 'de' ? ';' : ',';
+  const separator = hasDecimalComma(visit) ? ';' : ',';
   const columns = columnsOf(rows).flatMap((name): { readonly title: string; readonly of: (row: Row) => string }[] => {
     const value = { title: heading(name), of: (row: Row) => textOf(visit, name, row[name]) };
     const names = rows.some((row) => isUuid(row[name]) && visit.nameOf(row[name]) !== undefined);

@@ -327,7 +327,7 @@ test('deadlines are in the community’s language, where calendars are written i
     return calendarEntries(due, { community: 'mossgate', language }, 'https://mossgate.example').map(({ uid, summary, description }) => [uid, summary, description]);
   };
   expect(told('de-AT')).toEqual([['p.closes@mossgate', 'Abstimmung endet: Suppe', 'Das Ergebnis: angenommen.'], ['s.begins@mossgate', 'Sitzung: Frühling', 'Saal']]);
-  expect(told('pt')).toEqual([['p.closes@mossgate', 'Vote closes: Suppe', 'The outcome: passed.'], ['s.begins@mossgate', 'Session: Frühling', 'Saal']]);
+  expect(told('fi')).toEqual([['p.closes@mossgate', 'Vote closes: Suppe', 'The outcome: passed.'], ['s.begins@mossgate', 'Session: Frühling', 'Saal']]);
 });
 
 test('sessions are shown with how many are there', () => {

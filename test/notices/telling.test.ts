@@ -1,6 +1,6 @@
 // What is owed to be told, and when it is owed no more; who confirms an address; and what letters say.
 import { describe, expect, test } from '@jest/globals';
-import { communityView, contactCode, contacting, BINDING_NOTICES, languageOf, localeOf, OPTIONAL_NOTICES, type ContactEvent, type MembershipEvent } from '../../src/community/index.ts';
+import { communityView, contactCode, contacting, BINDING_NOTICES, languageOf, localeOf, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type ContactEvent, type MembershipEvent } from '../../src/community/index.ts';
 import { after, derivedId, SimulatedClock, type Event } from '../../src/kernel/index.ts';
 import type { Tables, View } from '../../src/runtime/index.ts';
 import { materialCustody } from '../../src/custody/index.ts';
@@ -209,12 +209,12 @@ describe('a letter', () => {
   test('is in a language that there is, the first that is wanted', () => {
     expect(languageOf('de', 'en')).toBe('de');
     expect(languageOf(null, 'de-AT')).toBe('de');
-    expect(languageOf(null, 'pt')).toBe('en');
-    expect(['en-GB', 'de-AT', 'pt'].map(localeOf)).toEqual(['en-GB', 'de-AT', 'en']);
+    expect(languageOf(null, 'fi')).toBe('en');
+    expect(['en-GB', 'de-AT', 'fi'].map(localeOf)).toEqual(['en-GB', 'de-AT', 'en']);
   });
 
   test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'] as const)('of %s has one line for a subject, a link, and says why one gets it', (kind) => {
-    for (const language of ['en', 'de'] as const) {
+    for (const language of NOTICE_LANGUAGES) {
       const { subject, text } = worded(kind, { title: 'Lamps\r\nBcc: all', at: NOON, path: '/proposals/p' }, language, place, { code: '0123456789ab', unsubscribe: 'https://commons.example/unsubscriptions/r' });
       expect(subject).not.toMatch(/[\r\n]/);
       expect(text).not.toMatch(/undefined|null/);

@@ -44,3 +44,11 @@ test('what is left never turns negative', () => {
   expect(leftOf(-5)).toEqual({ days: 0, hours: 0, minutes: 0 });
   expect(leftOf(90_061_000)).toEqual({ days: 1, hours: 1, minutes: 1 });
 });
+
+test('Portuguese readers get days and amounts as they are written in Portugal', () => {
+  const portuguese = new Speech('pt', 'Europe/Lisbon', NOW);
+  expect(portuguese.moment('2147-09-29T14:00:00.000Z')).toBe('sexta-feira, 29 de setembro, 15:00');
+  expect(portuguese.day('2148-01-30T14:00:00.000Z')).toBe('30 de janeiro de 2148');
+  expect(portuguese.short(NOW)).toBe('24 set.');
+  expect(portuguese.number(12_345.5)).toBe('12\u00A0345,5');
+});

@@ -19,7 +19,7 @@ export const OPTIONAL_NOTICES = [
 export type OptionalNotice = (typeof OPTIONAL_NOTICES)[number];
 
 /** Languages that notices and papers are written in; the first one is for everybody else. */
-export const NOTICE_LANGUAGES = ['en', 'de'] as const;
+export const NOTICE_LANGUAGES = ['en', 'de', 'pt'] as const;
 export type NoticeLanguage = (typeof NOTICE_LANGUAGES)[number];
 
 /** The first of some languages (BCP 47) that they are written in, else English. */

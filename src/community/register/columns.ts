@@ -9,10 +9,19 @@ const HEADS: Readonly<Record<Column, readonly string[]>> = {
     'number', 'no', 'card number', 'card no', 'id number', 'id no', 'person number', 'personal number', 'register number', 'registration number', 'resident number', 'citizen number', 'member number', 'membership number',
     'Nummer', 'Nr', 'Ausweisnummer', 'Ausweisnr', 'Personalausweisnummer', 'Personennummer', 'Personennr', 'Personenkennzahl', 'Registernummer', 'Registernr', 'Einwohnernummer', 'Einwohnernr', 'Bürgernummer', 'Bürgernr',
     'Kartennummer', 'Kartennr', 'Mitgliedsnummer', 'Mitgliedsnr', 'Ordnungsmerkmal',
+    'Número', 'Número de eleitor', 'N.º de eleitor', 'N.º eleitor', 'Número de sócio', 'N.º de sócio', 'N.º sócio',
+    'Cartão de cidadão', 'Número do cartão de cidadão', 'N.º do cartão de cidadão', 'N.º CC',
+    'Número de identificação civil', 'N.º de identificação civil',
   ],
-  name: ['name', 'full name', 'name of person', 'Vor- und Nachname', 'Vor- und Zuname', 'Vorname Nachname', 'Nachname Vorname', 'Name Vorname', 'Vollständiger Name', 'Ganzer Name'],
-  lastName: ['last name', 'surname', 'family name', 'Nachname', 'Familienname', 'Zuname'],
-  firstName: ['first name', 'first names', 'forename', 'forenames', 'given name', 'given names', 'Vorname', 'Vornamen', 'Vorname(n)'],
+  name: [
+    'name', 'full name', 'name of person', 'Vor- und Nachname', 'Vor- und Zuname', 'Vorname Nachname', 'Nachname Vorname', 'Name Vorname', 'Vollständiger Name', 'Ganzer Name',
+    'Nome', 'Nome completo',
+  ],
+  lastName: ['last name', 'surname', 'family name', 'Nachname', 'Familienname', 'Zuname', 'Apelido', 'Apelidos', 'Sobrenome'],
+  firstName: [
+    'first name', 'first names', 'forename', 'forenames', 'given name', 'given names', 'Vorname', 'Vornamen', 'Vorname(n)',
+    'Nome próprio', 'Nomes próprios', 'Primeiro nome',
+  ],
   member: ['member'],
 };
 

@@ -80,7 +80,30 @@ const GERMAN: Due = {
   'offer-lapses': (lot = '') => ['Angebot verfällt', `Posten ${lot} wartet darauf, angenommen oder abgelehnt zu werden.`],
 };
 
-const DUE: Readonly<Record<NoticeLanguage, Due>> = { en: ENGLISH, de: GERMAN };
+const portugueseHolds = (ifRatified?: string): string =>
+  ifRatified === undefined
+    ? 'Termina automaticamente, salvo votação em contrário.'
+    : `Decisão de emergência: se for ratificada a tempo em votação ordinária, vigora até ${ifRatified}.`;
+
+const PORTUGUESE: Due = {
+  opens: () => ['Abre a votação', 'Termina o período de leitura e começa a votação.'],
+  closes: (outcome) => ['Encerra a votação', outcome === undefined ? 'Pode votar até esta hora.' : `Resultado: ${outcome}.`],
+  'latest-close': () => ['Fim de um eventual prolongamento', 'Uma reviravolta perto do fim prolonga a votação até esta hora, uma só vez.'],
+  'unsealing-ends': () => ['Abertura dos votos selados', 'Os depositários entregam as chaves até esta hora.'],
+  'canvass-ends': () => ['Fim do apuramento', 'Até lá, contam-se os boletins e decidem-se as reclamações sobre o caderno eleitoral.'],
+  'contest-ends': () => ['Fim do prazo de impugnação', 'Até lá, a votação pode ser impugnada e a decisão não entra em vigor.'],
+  'veto-ends': () => ['Fim do prazo de veto', 'Até lá, os guardiões podem vetar o que foi aprovado.'],
+  'timelock-ends': () => ['Fim do período de espera', 'O que foi aprovado entra em vigor.'],
+  ballot: () => ['Falta o seu voto', 'Ainda não votou.'],
+  'protocol-ends': (protocol = '') => ['Fim do protocolo', `${protocol} deixa de vigorar, salvo renovação por votação.`],
+  session: (place = '') => ['Sessão', place],
+  emergency: (place = '') => ['Sessão de emergência', place],
+  'barrier-ends': (ifRatified) => ['Fim da barreira', portugueseHolds(ifRatified)],
+  'rally-ends': (ifRatified) => ['Fim da mobilização', portugueseHolds(ifRatified)],
+  'offer-lapses': (lot = '') => ['A oferta caduca', `Falta aceitar ou recusar o lote ${lot}.`],
+};
+
+const DUE: Readonly<Record<NoticeLanguage, Due>> = { en: ENGLISH, de: GERMAN, pt: PORTUGUESE };
 
 const BEGINNINGS: readonly (keyof Due)[] = ['opens', 'session', 'emergency'];
 

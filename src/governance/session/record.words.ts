@@ -137,4 +137,60 @@ const GERMAN: PaperWords = {
   },
 };
 
-export const PAPER_WORDS: Readonly<Record<NoticeLanguage, PaperWords>> = { en: ENGLISH, de: GERMAN };
+const portugueseAbstentions = (n: number): string => (n === 1 ? '1 abstenção' : `${n} abstenções`);
+
+const PORTUGUESE: PaperWords = {
+  agenda: 'Ordem de trabalhos',
+  minutes: 'Ata',
+  session: 'Sessão',
+  emergency: 'Sessão de emergência',
+  why: 'Motivo',
+  unseen: 'Uma proposta que ainda não é pública',
+  proposal: 'proposta',
+  text: 'versão',
+  position: 'entrada',
+  of: 'de',
+  by: 'por',
+  begins: 'Início',
+  ends: 'Termina, o mais tardar',
+  convened: 'Convocada',
+  opened: 'Aberta',
+  closed: 'Encerrada',
+  stillOpen: 'Ainda está a decorrer.',
+  presence: 'Presenças',
+  present: (persons) => (persons === 1 ? 'Esteve presente 1 pessoa' : `Estiveram presentes ${persons} pessoas`),
+  noted: 'Conclusões',
+  handled: 'Propostas tratadas',
+  emptyAgenda: 'Ainda não tem pontos.',
+  emptyMinutes: 'Não tinha pontos.',
+  nothing: 'Nada foi decidido.',
+  outcome: {
+    passed: 'aprovada', NoQuorum: 'não aprovada, por falta de quórum', NotApproved: 'rejeitada', Tied: 'empate, pelo que nada muda',
+    Unopened: 'sem efeito, porque os votos não foram abertos a tempo',
+  },
+  counts: {
+    election: (ballots, abstain, elected = 'nenhuma') =>
+      `${ballots} ${ballots === 1 ? 'voto' : 'votos'}, ${portugueseAbstentions(abstain)}; opção escolhida: ${elected}`,
+    plain: (yes, no, abstain) => `${yes} a favor, ${no} contra, ${portugueseAbstentions(abstain)}`,
+    none: 'não houve contagem',
+  },
+  done: {
+    ProposalAdmitted: () => 'Admitida',
+    ProposalFrozen: ({ emergency }) => (emergency ? 'Posta à votação dos presentes' : 'Texto fixado, votação marcada'),
+    ProposalReturned: ({ reason, present, eligible }) => ({
+      TooFewPresent: `Não votada: presenças insuficientes, ${present} em ${eligible}`,
+      NotOpenedInTime: 'Não votada: a votação não abriu a tempo',
+      NotPassed: 'De novo em discussão',
+    })[reason],
+    VotingExtended: ({ reason }) =>
+      `Votação prolongada: ${reason === 'Outage' ? 'não foi possível votar durante algum tempo' : 'o resultado inverteu-se perto do fim'}`,
+    ProposalCertified: (outcome, counts, roll) => `Resultado: ${outcome} (${counts}; ${roll} no caderno eleitoral)`,
+    ProposalEnacted: () => 'Entrou em vigor',
+    EnactmentFailed: ({ cause }) => `Aprovada, mas não pôde ser executada: ${cause}`,
+    ProposalSuperseded: () => 'Aprovada, mas já nada havia a executar',
+    ProposalExpired: () => 'Expirou: não entrou em vigor a tempo',
+    ProposalNeedsRebase: () => 'Aprovada, mas precisa de novo texto: aquilo que altera mudou entretanto',
+  },
+};
+
+export const PAPER_WORDS: Readonly<Record<NoticeLanguage, PaperWords>> = { en: ENGLISH, de: GERMAN, pt: PORTUGUESE };

@@ -8,7 +8,7 @@ const isWall = root.classList.contains('wall');
 const turns = isWall || document.querySelector('[data-live="page"]') !== null;
 const isPast = root.classList.contains('then');
 const entry = document.querySelector<HTMLElement>('[data-live="entry"]');
-const number = new Intl.NumberFormat(root.lang === 'de' ? 'de-DE' : 'en-GB');
+const number = new Intl.NumberFormat({ de: 'de-DE', pt: 'pt-PT' }[root.lang] ?? 'en-GB');
 /** Entries come in crowds: so long is waited for the next, ms. */
 const CALM = 400;
 /** So old the wall becomes at most, ms. */

@@ -1,0 +1,91 @@
+// The frame of pages, and what every page may say.
+import type { Words } from '../en/index.ts';
+import { count, within } from './grammar.ts';
+
+export const frame: Words['frame'] = {
+  skip: 'Saltar para o conteúdo',
+  pages: 'Páginas', today: 'Hoje', decisions: 'Decisões', materials: 'Materiais', defence: 'Defesa', people: 'Pessoas', more: 'Mais',
+  signIn: 'Entrar',
+  me: 'A minha página',
+  now: 'Agora',
+  live: (entry) => `em direto, entrada ${entry}`,
+  readPast: 'Consultar o passado',
+  anyMoment: 'Ou escolha qualquer momento',
+  read: 'Consultar',
+  close: 'Fechar',
+  reading: 'Está a consultar',
+  before: (title) => `Antes: ${title}`,
+  after: (title) => `Depois: ${title}`,
+  backToNow: 'Voltar ao presente',
+  news: (n) => `Novidades: ${n}. Mostrar`,
+  layer: { community: 'Pessoas', governance: 'Votações', custody: 'Material', defence: 'Defesa' },
+};
+
+const TIME_UNITS = { days: 'dia', hours: 'hora', minutes: 'minuto', seconds: 'segundo' };
+
+export const NO_TIME = '0 minutos';
+
+export const time: Words['time'] = {
+  today: (clock) => `hoje, ${clock}`,
+  tomorrow: (clock) => `amanhã, ${clock}`,
+  yesterday: (clock) => `ontem, ${clock}`,
+  clock: ({ days, hours, minutes }) => {
+    if (days > 0) return [String(days), `${count(days, 'dia', 'dias')}${hours > 0 ? `, ${hours} h` : ''}`];
+    if (hours > 0) return [String(hours), `${count(hours, 'hora', 'horas')}${minutes > 0 ? `, ${minutes} min` : ''}`];
+    return [String(minutes), count(minutes, 'minuto', 'minutos')];
+  },
+  left: (left) => `${within(left).startsWith('1 ') ? 'falta' : 'faltam'} ${within(left)}`,
+  lasting: (parts) => parts.map(([n, unit]) => `${n} ${TIME_UNITS[unit]}${count(n, '', 's')}`).join(' e ') || NO_TIME,
+};
+
+export const units: Words['units'] = {
+  KGM: (n) => `${n} kg`, TNE: (n, many) => `${n} ${many ? 'toneladas' : 'tonelada'}`, GRM: (n) => `${n} g`,
+  LTR: (n, many) => `${n} ${many ? 'litros' : 'litro'}`, MTQ: (n) => `${n} m³`, H87: (n, many) => `${n} ${many ? 'unidades' : 'unidade'}`,
+};
+
+export const people: Words['people'] = { said: (text) => `«${text}»`, somebody: 'alguém', member: 'um membro', allOfUs: 'todos nós', you: 'si' };
+
+export const refused: Words['refused'] = {
+  title: (status) => (status === 404 ? 'Página não encontrada' : status >= 500 ? 'Algo correu mal' : 'Não é possível'),
+  nothingHere: 'O endereço pode estar mal escrito, ou não tem acesso a esta página.',
+  members: 'Esta página é reservada aos membros',
+  signInFirst: 'Inicie sessão para continuar',
+  ended: 'A sua sessão terminou',
+  kept: 'O que escreveu está guardado abaixo. Inicie sessão noutro separador e volte a enviar.',
+  again: 'Enviar de novo',
+  typed: 'O que escreveu',
+  toToday: 'Ir para a página de hoje',
+  mend: (n) => count(n, 'Há um erro a corrigir', `Há ${n} erros a corrigir`),
+  failed: 'O erro foi nosso. Nada ficou registado. Tente de novo daqui a pouco.',
+  unavailable: 'O serviço está indisponível de momento. Nada ficou registado. Tente de novo daqui a pouco.',
+  onRecord: 'Esta recusa ficou registada.',
+};
+
+export const faults: Words['faults'] = {
+  missing: 'Preencha este campo.',
+  isLength: 'O texto é demasiado curto ou demasiado longo.',
+  hazardIsMarked: 'Este código é de um resíduo perigoso. Acrescente o * no fim ou escolha o código do resíduo não perigoso.',
+  maxLength: 'O texto é demasiado longo.',
+  matches: 'O formato não está correto.',
+  isIn: 'Escolha uma das opções.',
+  ticked: 'Assinale pelo menos uma opção.',
+  isDay: 'Escolha um dia.',
+  ofClauses: 'Um texto sem regras não tem último dia. Assinale um material acima ou deixe este campo em branco.',
+  isEmail: 'Use o formato nome@example.org.',
+  other: 'Verifique este campo.',
+};
+
+export const readable: Words['readable'] = {
+  data: 'Dados do serviço',
+  from: (entry) => `Situação na entrada ${entry} do registo.`,
+  nothing: 'Ainda não há nada aqui.',
+  next: 'Mais', yes: 'sim', no: 'não',
+  api: 'A referência da API explica o que se pode fazer aqui.',
+  spreadsheet: 'Descarregar como folha de cálculo',
+};
+
+export const example: Words['example'] = {
+  title: 'Isto é um exemplo.',
+  be: 'Nada aqui é real. Escolha uma pessoa e experimente:',
+  parts: { steward: 'administração', member: 'membro', keeper: 'fiel de armazém', outsider: 'de fora', visitor: 'Visitante' },
+};

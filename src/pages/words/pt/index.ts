@@ -1,0 +1,38 @@
+// European Portuguese. Readers are addressed in the formal third person, without “você”.
+import type { Words } from '../en/index.ts';
+import { clauses, decisions, roll, turning } from './decisions.ts';
+import { defence } from './defence.ts';
+import { example, faults, frame, people, readable, refused, time, units } from './general.ts';
+import { materials } from './materials.ts';
+import { parties } from './parties.ts';
+import { joining, signIn } from './people.ts';
+import { refusals } from './refusals/index.ts';
+import { sessions } from './sessions.ts';
+import { standing } from './standing.ts';
+import { register } from './register.ts';
+import { today } from './today.ts';
+
+export const portuguese: Words = {
+  frame,
+  time,
+  units,
+  people,
+  refused,
+  faults,
+  refusals,
+  signIn,
+  roll,
+  turning,
+  clauses,
+  example,
+  today,
+  decisions,
+  sessions,
+  materials,
+  defence,
+  joining,
+  parties,
+  standing,
+  readable,
+  register,
+};

@@ -1,0 +1,62 @@
+// Parties: outsiders who deal with the community, and its facilities.
+import type { Words } from '../en/index.ts';
+import { count, feminine, first } from './grammar.ts';
+
+export const parties: Words['parties'] = {
+  title: 'Entidades externas e instalações',
+  back: 'Todas as entidades e instalações',
+  headline: (n) =>
+    [`${first(feminine(n))} ${n < 2 ? 'entidade externa' : 'entidades externas'}`, `${n < 2 ? 'trabalha' : 'trabalham'} connosco.`],
+  none: 'Os compradores, os transportadores e as nossas instalações também podem guardar material. Um administrador regista-os aqui.',
+  outside: 'De fora',
+  own: 'As nossas instalações',
+  carrier: 'Transporta material',
+  expelled: 'Excluída por votação',
+  nobodyActs: 'Sem representante',
+  act: (names, n) => `${count(n, 'Representante', 'Representantes')}: ${names}`,
+
+  add: 'Adicionar uma entidade',
+  addWhy: 'Depois, convide quem a representa. Essa pessoa inicia sessão e pode pedir material.',
+  name: 'Nome',
+  kind: 'De que tipo é?',
+  kinds: { external: 'Comprador ou outra entidade externa', carrier: 'Transportador', facility: 'Uma das nossas instalações' },
+  enter: 'Adicionar',
+
+  is: { external: 'é uma entidade externa.', carrier: 'transporta material.', facility: 'é uma das nossas instalações.' },
+  since: (day) => `Entidade registada desde ${day}.`,
+  standing: { allied: 'É nossa aliada, por votação.', expelled: 'Foi excluída por votação: não recebe mais nada e só pode entregar o que tem.' },
+  together: (names) => `Quando uma regra limita o que pode levar, o limite é partilhado com ${names}.`,
+  forMembers: 'Só os membros veem quem a representa e o que guarda.',
+
+  whoActs: 'Quem a representa',
+  mayDo: (scope, day) =>
+    `Pode ${scope.length > 1 ? 'pedir, receber e entregar' : scope.includes('requests') ? 'pedir' : 'receber e entregar'} material, até ${day}`,
+  nobodyAsks: 'Ninguém, por isso não pode pedir nem receber material.',
+  nobodyRuns: 'Ninguém, por isso não pode receber nem entregar material.',
+  may: (name) => `Convide alguém. O que poderá fazer em nome de ${name}?`,
+  scopes: { requests: 'Pedir material', transfers: 'Receber e entregar material' },
+  howLong: 'Por quanto tempo?',
+  terms: [(day) => `Três meses, até ${day}`, (day) => `Um ano, até ${day}`, (day) => `Três anos, até ${day}`],
+  invite: 'Criar o convite',
+  another: 'Convidar outra pessoa',
+  invited: 'Convites em aberto',
+  showAgain: 'Voltar a mostrar a ligação',
+  invitedBy: (name) => `Criado por ${name}`,
+  end: 'Terminar',
+  endOf: (name) => `Terminar a representação por ${name}`,
+
+  holds: 'O que guarda',
+  holdsNothing: 'Nada.',
+  lots: 'Ver os lotes',
+  asked: 'O que pediu',
+  askedNothing: 'Ainda nada.',
+  askedRefused: 'Tudo o que pediu foi recusado por uma regra.',
+  allAsked: 'Ver tudo, incluindo as recusas',
+
+  link: {
+    title: (party) => ['Convide alguém', `para representar ${party}.`],
+    subject: (party, name) => `Represente ${party} em ${name}`,
+    oneUse: (day) => `Serve para uma pessoa, uma só vez, até ${day}. O acesso é imediato.`,
+    back: (party) => `Voltar a ${party}`,
+  },
+};
