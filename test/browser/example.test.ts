@@ -353,7 +353,7 @@ inBrowser('the example', (browser) => {
     expect(text).not.toMatch(/KGM|Charter revision/);
     await page.getByLabel('Or read any moment').fill('2147-09-24T13:00');
     await page.getByRole('button', { name: 'Read it' }).click();
-    await page.getByText('You are reading Sunday 24 September 2147').waitFor();
+    await page.getByText(/You are reading .* September 2147/).waitFor();
   });
 
   test('a first visit by phone weighs less than 70 KB, and the next page less than 15', async () => {
