@@ -1,7 +1,7 @@
 // Names beside ids: rows say who their parties and people are, as far as the caller may know.
-import { Injectable } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import { communityView, nameOfAnybody, type Viewer } from '../community/index.ts';
-import type { Page } from '../runtime/index.ts';
+import { KeyFileDamaged, KeyMissing, SealBroken, type Page } from '../runtime/index.ts';
 import { answer, timedAnswer, type Answer } from './answer.ts';
 import { Secrets, Views } from './ports.ts';
 
@@ -11,7 +11,7 @@ type Named<R> = R & { readonly names: Readonly<Record<string, string>> };
 /** Schema of `names`, for rows whose `columns` hold ids. */
 export const namesOf = (columns: readonly string[]): object => ({
   type: 'object',
-  description: 'The names behind the ids in this row. A name is left out if the caller may not know it, or if it was erased.',
+  description: 'The names behind the ids in this row. A name is left out if the caller may not know it, or if it is erased or unreadable.',
   properties: Object.fromEntries(columns.map((column) => [column, { type: 'string', description: `The name behind \`${column}\`.` }])),
 });
 
@@ -20,6 +20,8 @@ const answerFor = ({ linked, member }: Viewer): typeof timedAnswer => (linked &&
 
 @Injectable()
 export class Names {
+  private readonly logger = new Logger(Names.name);
+
   constructor(
     private readonly views: Views,
     private readonly secrets: Secrets,
@@ -31,7 +33,7 @@ export class Names {
     const known = new Map<string, string | undefined>();
     const entryOf = (column: K, id: string | null): [K, string][] => {
       if (id === null) return [];
-      if (!known.has(id)) known.set(id, nameOfAnybody(tables, id, viewer, (sealed) => this.secrets.open(sealed)));
+      if (!known.has(id)) known.set(id, nameOfAnybody(tables, id, viewer, (sealed) => this.open(sealed)));
       const name = known.get(id);
       return name === undefined ? [] : [[column, name]];
     };
@@ -46,5 +48,16 @@ export class Names {
   async answerPage<K extends string>(position: number, viewer: Viewer, columns: readonly K[], page: Page<Ids<NoInfer<K>>>): Promise<Answer> {
     const named = await this.adding(position, viewer, columns);
     return answerFor(viewer)(position, { ...page, rows: page.rows.map(named) });
+  }
+
+  /** One lost or damaged key must not take a whole list down. The service's output says what to restore. */
+  private open(sealed: string): string | undefined {
+    try {
+      return this.secrets.open(sealed);
+    } catch (error) {
+      if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged || error instanceof SealBroken)) throw error;
+      this.logger.warn(`a name was left out: ${error.message}`);
+      return undefined;
+    }
   }
 }

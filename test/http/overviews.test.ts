@@ -1,6 +1,8 @@
 // What a program needs to show what the pages show: names, possible acts, totals, flows and deadlines.
+import { mock } from 'node:test';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { instantOf } from '../../src/kernel/index.ts';
+import { KeyFileDamaged, KeyMissing, SealBroken } from '../../src/runtime/index.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call, done, QUICK_RULES, Town, type Townsperson } from '../support/town.ts';
 
@@ -47,6 +49,19 @@ test('members read the names of people; outsiders only those of parties, and the
   expect(await read(vern, '/requests?limit=1')).toMatchObject({ rows: [{ names: { party: 'Chipworks', requestedBy: 'Vern' } }] });
   expect((await read(mira, `/proposals/${draft}`))['names']).toEqual({ proposer: 'Mira' });
   expect((await read(undefined, `/proposals/${vote}`))['names']).toEqual({});
+});
+
+test.each([KeyMissing, KeyFileDamaged, SealBroken])('a list leaves out only the name that cannot be read: %p', async (Fault) => {
+  const { secrets } = service.service.stores;
+  const open = secrets.open.bind(secrets);
+  const broken = mock.method(secrets, 'open', (sealed: string) => {
+    if (open(sealed) === 'Vern') throw new Fault('vern.key', 'cut short');
+    return open(sealed);
+  });
+  const { status, body } = await get(mira, '/requests?limit=1').finally(() => broken.mock.restore());
+  expect(status).toBe(200);
+  expect(body).toHaveProperty('rows.0.names.party', 'Chipworks');
+  expect(body).not.toHaveProperty('rows.0.names.requestedBy');
 });
 
 test.each(['/lots', '/transfers', '/requests'])('the spreadsheet of %s names a member to members only', async (path) => {
