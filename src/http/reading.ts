@@ -39,6 +39,7 @@ const POSITION = /^(0|[1-9][0-9]{0,14})$/;
 const DAY = /^[1-9]\d{3}-\d{2}-\d{2}$/;
 /** A `+` that was not escaped in a query string arrives as a space. */
 const LOST_PLUS = / (?=\d{2}:\d{2}$)/;
+const WITHOUT_SECONDS = /T\d{2}:\d{2}(?=[Z+-])/;
 
 /** What resolves an instant to a position, and says what time it is. Set on every request by the service. */
 export interface Timeline {
@@ -61,7 +62,7 @@ function asOfFrom(text: unknown, timeline: Timeline): number {
   const position = parsePosition(text);
   if (position !== undefined) return position;
   if (typeof text !== 'string') throw edgeRejections.InvalidAsOf();
-  return timeline.positionAt(timeFrom(text.replace(LOST_PLUS, '+'), timeline));
+  return timeline.positionAt(timeFrom(text.replace(LOST_PLUS, '+').replace(WITHOUT_SECONDS, '$&:00'), timeline));
 }
 
 /** A day alone means its end in the community's time zone; today means now. */
