@@ -79,7 +79,10 @@ function statusOf(error: unknown): number | undefined {
   return typeof status === 'number' && status >= 400 ? status : undefined;
 }
 
-export const FAILED = new Rejection('InternalError', 500, 'the service failed', 'This is a fault of the service; it is in its own log under the instance.');
+export const FAILED = new Rejection(
+  'InternalError', 500, 'the service failed',
+  'This is not your fault. Give the `instance` of this response to whoever runs the service, so they can find the cause.',
+);
 
 /** Whole seconds: what the refusal says of itself, or one. */
 function retryAfter({ details: { retryAfter: seconds } }: Rejection): string {
