@@ -101,10 +101,11 @@ export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readon
         {clocks.map((clock) => {
           const [number, unit] = time.clock(say.left(clock.at));
           const what = 'unratified' in clock && clock.unratified !== undefined ? 'unratified' : clock.what;
+          const moment = (what === 'vote-opens' ? say : say.end).moment(clock.at);
           return (
             <li>
               <b>{number}<small>{unit}</small></b>
-              <span><Phrase of={today.runsOut[what](linkTo(visit.to(pathOf(clock))), clock.title)} links={!isWall} /><br /><span class="soft">{say.end.moment(clock.at)}</span></span>
+              <span><Phrase of={today.runsOut[what](linkTo(visit.to(pathOf(clock))), clock.title)} links={!isWall} /><br /><span class="soft">{moment}</span></span>
             </li>
           );
         })}
