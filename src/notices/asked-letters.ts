@@ -36,8 +36,8 @@ const SIGN_IN: Readonly<Record<NoticeLanguage, (words: SignInWords) => Said>> = 
 export const signInLetter = (language: NoticeLanguage, words: SignInWords): Said => SIGN_IN[language](words);
 
 const TEST: Readonly<Record<NoticeLanguage, (community: string) => Said>> = {
-  en: (community) => ({ subject: `Letters from ${inOneLine(community)} arrive`, text: 'You sent yourself this letter to see whether letters arrive. They do.\n' }),
-  de: (community) => ({ subject: `Briefe von ${inOneLine(community)} kommen an`, text: 'Sie haben sich diesen Brief geschickt, um zu sehen, ob Briefe ankommen. Das tun sie.\n' }),
+  en: (community) => ({ subject: `Test email from ${inOneLine(community)}`, text: 'This is the test you asked for. Email is working.\n' }),
+  de: (community) => ({ subject: `Test-E-Mail von ${inOneLine(community)}`, text: 'Sie haben diese Test-E-Mail angefordert. Der Versand funktioniert.\n' }),
   pt: (community) => ({ subject: `Os e-mails de ${inOneLine(community)} estão a chegar`, text: 'Este é o e-mail de teste que pediu. O envio funciona.\n' }),
 };
 

@@ -57,7 +57,7 @@ const ENGLISH: Phrases = {
     'delegate-gone': ({ title }) => [`Your delegate has left: ${title}`, `Your delegate is no longer a member of ${title}, so your delegation has ended. For future votes, choose a new delegate or vote yourself.`],
     'offer-lapses': ({ title, at }) => [`An offer to you lapses soon: ${title}`, `A lot of ${title} was offered to you, or to a party you represent. The offer lapses on ${at}.`],
     session: ({ title, at }) => [`Session: ${title}`, `The council meets on ${at}: “${title}”.`],
-    'session-off': ({ title, at }) => [`Called off: ${title}`, `The session “${title}” on ${at} is called off.`],
+    'session-off': ({ title, at }) => [`Called off: ${title}`, `The session “${title}” on ${at} has been called off.`],
     token: ({ at }) => ['A new token for you', `On ${at} a token was issued that lets its holder act in your name. If you did not ask for it, tell whoever runs the service.`],
   },
   more: 'More:',
@@ -65,7 +65,7 @@ const ENGLISH: Phrases = {
   optional: 'You are receiving this because you gave us this address. To unsubscribe:',
   choose: 'To choose which notices you get, or to remove your address:',
   unasked: 'If you did not ask for this, you can ignore it. We will not write again.',
-  orOpen: 'Or open this on the device that you are signed in with:',
+  orOpen: 'Or open this link on a device where you are signed in:',
 };
 
 const PHRASES: Readonly<Record<NoticeLanguage, Phrases>> = { en: ENGLISH, de: GERMAN, pt: PORTUGUESE };

@@ -121,7 +121,7 @@ describe('a test letter', () => {
 
   test('goes to the steward who sends it, who reads what the mail server says', async () => {
     expect(await zara.send('/my-page/test-letter')).toMatchObject({ status: 303, location: '/my-page/notices?tested#test' });
-    expect(lettersTo(address).at(-1)).toContain('Letters from Rivermouth arrive');
+    expect(lettersTo(address).at(-1)).toContain('Test email from Rivermouth');
     server.answers.set(address, '550 5.7.1 relaying denied');
     const refused = await zara.send('/my-page/test-letter');
     expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('It said: 550 5.7.1')]);
@@ -141,10 +141,10 @@ test('while letters go only to files, stewards are told, and others are not', as
     const hamlet = await Town.found(plain);
     const [steward, member] = [await browserOf(plain, hamlet.zara.person), await browserOf(plain, (await hamlet.member('Mara')).person)];
     for (const path of ['/members', '/my-page']) {
-      expect((await steward.open(path)).text).toContain('Letters reach nobody');
-      expect((await member.open(path)).text).not.toContain('Letters reach nobody');
+      expect((await steward.open(path)).text).toContain('Emails are not being sent');
+      expect((await member.open(path)).text).not.toContain('Emails are not being sent');
     }
-    expect((await zara.open('/members')).text).not.toContain('Letters reach nobody');
+    expect((await zara.open('/members')).text).not.toContain('Emails are not being sent');
   } finally {
     await plain.close();
   }

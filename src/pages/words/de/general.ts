@@ -63,7 +63,6 @@ export const refused: Words['refused'] = {
   toToday: 'Zur Seite von heute',
   mend: (n) => count(n, 'Eine Angabe fehlt oder stimmt nicht', `${n} Angaben fehlen oder stimmen nicht`),
   failed: 'Der Fehler liegt bei uns, nicht bei Ihnen. Es wurde nichts festgehalten. Versuchen Sie es gleich noch einmal.',
-  unavailable: 'Der Dienst kann gerade nicht antworten. Es wurde nichts festgehalten. Versuchen Sie es gleich noch einmal.',
   onRecord: 'Diese Ablehnung ist festgehalten.',
 };
 

@@ -1,4 +1,4 @@
-// Parteien: wer von außen mit der Gemeinschaft zu tun hat, und ihre Anlagen.
+// Partner: wer von außen mit der Gemeinschaft zu tun hat, und ihre Anlagen.
 import type { Words } from '../en/index.ts';
 import { count, first, spelled } from './grammar.ts';
 

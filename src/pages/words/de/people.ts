@@ -167,7 +167,7 @@ export const joining: Words['joining'] = {
     roles: {
       steward: ['Verwaltung', 'Lädt ein, nimmt auf und kümmert sich um Anträge.'],
       keeper: ['Lager', 'Nimmt Material an und gibt es weiter.'],
-      guardian: ['Wacht', 'Kann einen Beschluss stoppen, sodass alle noch einmal abstimmen.'],
+      guardian: ['Wächter', 'Können einen Beschluss stoppen, sodass alle noch einmal abstimmen.'],
       chronicler: ['Chronik', 'Erzählt, was geschehen ist.'],
       auditor: ['Prüfung', 'Kann alles lesen und nachprüfen.'],
       arbiter: ['Schiedsleute', 'Schlichten Streit über Abstimmungen.'],
@@ -187,7 +187,7 @@ export const joining: Words['joining'] = {
   mine: {
     back: 'Zurück zu Ihrer Seite',
     member: (roles) => `Sie sind ${roles}.`,
-    roles: { member: 'Mitglied', steward: 'in der Verwaltung', keeper: 'im Lager', guardian: 'in der Wacht', chronicler: 'in der Chronik', auditor: 'in der Prüfung', arbiter: 'Schiedsperson' },
+    roles: { member: 'Mitglied', steward: 'in der Verwaltung', keeper: 'im Lager', guardian: 'Wächter', chronicler: 'in der Chronik', auditor: 'in der Prüfung', arbiter: 'Schiedsperson' },
     standing: {
       applied: 'die Verwaltung muss Sie noch aufnehmen.', refused: 'Ihre Bewerbung ist abgelehnt.', suspended: 'Ihre Mitgliedschaft ruht.', left: 'Sie sind ausgetreten.', expelled: 'Sie sind kein Mitglied mehr.',
     },
@@ -243,7 +243,7 @@ export const joining: Words['joining'] = {
       ContactWithdrawn: 'Die Adresse zurückgezogen', CustodyOffered: 'Material angeboten', DelegationGiven: 'Die Stimme übertragen', DelegationRevoked: 'Die Stimme zurückgeholt', DisputeJoined: 'Sich einem Streit angeschlossen', DisputeOpened: 'Eine Abstimmung angefochten',
       EvidenceFiled: 'Einen Beleg abgelegt', FounderInvitationReplaced: 'Eine Einladung ersetzt', InvitationAccepted: 'Eine Einladung angenommen', InvitationIssued: 'Jemanden eingeladen', InvitationRevoked: 'Eine Einladung zurückgenommen', LotRegistered: 'Material angenommen',
       MaterialRegistered: 'Ein Material eingetragen', MaterialRequested: 'Um Material gebeten', MemberAdmitted: 'Jemanden aufgenommen', MemberLeft: 'Die Gemeinschaft verlassen', NoticesChosen: 'Briefe ausgewählt', ObjectionMade: 'Einem Verzeichnis widersprochen',
-      OfferAccepted: 'Material übernommen', OfferDeclined: 'Ein Angebot abgelehnt', OfferWithdrawn: 'Ein Angebot zurückgezogen', OpinionGiven: 'Über einen Streit geurteilt', PartyRegistered: 'Eine Partei eingetragen', ProposalAdmitted: 'Einen Antrag zugelassen',
+      OfferAccepted: 'Material übernommen', OfferDeclined: 'Ein Angebot abgelehnt', OfferWithdrawn: 'Ein Angebot zurückgezogen', OpinionGiven: 'Über einen Streit geurteilt', PartyRegistered: 'Einen Partner eingetragen', ProposalAdmitted: 'Einen Antrag zugelassen',
       ProposalDrafted: 'Einen Antrag geschrieben', ProposalFoundInadmissible: 'Einen Antrag für unzulässig erklärt', ProposalFrozen: 'Den Text eines Antrags festgeschrieben', ProposalRebased: 'Einen Antrag neu geschrieben', ProposalRevised: 'Einen Antrag geändert',
       ProposalSponsored: 'Einen Antrag unterstützt', ProposalSubmitted: 'Einen Antrag eingereicht', ProposalWithdrawn: 'Einen Antrag zurückgezogen', RefusalAppealed: 'Widersprochen', ReportFiled: 'Einen Bericht abgegeben', RequestDeclined: 'Eine Bitte abgelehnt',
       RequestWithdrawn: 'Eine Bitte zurückgezogen', RoleLaidDown: 'Ein Amt niedergelegt', SabotageCorroborated: 'Eine Meldung von Sabotage bestätigt', SabotageReported: 'Sabotage gemeldet', SessionCalledOff: 'Eine Sitzung abgesagt',
@@ -281,7 +281,7 @@ export const joining: Words['joining'] = {
     ],
     of: {
       'vote-opens': 'Eine Abstimmung beginnt', 'vote-closes': 'Eine Abstimmung endet bald, und Sie haben nicht abgestimmt', result: 'Wie eine Abstimmung ausging', sunset: 'Ein Protokoll endet bald', 'delegate-gone': 'Niemand stimmt mehr für Sie ab',
-      session: 'Der Rat tagt', 'session-off': 'Eine Sitzung fällt aus', freeze: 'Der Text steht fest', inadmissible: 'Die Verwaltung hält ihn für unzulässig', veto: 'Die Wacht hält ihn an', rebase: 'Er braucht einen neuen Text',
+      session: 'Der Rat tagt', 'session-off': 'Eine Sitzung fällt aus', freeze: 'Der Text steht fest', inadmissible: 'Die Verwaltung hält ihn für unzulässig', veto: 'Wächter stoppen ihn', rebase: 'Er braucht einen neuen Text',
       ruling: 'Ein Streit darüber ist beendet', appointment: 'Sie bekommen ein Amt', 'term-ends': 'Ihre Amtszeit endet bald', 'offer-lapses': 'Ein Angebot an Sie verfällt bald', refusal: 'Ihre Bewerbung ist abgelehnt', token: 'Jemand hat ein Token in Ihrem Namen erstellt',
     },
     save: 'Speichern',

@@ -69,7 +69,6 @@ export const refused = {
   toToday: 'Go to today’s page',
   mend: (n: number) => count(n, 'One thing to correct', `${n} things to correct`),
   failed: 'It was our fault, not yours. Nothing was recorded. Try again in a moment.',
-  unavailable: 'The service cannot answer right now. Nothing was recorded. Try again in a moment.',
   onRecord: 'This refusal is on record.',
 };
 

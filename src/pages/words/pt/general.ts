@@ -57,7 +57,6 @@ export const refused: Words['refused'] = {
   toToday: 'Ir para a página de hoje',
   mend: (n) => count(n, 'Há um erro a corrigir', `Há ${n} erros a corrigir`),
   failed: 'O erro foi nosso. Nada ficou registado. Tente de novo daqui a pouco.',
-  unavailable: 'O serviço está indisponível de momento. Nada ficou registado. Tente de novo daqui a pouco.',
   onRecord: 'Esta recusa ficou registada.',
 };
 

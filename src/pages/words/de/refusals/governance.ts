@@ -1,7 +1,7 @@
 // The refusals of src/governance, in German.
 export const governance = {
   NoVeto:
-    'Ein Veto ist hier nicht möglich: Die Satzung sieht keines vor, der Antrag betrifft die Wacht, oder das Veto wurde überstimmt. ' +
+    'Ein Veto ist hier nicht möglich: Die Satzung sieht keines vor, der Antrag betrifft die Wächter, oder das Veto wurde überstimmt. ' +
     'Sie können einen Gegenantrag stellen.',
   GroundNotListed: 'Aus diesem Grund erlaubt die Satzung kein Veto. Wählen Sie einen der dort genannten Gründe.',
   VetoedAlready: 'Sie haben Ihr Veto schon eingelegt. Sie müssen nichts weiter tun.',
@@ -33,7 +33,7 @@ export const governance = {
   AlreadyConcluded: 'Dieser Antrag ist schon erledigt. Laden Sie die Seite neu, um den Stand zu sehen.',
   NoSuchClause: 'Das geltende Protokoll hat keine solche Klausel. Wählen Sie eine aus dem aktuellen Text.',
   SuspendedBefore:
-    'Diese Klausel wurde schon ausgesetzt. Das geht je Mitglied der Wacht einmal und insgesamt für 72 Stunden. ' +
+    'Diese Klausel wurde schon ausgesetzt. Das geht je Wächter einmal und insgesamt für 72 Stunden. ' +
     'Beantragen Sie für mehr eine Abstimmung.',
   SuspensionTooLong:
     'Die Aussetzung wäre schon vorbei oder zu lang. Wählen Sie ein Ende höchstens 72 Stunden nach Beginn der ersten Aussetzung.',
@@ -138,7 +138,7 @@ export const governance = {
     'Diese Vertrauenspersonen passen nicht. Es gibt sie nur bei versiegelten Abstimmungen, jede mit eigenem Schlüssel. ' +
     'Verlangen Sie mindestens so viele Schlüssel wie die Satzung, und benennen Sie eine Person mehr.',
   MembersOnly: 'Das können nur aktive Mitglieder im eigenen Namen. Fragen zu Ihrer Mitgliedschaft beantwortet die Verwaltung.',
-  GuardianRequired: 'Das kann nur ein Mitglied der Wacht im eigenen Namen. Wenden Sie sich an die Wacht.',
+  GuardianRequired: 'Das kann nur ein Wächter im eigenen Namen. Wenden Sie sich an die Wächter.',
   NotTheProposer: 'Das kann nur die Person, die den Antrag stellt. Wenden Sie sich an sie.',
   OwnProposal: 'Beim eigenen Antrag müssen Sie das anderen überlassen. Wenn Sie den Text ändern möchten, überarbeiten Sie ihn direkt.',
   OwnCase: 'Das betrifft Sie oder einen Partner, den Sie vertreten. Überlassen Sie es jemandem, der unbeteiligt ist.',
