@@ -83,7 +83,7 @@ test('a letter is seen by the steward who made it alone, and opens one place', a
   expect(await numberOn(pia)).not.toBe(await numberOn(other));
   const [, action = '', identity = ''] = new RegExp(`action="(/persons/[^"]+/relinking/confirmation)"(?:(?!</form>).)*?name="identity" value="([^"]+)"(?:(?!</form>).)*?>${await numberOn(pia)}<`, 's').exec(waiting?.html ?? '') ?? [];
   expect((await zara?.send(action, { identity }))?.text).toContain('You started this, so you cannot also confirm it.');
-  expect(await oren?.send(action, { identity })).toMatchObject({ status: 303, location: '/relinkings' });
+  expect(await oren?.send(action, { identity })).toMatchObject({ status: 303, location: `/relinkings?confirmed=${action.split('/')[2]}` });
   expect((await pia.open('/members')).text).toContain('Zara');
   expect((await other.open('/members')).text).not.toContain('Zara');
   expect((await new Browser(here.url).send('/letter', { code: codes[0] as string })).text).toContain('This code is wrong, has been used');

@@ -16,7 +16,7 @@ const KEPT_AS_TEXT = /^(?:="(.*)"|'(.*))$/;
 /** What was written in a cell, without what keeps a spreadsheet from changing it, and with mere spaces between words: some come from web pages and line breaks. */
 export function cellText(cell: string): string {
   const [, formula, quoted] = KEPT_AS_TEXT.exec(cell) ?? [];
-  return (formula ?? quoted ?? cell).replace(/\s+/g, ' ').trim();
+  return (formula ?? quoted ?? cell).replace(/[\s\p{Cc}]+/gu, ' ').trim();
 }
 
 export const isSpoiled = (number: string): boolean => SPOILED.some((form) => form.test(number));

@@ -25,7 +25,7 @@ export const turning: Words['turning'] = {
 };
 
 export const clauses: Words['clauses'] = {
-  roles: { member: 'Mitglied', steward: 'Verwaltung', guardian: 'Wächter', keeper: 'Lagerhalter', auditor: 'Prüfer', arbiter: 'Schlichter', chronicler: 'Chronist' },
+  roles: { member: 'Mitglied', steward: 'Verwaltung', guardian: 'Wächter', keeper: 'Lagerhalter', auditor: 'Prüfer', arbiter: 'Schiedsperson', chronicler: 'Chronist' },
   anyMaterial: 'Material jeder Art',
   untouchable: (materials, except) => `Niemand von außen darf ${materials} bekommen, weder als Eigentum noch in Verwahrung${except === '' ? '' : `, ausgenommen ${except}`}.`,
   untouchableFor: (parties, materials) => `Für ${parties} gilt: kein Zugriff auf ${materials}, weder als Eigentum noch in Verwahrung.`,
