@@ -51,8 +51,8 @@ function pageOf(reader: LogReader, { stream }: LogFilter, after: number): { page
     return { page, last: page.at(-1)?.position };
   }
   const head = reader.streamHead(stream);
-  if (!head || head.position <= after) return { page: [], last: undefined };
-  const page = reader.readStream(stream, { from: revisionAfter(reader, stream, after, head.revision), limit: PAGE });
+  const from = head && head.position > after ? revisionAfter(reader, stream, after, head.revision) : (head?.revision ?? -1) + 1;
+  const page = reader.readStream(stream, { from, touchedAfter: after, limit: PAGE });
   return { page, last: page.at(-1)?.position };
 }
 

@@ -12,11 +12,12 @@ export interface EncodedAppend {
   readonly commandId: string;
   readonly attempt: number;
   readonly guards: readonly Guard[];
-  /** `JSON.stringify` of the metadata, the same for every event of the append. */
-  readonly metadata: string;
-  /** Type and `JSON.stringify` of the data, by index. */
+  /** Other streams that its events touch. */
+  readonly touched: readonly string[];
+  /** Type, and `JSON.stringify` of data and metadata, by index. */
   readonly types: readonly string[];
   readonly datas: readonly string[];
+  readonly metadatas: readonly string[];
   /** What APPEND_LIMIT bounds. */
   readonly bytes: number;
 }
@@ -46,6 +47,16 @@ function jsonOf(value: unknown): string {
   return text;
 }
 
+/** An event may only touch what it was decided on. @throws InvalidAppend */
+function touchedBy({ stream, events, guards }: AppendRequest): string[] {
+  const touched = events.flatMap(({ touches = [] }) => touches);
+  if (touched.length === 0) return touched;
+  const guarded = new Set(guards.map((guard) => guard.stream));
+  const wrong = touched.find((other) => other === stream || !guarded.has(other));
+  if (wrong !== undefined) throw new InvalidAppend(`an event can only touch other streams that its append is guarded on, not ${wrong}`);
+  return touched;
+}
+
 /**
  * Checks and encodes a request. Its size is the sum over the events of type, data, metadata (UTF-8 bytes of the JSON) and
  * EVENT_OVERHEAD, plus the guards' names.
@@ -57,26 +68,28 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
   if (events.length === 0) throw new InvalidAppend('an append has at least one event');
   if (!isUuid(commandId)) throw new InvalidAppend(`the command id is no UUID: ${commandId}`);
   if (!isCount(attempt) || !isRevision(expected)) throw new InvalidAppend('attempts and revisions are counted from 0');
-  const metadata = jsonOf(request.metadata);
-  const perEvent = EVENT_OVERHEAD + Buffer.byteLength(metadata);
+  const common = jsonOf(request.metadata);
   const types: string[] = [];
   const datas: string[] = [];
+  const metadatas: string[] = [];
   let bytes = 0;
-  for (const { type, data } of events) {
+  for (const { type, data, touches } of events) {
     if (type === '') throw new InvalidAppend('an event has a type');
     assertText(type);
     const text = jsonOf(data);
+    const metadata = touches?.length ? jsonOf({ ...request.metadata, touches }) : common;
     types.push(type);
     datas.push(text);
-    bytes += perEvent + Buffer.byteLength(type) + Buffer.byteLength(text);
+    metadatas.push(metadata);
+    bytes += EVENT_OVERHEAD + Buffer.byteLength(metadata) + Buffer.byteLength(type) + Buffer.byteLength(text);
   }
   for (const guard of guards) {
     assertStreamName(guard.stream);
-    if (!isRevision(guard.revision)) throw new InvalidAppend('attempts and revisions are counted from 0');
+    if (!isRevision(guard.revision) || !isCount(guard.touchedAt ?? 0)) throw new InvalidAppend('attempts and revisions are counted from 0');
     bytes += EVENT_OVERHEAD + Buffer.byteLength(guard.stream);
   }
   if (bytes > APPEND_LIMIT) throw new AppendTooLarge(bytes, APPEND_LIMIT);
-  return { stream, expected, commandId, attempt, guards, metadata, types, datas, bytes };
+  return { stream, expected, commandId, attempt, guards, touched: touchedBy(request), types, datas, metadatas, bytes };
 }
 
 /** Whether a log would take a request by its form and size. @throws InvalidAppend, AppendTooLarge */

@@ -1,5 +1,4 @@
 // What can go wrong with a log, by name.
-import type { Guard } from './event-log.ts';
 
 export class LogError extends Error {
   constructor(message: string, options?: ErrorOptions) {
@@ -8,23 +7,22 @@ export class LogError extends Error {
   }
 }
 
+/** What did not hold: the expected revision, a guard's revision, or a guard's last touch, which is a position. */
+export type ConflictKind = 'stream' | 'guard' | 'touch';
+
 /** The expected revision or a guard did not hold. Nothing is in effect; decide again. */
 export class RevisionConflict extends LogError {
   readonly stream: string;
   readonly expected: number | 'none';
   readonly actual: number | 'none';
-  readonly kind: 'stream' | 'guard';
+  readonly kind: ConflictKind;
 
-  constructor(stream: string, expected: number | 'none', actual: number | 'none', kind: 'stream' | 'guard') {
-    super(`${kind} ${stream}: expected revision ${expected}, found ${actual}`);
+  constructor(stream: string, expected: number | 'none', actual: number | 'none', kind: ConflictKind) {
+    super(`${kind} ${stream}: expected ${kind === 'touch' ? 'position' : 'revision'} ${expected}, found ${actual}`);
     this.stream = stream;
     this.expected = expected;
     this.actual = actual;
     this.kind = kind;
-  }
-
-  static ofGuard(guard: Guard, actual: number | 'none'): RevisionConflict {
-    return new RevisionConflict(guard.stream, guard.revision, actual, 'guard');
   }
 }
 

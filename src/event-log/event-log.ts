@@ -12,12 +12,16 @@ export interface NewEvent {
   readonly type: string;
   /** Plain JSON. */
   readonly data: unknown;
+  /** Other streams whose folds see this event, too. The append must be guarded on each of them. */
+  readonly touches?: readonly string[];
 }
 
-/** The append holds iff, at its place in the order, the stream's last event in effect has this revision. */
+/** The append holds iff, at its place in the order, the stream's last event in effect has this revision, and its last touch is this one. */
 export interface Guard {
   readonly stream: string;
   readonly revision: number | 'none';
+  /** Position of the last event that touched the stream; absent: none has. Revisions cannot count touches, as a cluster numbers each stream itself. */
+  readonly touchedAt?: number;
 }
 
 /** What every event of one append says of its cause. Opaque ids and keyed hashes only. */
@@ -28,6 +32,8 @@ export interface EventMetadata {
   readonly body?: string;
   /** The recorded refusal (RejectionJson), where the events are the record of one. */
   readonly refusal?: unknown;
+  /** Added by the log to an event that touches other streams, so that the chain covers their names. */
+  readonly touches?: readonly string[];
 }
 
 export interface AppendRequest {
@@ -36,6 +42,7 @@ export interface AppendRequest {
   readonly expected: number | 'none';
   /** At least one. */
   readonly events: readonly NewEvent[];
+  /** Must include the append's own stream once something has touched that. */
   readonly guards: readonly Guard[];
   /** UUID. Event ids derive from it: `eventIdOf(commandId, attempt, index)`. */
   readonly commandId: string;
@@ -104,6 +111,8 @@ export interface ReadStreamOptions {
   readonly limit?: number;
   /** Only events at or before this position. */
   readonly upTo?: number;
+  /** Also the events after this position that touch the stream, merged in log order. They have their own stream and revision. */
+  readonly touchedAfter?: number;
 }
 
 export interface Subscription {
@@ -135,6 +144,8 @@ export interface LogReader {
   head(): Head;
   /** Revision and position of the stream's last event; undefined where the stream does not exist. */
   streamHead(stream: string): { revision: number; position: number; inEffect: number | 'none' } | undefined;
+  /** Position of the last event in effect that touches the stream; 0 when there is none. */
+  touchedAt(stream: string): number;
   /** In revision order; [] beyond the end or where the stream does not exist. Void events included, marked. */
   readStream(stream: string, options?: ReadStreamOptions): StoredEvent[];
   /**

@@ -10,3 +10,5 @@ export { logFileIn } from './sqlite/log-file.ts';
 export { openChecked as openLogReader } from './sqlite/file-check.ts';
 export { openSqliteLog, type SqliteEventLog, type SqliteLogOptions } from './sqlite/sqlite-event-log.ts';
 export { verifyLog, type Verification, type VerificationProgress } from './sqlite/verify.ts';
+export { brokenGuard } from './guards.ts';
+export { pastOf } from './past.ts';

@@ -1,5 +1,6 @@
 // Metrics for Prometheus. Labels are names of the program, never of people.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import type { ConflictKind } from '../event-log/index.ts';
 import type { ExecutionOutcome, ExecutorObserver } from '../runtime/index.ts';
 
 /** What is measured when somebody asks, not when it happens. */
@@ -60,7 +61,7 @@ export class Metrics implements ExecutorObserver {
     this.groups.observe(appends);
   }
 
-  conflicted(kind: 'stream' | 'guard'): void {
+  conflicted(kind: ConflictKind): void {
     this.conflicts.labels(kind).inc();
   }
 

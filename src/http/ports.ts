@@ -40,6 +40,7 @@ export abstract class Blobs implements BlobsPort {
 export abstract class LogReader implements Omit<LogReaderPort, 'close' | 'readOf' | 'readFacts'> {
   abstract head(): ReturnType<LogReaderPort['head']>;
   abstract streamHead(stream: string): ReturnType<LogReaderPort['streamHead']>;
+  abstract touchedAt(stream: string): number;
   abstract readStream(...of: Parameters<LogReaderPort['readStream']>): ReturnType<LogReaderPort['readStream']>;
   abstract readAll(...of: Parameters<LogReaderPort['readAll']>): ReturnType<LogReaderPort['readAll']>;
   abstract findCommand(commandId: string): ReturnType<LogReaderPort['findCommand']>;

@@ -43,6 +43,8 @@ export interface EventDescription<Data> {
   readonly visibility: Visibility<Data>;
   /** Properties of the data that nobody is told, auditors neither: the service alone needs them. */
   readonly withheld?: readonly (keyof Data & string)[];
+  /** Streams whose folds see it, whichever stream it is appended to. The command's handling has to load each of them. */
+  readonly touches?: (data: Data) => readonly string[];
   /** Older wire names, each with the step that turns its data into today's. */
   readonly upcasters?: Readonly<Record<string, (data: never) => Data>>;
 }
@@ -90,6 +92,10 @@ export class EventCatalogue {
     const decoding = this.byWire.get(wire);
     if (!decoding) return undefined;
     return { type: decoding.type, data: decoding.upcast ? decoding.upcast(data as never) : data };
+  }
+
+  touchedBy({ type, data }: Event): readonly string[] {
+    return this.describe(type).touches?.(data as never) ?? [];
   }
 
   audienceOf(event: Event): readonly Audience[] {

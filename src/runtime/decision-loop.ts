@@ -211,7 +211,11 @@ export class DecisionLoop {
   }
 
   private requestOf({ commandId, stream, metadata }: Execution, { expected, guards }: Moment, attempt: number, accepted: readonly Event[]): AppendRequest {
-    return { stream, expected, events: accepted.map((event) => this.catalogue.encode(event)), guards, commandId, attempt, metadata };
+    const events = accepted.map((event) => {
+      const touches = this.catalogue.touchedBy(event).filter((other) => other !== stream);
+      return touches.length === 0 ? this.catalogue.encode(event) : { ...this.catalogue.encode(event), touches };
+    });
+    return { stream, expected, events, guards, commandId, attempt, metadata };
   }
 
   private async appendAccepted(execution: Execution, moment: Moment, attempt: number, accepted: readonly Event[]): Promise<Acknowledgement> {
@@ -279,6 +283,7 @@ export class DecisionLoop {
     this.observer.conflicted?.(conflict.kind);
     const { stream, expected, kind } = conflict;
     await until(() => {
+      if (kind === 'touch') return this.log.touchedAt(stream) !== expected;
       const head = this.log.streamHead(stream);
       return (kind === 'guard' ? (head?.inEffect ?? 'none') : (head?.revision ?? 'none')) !== expected;
     });

@@ -1,4 +1,5 @@
 // What the command executor tells whoever measures it.
+import type { ConflictKind } from '../event-log/index.ts';
 
 export type ExecutionOutcome =
   | 'accepted'
@@ -14,7 +15,7 @@ export interface ExecutorObserver {
   /** An append was durable after `ms`. */
   appended?(ms: number): void;
   /** The stream or a guard had moved: the command is decided again. */
-  conflicted?(kind: 'stream' | 'guard'): void;
+  conflicted?(kind: ConflictKind): void;
   /** An append got its number but was void: the command is decided again. */
   voided?(): void;
 }

@@ -1,5 +1,5 @@
 // What one decision rests on: the streams it was folded from, each with its revision, which the append is guarded on.
-import type { Guard, LogReader } from '../event-log/index.ts';
+import { brokenGuard, type Guard, type LogReader } from '../event-log/index.ts';
 import { msOf, type Event, type Fold, type Instant } from '../kernel/index.ts';
 import type { Load } from './handling.ts';
 import type { Inquire } from './inquiries/index.ts';
@@ -18,15 +18,18 @@ interface Means {
   readonly inquire: Inquire;
 }
 
+type Marks = Pick<Folded<unknown>, 'revision' | 'inEffect' | 'touchedAt'>;
+
+const guardOn = (stream: string, { inEffect: revision, touchedAt }: Marks): Guard => (touchedAt === 0 ? { stream, revision } : { stream, revision, touchedAt });
+
 export class Moment {
-  /** Revisions of the streams that were loaded, by name. */
-  private readonly loaded = new Map<string, Guard['revision']>();
+  /** The other streams that were loaded, by name. */
+  private readonly loaded = new Map<string, Guard>();
   readonly load: Load;
   private readonly cache: StreamCache;
   private readonly stream: string;
   private readonly fresh: boolean;
-  private revision: number | 'none' = 'none';
-  private inEffect: number | 'none' = 'none';
+  private own: Marks = { revision: 'none', inEffect: 'none', touchedAt: 0 };
 
   /** `fresh`: read the log even for streams that are cached. */
   constructor({ log, cache, views, secrets, inquire }: Means, stream: string, fresh: boolean) {
@@ -46,42 +49,42 @@ export class Moment {
   /** The stream that the command is decided on. */
   target<E extends Event, S>(fold: Fold<E, S>): Folded<S> {
     const folded = this.cache.load(fold, this.stream, this.fresh);
-    this.revision = folded.revision;
-    this.inEffect = folded.inEffect;
+    this.own = folded;
     return folded;
   }
 
   /** Revision that the append expects of the command's stream. */
   get expected(): number | 'none' {
-    return this.revision;
+    return this.own.revision;
   }
 
   get guards(): readonly Guard[] {
-    return [...this.loaded].map(([stream, revision]) => ({ stream, revision }));
+    return this.own.touchedAt === 0 ? [...this.loaded.values()] : this.guardsOfRecord;
   }
 
   /** What a record on another stream rests on: the command's own stream, too. */
   get guardsOfRecord(): readonly Guard[] {
-    return [...this.guards, { stream: this.stream, revision: this.inEffect }];
+    return [...this.loaded.values(), guardOn(this.stream, this.own)];
   }
 
   /** Nothing of what was loaded has changed in the log. */
-  stands(log: Pick<LogReader, 'streamHead'>): boolean {
-    if ((log.streamHead(this.stream)?.revision ?? 'none') !== this.revision) return false;
-    return this.guards.every(({ stream, revision }) => (log.streamHead(stream)?.inEffect ?? 'none') === revision);
+  stands(log: Pick<LogReader, 'streamHead' | 'touchedAt'>): boolean {
+    if ((log.streamHead(this.stream)?.revision ?? 'none') !== this.own.revision) return false;
+    return brokenGuard(log, { stream: this.stream, guards: this.guards }) === undefined;
   }
 
   private context<E extends Event, S>(fold: Fold<E, S>, stream: string): S {
     // Nothing is on it for another fold either: so it is with each first ballot.
-    if (stream === this.stream && this.revision === 'none') return fold.initial;
-    const { state, revision, inEffect } = this.cache.load(fold, stream, this.fresh);
+    if (stream === this.stream && this.own.revision === 'none' && this.own.touchedAt === 0) return fold.initial;
+    const folded = this.cache.load(fold, stream, this.fresh);
     if (stream === this.stream) {
-      if (revision !== this.revision) throw new StreamMoved(stream);
-      return state;
+      if (folded.revision !== this.own.revision || folded.touchedAt !== this.own.touchedAt) throw new StreamMoved(stream);
+      return folded.state;
     }
+    const guard = guardOn(stream, folded);
     const before = this.loaded.get(stream);
-    if (before === undefined) this.loaded.set(stream, inEffect);
-    else if (before !== inEffect) throw new StreamMoved(stream);
-    return state;
+    if (before === undefined) this.loaded.set(stream, guard);
+    else if (before.revision !== guard.revision || before.touchedAt !== guard.touchedAt) throw new StreamMoved(stream);
+    return folded.state;
   }
 }

@@ -1,5 +1,5 @@
 // Folds of streams kept in memory, bounded by bytes; brought up to date by reading only what is new.
-import type { EventLog } from '../event-log/index.ts';
+import { pastOf, type EventLog } from '../event-log/index.ts';
 import type { Event, EventCatalogue, Fold } from '../kernel/index.ts';
 import { RecentlyUsed, type Sized } from './recently-used.ts';
 import { recordedOf } from './recorded.ts';
@@ -11,7 +11,9 @@ export interface Folded<S> {
   readonly revision: number | 'none';
   /** Of the last event in effect: what a guard compares with. */
   readonly inEffect: number | 'none';
-  /** Position of the last event in effect; 0 when there is none. */
+  /** Position of the last event of another stream that touched this one; 0 when there is none. */
+  readonly touchedAt: number;
+  /** Position of the last event in effect, its own or touching; 0 when there is none. */
   readonly position: number;
 }
 
@@ -33,7 +35,6 @@ interface Entry extends Sized {
 const ENTRY_BYTES = 400;
 /** A state is measured again when the events since have as many bytes as it had, and at least this many. */
 const MEASURE_AFTER = 4096;
-const PAGE = 4096;
 
 export class StreamCache {
   private readonly log: Pick<EventLog, 'readStream'>;
@@ -63,7 +64,7 @@ export class StreamCache {
     if (held && !fresh && !held.stale) return held.folded as Folded<S>;
     const before = held?.folded as Folded<S> | undefined;
     const { folded, bytes } = this.readOn(fold, stream, before);
-    if (folded.revision !== 'none') this.keep(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
+    if (folded.revision !== 'none' || folded.touchedAt > 0) this.keep(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
     return folded;
   }
 
@@ -79,28 +80,23 @@ export class StreamCache {
   }
 
   private readOn<E extends Event, S>(fold: Fold<E, S>, stream: string, before?: Folded<S>): { folded: Folded<S>; bytes: number } {
-    let { state, revision, inEffect, position } = before ?? {
-      state: fold.initial,
-      revision: 'none' as number | 'none',
-      inEffect: 'none' as number | 'none',
-      position: 0,
-    };
+    const start: Folded<S> = before ?? { state: fold.initial, revision: 'none', inEffect: 'none', touchedAt: 0, position: 0 };
+    let { state, revision, inEffect, touchedAt, position } = start;
     let bytes = 0;
-    for (;;) {
-      const events = this.log.readStream(stream, { from: revision === 'none' ? 0 : revision + 1, limit: PAGE });
-      for (const stored of events) {
-        revision = stored.revision;
-        if (stored.void) continue;
-        const event = recordedOf(this.catalogue, stored);
-        // Deciding on half a past would be worse than not deciding.
-        if (!event) throw new Error(`event type ${stored.type} at position ${stored.position} is not known to this version`);
-        state = fold.evolve(state, event as never);
-        inEffect = stored.revision;
-        position = stored.position;
-        bytes += bytesOf(stored.data);
-      }
-      if (events.length < PAGE) return { folded: { state, revision, inEffect, position }, bytes };
+    for (const stored of pastOf(this.log, stream, { from: revision === 'none' ? 0 : revision + 1, touchedAfter: touchedAt })) {
+      const isOwn = stored.stream === stream;
+      if (isOwn) revision = stored.revision;
+      if (stored.void) continue;
+      const event = recordedOf(this.catalogue, stored);
+      // Deciding on half a past would be worse than not deciding.
+      if (!event) throw new Error(`event type ${stored.type} at position ${stored.position} is not known to this version`);
+      state = fold.evolve(state, event as never);
+      if (isOwn) inEffect = stored.revision;
+      else touchedAt = stored.position;
+      position = stored.position;
+      bytes += bytesOf(stored.data);
     }
+    return { folded: { state, revision, inEffect, touchedAt, position }, bytes };
   }
 
   private keep(stream: string, fold: Fold<Event, unknown>, folded: Folded<unknown>, bytes: number): void {

@@ -7,6 +7,7 @@ import type { LogHarness, LogUnderTest } from './harness.ts';
 import { reading } from './reading.contract.ts';
 import { replicas } from './replicas.contract.ts';
 import { subscribing } from './subscribing.contract.ts';
+import { touching } from './touching.contract.ts';
 
 export interface Subject {
   /** The log under test, open since before the test. */
@@ -43,6 +44,7 @@ export function describeEventLogContract(name: string, harness: LogHarness): voi
     appending(subject);
     reading(subject);
     subscribing(subject);
+    touching(subject, harness.capabilities);
     faults(subject, harness.capabilities);
     replicas(subject, harness.capabilities);
   });

@@ -1,6 +1,6 @@
 // Appends as the contract's tests write them.
 import { randomUUID } from 'node:crypto';
-import type { AppendRequest, EventLog, StoredEvent } from '../../src/event-log/index.ts';
+import type { AppendRequest, EventLog, Guard, StoredEvent } from '../../src/event-log/index.ts';
 
 export const ACTOR = 'ada';
 
@@ -18,6 +18,10 @@ export function request(over: Partial<AppendRequest> = {}): AppendRequest {
     ...over,
   };
 }
+
+/** An append with a header, and one event for each guard that touches its stream. */
+export const movement = (...guards: Guard[]): AppendRequest =>
+  request({ guards, events: [...notes(1), ...guards.map(({ stream }) => ({ type: 'test.moved.v1', data: {}, touches: [stream] }))] });
 
 /** Numbered events of one append. */
 export const notes = (count: number, text = ''): { type: string; data: unknown }[] =>

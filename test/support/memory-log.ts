@@ -1,10 +1,9 @@
 // An event log in memory. Its appends can be void, as those of a followed cluster can be, which the local log's never are.
 import { createHash } from 'node:crypto';
 import {
-  APPEND_LIMIT,
-  AppendTooLarge,
+  assertFits,
+  brokenGuard,
   CommandAlreadyAppended,
-  InvalidAppend,
   LogUnavailable,
   RevisionConflict,
   type AppendRequest,
@@ -36,6 +35,7 @@ export class MemoryLog implements EventLog {
   private readonly voids: boolean;
   private readonly all: StoredEvent[] = [];
   private readonly streams = new Map<string, StoredEvent[]>();
+  private readonly touches = new Map<string, StoredEvent[]>();
   private readonly commands = new Map<string, StoredEvent[]>();
   private readonly expectations = new Map<string, number | 'none'>();
   private readonly chains: string[] = [createHash('sha256').update('memory').digest('hex')];
@@ -50,9 +50,7 @@ export class MemoryLog implements EventLog {
   }
 
   async append(request: AppendRequest): Promise<Appended> {
-    const bytes = Buffer.byteLength(JSON.stringify([request.events, request.metadata]));
-    if (request.events.length === 0 || request.stream === '') throw new InvalidAppend('an append has a stream and events');
-    if (bytes > APPEND_LIMIT) throw new AppendTooLarge(bytes, APPEND_LIMIT);
+    assertFits(request);
     const asSent = JSON.parse(JSON.stringify(request)) as AppendRequest;
     await tick();
     if (!this.open) throw new LogUnavailable('the log is closed', 'none');
@@ -62,7 +60,7 @@ export class MemoryLog implements EventLog {
   async catchUp(): Promise<void> {}
 
   private commit(request: AppendRequest): Appended {
-    const { stream, expected, guards, commandId, attempt } = request;
+    const { stream, expected, commandId, attempt } = request;
     const trace = this.commands.get(commandId) ?? [];
     const inEffect = trace.filter((event) => !event.void);
     const [first] = inEffect;
@@ -74,9 +72,9 @@ export class MemoryLog implements EventLog {
     }
     const revision = this.streams.get(stream)?.at(-1)?.revision ?? 'none';
     if (revision !== expected) throw new RevisionConflict(stream, expected, revision, 'stream');
-    const broken = guards.find((guard) => this.inEffect(guard.stream) !== guard.revision);
+    const broken = brokenGuard(this, request);
     if (broken && this.voids) this.write(request, true);
-    if (broken) throw RevisionConflict.ofGuard(broken, this.inEffect(broken.stream));
+    if (broken) throw broken;
     this.expectations.set(commandId, expected);
     return this.write(request, false);
   }
@@ -89,7 +87,7 @@ export class MemoryLog implements EventLog {
     const trace = this.commands.get(commandId) ?? [];
     this.commands.set(commandId, trace);
     const firstPosition = this.all.length + 1;
-    for (const [index, { type, data }] of events.entries()) {
+    for (const [index, { type, data, touches = [] }] of events.entries()) {
       const position = this.all.length + 1;
       const event: StoredEvent = {
         position, stream, revision: of.length, type, data, metadata, commandId, attempt, index, recordedAt, time, void: isVoid,
@@ -97,6 +95,10 @@ export class MemoryLog implements EventLog {
       this.all.push(event);
       of.push(event);
       trace.push(event);
+      for (const touched of isVoid ? [] : touches) {
+        this.touches.set(touched, [...(this.touches.get(touched) ?? []), event]);
+        for (const changed of this.watching) changed(touched);
+      }
       this.chains.push(createHash('sha256').update(`${this.chains.at(-1)}${JSON.stringify(event)}`).digest('hex'));
     }
     for (const wake of this.listeners) wake();
@@ -117,8 +119,14 @@ export class MemoryLog implements EventLog {
     return last && { revision: last.revision, position: last.position, inEffect: this.inEffect(stream) };
   }
 
-  readStream(stream: string, { from = 0, limit = 4096, upTo = Infinity }: ReadStreamOptions = {}): StoredEvent[] {
-    return (this.streams.get(stream) ?? []).slice(from, from + limit).filter(({ position }) => position <= upTo);
+  touchedAt(stream: string): number {
+    return this.touches.get(stream)?.at(-1)?.position ?? 0;
+  }
+
+  readStream(stream: string, { from = 0, limit = 4096, upTo = Infinity, touchedAfter = Infinity }: ReadStreamOptions = {}): StoredEvent[] {
+    const own = (this.streams.get(stream) ?? []).slice(from, from + limit);
+    const touching = (this.touches.get(stream) ?? []).filter(({ position }) => position > touchedAfter);
+    return [...own, ...touching].sort((a, b) => a.position - b.position).slice(0, limit).filter(({ position }) => position <= upTo);
   }
 
   readAll(after: number, limit = 4096): StoredEvent[] {

@@ -3,6 +3,7 @@ import type { Clock } from '../../kernel/index.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
 import { CommandAlreadyAppended, LogUnavailable, RevisionConflict } from '../errors.ts';
 import type { Appended, AppendRequest, StoredEvent } from '../event-log.ts';
+import { brokenGuard } from '../guards.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
 import type { Appender, Sent } from './appender.ts';
 import type { Progress } from './progress.ts';
@@ -111,10 +112,7 @@ export class Acknowledger {
 
   /** What to tell of a void append: the guard that is not at its revision now, which sends the executor to decide again. */
   private voidConflict(request: AppendRequest): RevisionConflict {
-    const actual = (stream: string): number | 'none' => this.copy.reader.streamHead(stream)?.inEffect ?? 'none';
-    const broken = request.guards.find((guard) => actual(guard.stream) !== guard.revision) ?? request.guards[0];
-    if (broken) return RevisionConflict.ofGuard(broken, actual(broken.stream));
-    return new RevisionConflict(request.stream, request.expected, this.headOf(request.stream), 'stream');
+    return brokenGuard(this.copy.reader, request) ?? new RevisionConflict(request.stream, request.expected, this.headOf(request.stream), 'stream');
   }
 
   /** The cluster refused the append: once the copy knows why, so may the caller. */
@@ -139,10 +137,10 @@ export class Acknowledger {
   }
 }
 
-const saysTheSame = (found: readonly StoredEvent[], { types, datas, metadata }: EncodedAppend): boolean =>
+const saysTheSame = (found: readonly StoredEvent[], { types, datas, metadatas }: EncodedAppend): boolean =>
   found.length === types.length &&
   found.every(
-    (event, i) => event.type === types[i] && JSON.stringify(event.data) === datas[i] && JSON.stringify(event.metadata) === metadata,
+    (event, i) => event.type === types[i] && JSON.stringify(event.data) === datas[i] && JSON.stringify(event.metadata) === metadatas[i],
   );
 
 /** -1 for 'none'. */

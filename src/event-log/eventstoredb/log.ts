@@ -129,6 +129,10 @@ export class EventStoreDbLog implements EventLog {
     return this.copy.reader.streamHead(stream);
   }
 
+  touchedAt(stream: string): number {
+    return this.copy.reader.touchedAt(stream);
+  }
+
   readStream(stream: string, options?: ReadStreamOptions): StoredEvent[] {
     return this.copy.reader.readStream(stream, options);
   }

@@ -60,15 +60,17 @@ export interface WireEvent {
 }
 
 /** The events of an append. Resending gives the same ids. */
-export function wireEvents({ commandId, attempt, guards, metadata, types, datas }: EncodedAppend, clock: Clock): WireEvent[] {
+export function wireEvents({ commandId, attempt, guards, touched, types, datas, metadatas }: EncodedAppend, clock: Clock): WireEvent[] {
   const simulated = clock.kind === 'simulated' ? `,"simulatedAt":${clock.now()}` : '';
-  const common = `${metadata.slice(0, -1)}${metadata === '{}' ? '' : ','}"command":"${commandId}","attempt":${attempt}${simulated}`;
+  // Versions that know no touches would decide without them. They stop at an event that has no `command`, which is what they must do.
+  const common = `"${touched.length > 0 ? 'touching' : 'command'}":"${commandId}","attempt":${attempt}${simulated}`;
+  const opened = (metadata: string): string => (metadata === '{}' ? '{' : `${metadata.slice(0, -1)},`);
   const guarded = guards.length > 0 ? `,"guards":${JSON.stringify(guards)}` : '';
   return datas.map((data, index) => ({
     id: eventIdOf(commandId, attempt, index),
     type: types[index]!,
     data,
-    metadata: `${common},"index":${index}${index === 0 ? guarded : ''}}`,
+    metadata: `${opened(metadatas[index]!)}${common},"index":${index}${index === 0 ? guarded : ''}}`,
   }));
 }
 
@@ -101,13 +103,14 @@ export function followedOf(event: RecordedEvent, stream: string, position: Posit
 
 /** The one place where foreign metadata become typed. */
 function metadataOf(event: RecordedEvent): WireMetadata {
-  const metadata = event.metadata as Partial<WireMetadata> | undefined;
+  const metadata = event.metadata as (Partial<WireMetadata> & { readonly touching?: string }) | undefined;
   if (!event.isJson || metadata === undefined || metadata instanceof Uint8Array) throw foreign(event, 'it is not JSON');
-  const { actor, command, attempt, index, guards } = metadata;
+  const { touching, ...rest } = metadata;
+  const { actor, command = touching, attempt, index, guards } = rest;
   const counted = Number.isSafeInteger(attempt) && Number.isSafeInteger(index);
   const whole = typeof actor === 'string' && isUuid(command) && counted && (guards === undefined || guards.every(isGuard));
   if (!whole) throw foreign(event, 'its metadata are not those of an append');
-  return metadata as WireMetadata;
+  return { ...rest, command } as WireMetadata;
 }
 
 const isGuard = ({ stream, revision }: Guard): boolean =>

@@ -1,6 +1,7 @@
 // Numbers followed events. Whether an event is void depends on the log before it and on nothing else: every replica agrees.
 import { eventIdOf } from '../../kernel/index.ts';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
+import { conflictWith } from './appending.ts';
 import type { FollowedRow, FollowOperation, Reply } from './protocol.ts';
 import type { LogRows } from './rows.ts';
 
@@ -46,5 +47,5 @@ const hasOwnId = (row: FollowedRow): boolean => row.eventId === eventIdOf(row.co
 function isInEffect(log: LogRows, row: FollowedRow): boolean {
   if (!hasOwnId(row)) return false;
   if (log.appendsOf(row.commandId).some((earlier) => !earlier.void || earlier.attempt === row.attempt)) return false;
-  return row.guards.every((guard) => (log.headOf(guard.stream)?.inEffect ?? -1) === guard.revision);
+  return conflictWith(log, row.stream, row.guards) === undefined;
 }

@@ -123,7 +123,7 @@ class SqliteLocalCopy implements LocalCopy {
   async follow(events: readonly FollowedEvent[]): Promise<{ readonly lastPosition: number }> {
     if (this.diverged !== undefined) throw new LogDiverged(this.diverged);
     const rows = events.map((event) => ({ ...event, data: JSON.stringify(event.data), metadata: JSON.stringify(event.metadata) }));
-    const reply = await this.handOver(rows);
+    const reply = await this.handOver(rows, events.flatMap(({ stream, metadata }) => [stream, ...(metadata.touches ?? [])]));
     if (reply.kind === 'diverged') {
       this.diverged = reply.reason;
       throw new LogDiverged(reply.reason);
@@ -134,13 +134,13 @@ class SqliteLocalCopy implements LocalCopy {
     return { lastPosition: reply.last };
   }
 
-  private async handOver(rows: Parameters<typeof writeFollow>[2]): Promise<Reply> {
+  private async handOver(rows: Parameters<typeof writeFollow>[2], streams: readonly string[]): Promise<Reply> {
     const [first, last] = [rows[0]?.sourcePosition ?? this.handed, rows.at(-1)?.sourcePosition ?? this.handed];
     // Events that come again are no gap, whatever is on its way.
     const after = isLater(this.handed, first) ? (this.source ?? '') : this.handed;
     if (isLater(last, this.handed)) this.handed = last;
     try {
-      return await this.log.write((to) => writeFollow(to, after, rows), rows.map(({ stream }) => stream));
+      return await this.log.write((to) => writeFollow(to, after, rows), streams);
     } catch (error) {
       this.handed = this.source ?? '';
       throw error;

@@ -1,5 +1,7 @@
 // What the writer thread and the thread it writes for tell each other. Flat arrays: cloning objects costs twice as much.
 import type { EncodedAppend } from '../append-encoding.ts';
+import type { ConflictKind } from '../errors.ts';
+import type { Guard } from '../event-log.ts';
 
 /** -1 stands for 'none'. */
 export type RevisionOrNone = number;
@@ -11,15 +13,17 @@ export interface AppendOperation {
   readonly commandId: string;
   readonly attempt: number;
   readonly recordedAt: number;
-  readonly metadata: string;
   readonly guards: readonly FlatGuard[];
   readonly types: readonly string[];
   readonly datas: readonly string[];
+  readonly metadatas: readonly string[];
 }
 
 export interface FlatGuard {
   readonly stream: string;
   readonly revision: RevisionOrNone;
+  /** 0 stands for no touch. */
+  readonly touchedAt: number;
 }
 
 export interface FollowedRow {
@@ -49,7 +53,7 @@ export type Operation = AppendOperation | FollowOperation;
 export type Reply =
   | { readonly kind: 'appended'; readonly first: number; readonly last: number; readonly revision: number; readonly time: number }
   | { readonly kind: 'followed'; readonly last: number; readonly source: string }
-  | { readonly kind: 'conflict'; readonly of: 'stream' | 'guard'; readonly stream: string; readonly expected: RevisionOrNone; readonly actual: RevisionOrNone }
+  | { readonly kind: 'conflict'; readonly of: ConflictKind; readonly stream: string; readonly expected: RevisionOrNone; readonly actual: RevisionOrNone }
   | { readonly kind: 'already' }
   | { readonly kind: 'diverged'; readonly reason: string }
   | { readonly kind: 'unavailable'; readonly outcome: 'none' | 'unknown'; readonly reason: string };
@@ -67,19 +71,19 @@ export type ToWriter = readonly unknown[] | 'close';
 export const flatRevision = (revision: number | 'none'): RevisionOrNone => (revision === 'none' ? -1 : revision);
 export const namedRevision = (revision: RevisionOrNone): number | 'none' => (revision === -1 ? 'none' : revision);
 
-type Guards = readonly { readonly stream: string; readonly revision: number | 'none' }[];
+type Guards = readonly Guard[];
 
 function writeGuards(to: unknown[], guards: Guards): void {
   to.push(guards.length);
-  for (const { stream, revision } of guards) to.push(stream, flatRevision(revision));
+  for (const { stream, revision, touchedAt = 0 } of guards) to.push(stream, flatRevision(revision), touchedAt);
 }
 
 export function writeAppend(to: unknown[], append: EncodedAppend, recordedAt: number): void {
-  const { stream, expected, commandId, attempt, metadata, types, datas } = append;
-  to.push('append', stream, flatRevision(expected), commandId, attempt, recordedAt, metadata);
+  const { stream, expected, commandId, attempt, types, datas, metadatas } = append;
+  to.push('append', stream, flatRevision(expected), commandId, attempt, recordedAt);
   writeGuards(to, append.guards);
   to.push(types.length);
-  for (let i = 0; i < types.length; i++) to.push(types[i], datas[i]);
+  for (let i = 0; i < types.length; i++) to.push(types[i], datas[i], metadatas[i]);
 }
 
 export function writeFollow(to: unknown[], after: string, rows: readonly (Omit<FollowedRow, 'guards'> & { readonly guards: Guards })[]): void {
@@ -123,7 +127,7 @@ class Fields {
 export function readOperations(flat: readonly unknown[]): Operation[] {
   const fields = new Fields(flat);
   const operations: Operation[] = [];
-  const guard = (): FlatGuard => ({ stream: fields.text(), revision: fields.number() });
+  const guard = (): FlatGuard => ({ stream: fields.text(), revision: fields.number(), touchedAt: fields.number() });
   while (!fields.done) operations.push(fields.text() === 'append' ? readAppend(fields, guard) : readFollow(fields, guard));
   return operations;
 }
@@ -134,14 +138,15 @@ function readAppend(fields: Fields, guard: () => FlatGuard): AppendOperation {
   const commandId = fields.text();
   const attempt = fields.number();
   const recordedAt = fields.number();
-  const metadata = fields.text();
   const guards = fields.times(guard);
   const types: string[] = [];
-  const datas = fields.times(() => {
+  const datas: string[] = [];
+  const metadatas = fields.times(() => {
     types.push(fields.text());
+    datas.push(fields.text());
     return fields.text();
   });
-  return { kind: 'append', stream, expected, commandId, attempt, recordedAt, metadata, guards, types, datas };
+  return { kind: 'append', stream, expected, commandId, attempt, recordedAt, guards, types, datas, metadatas };
 }
 
 function readFollow(fields: Fields, guard: () => FlatGuard): FollowOperation {
@@ -187,7 +192,7 @@ function readReply(fields: Fields): Reply {
     case 'followed':
       return { kind, last: fields.number(), source: fields.text() };
     case 'conflict':
-      return { kind, of: fields.text() as 'stream' | 'guard', stream: fields.text(), expected: fields.number(), actual: fields.number() };
+      return { kind, of: fields.text() as ConflictKind, stream: fields.text(), expected: fields.number(), actual: fields.number() };
     case 'already':
       return { kind };
     case 'diverged':

@@ -4,6 +4,7 @@ import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisOf, type StoredRow } from './chain.ts';
 import { damageOf } from './failure.ts';
 import { hashOfCommand, hashOfName, openForReading, type LogFileKind } from './schema.ts';
+import { Touches, touchesOf } from './touches.ts';
 import type { CommandTrace, Head, LogReader, ReadStreamOptions, StoredEvent, StoredFact } from '../event-log.ts';
 
 const PAGE = 4096;
@@ -24,6 +25,7 @@ export class SqliteLogReader implements LogReader {
   /** Told why, when what is read turns out to be damaged. */
   onDamage: (reason: string) => void = () => {};
   private readonly db: DatabaseSync;
+  private readonly touches: Touches;
   private readonly genesis: string;
   private readonly streamIds = new Map<string, number>();
   private readonly types = new Map<number, string>();
@@ -34,6 +36,7 @@ export class SqliteLogReader implements LogReader {
     this.file = file;
     this.db = openForReading(file);
     this.statements = prepareReads(this.db);
+    this.touches = new Touches(this.db);
     this.namespace = this.setting('namespace') ?? '';
     this.kind = this.setting('kind') === 'copy' ? 'copy' : 'log';
     this.genesis = genesisOf(this.namespace).toString('hex');
@@ -56,15 +59,27 @@ export class SqliteLogReader implements LogReader {
     });
   }
 
-  readStream(stream: string, options: ReadStreamOptions = {}): StoredEvent[] {
+  touchedAt(stream: string): number {
+    return this.sound(() => {
+      const id = this.streamId(stream);
+      return id === undefined ? 0 : this.touches.last(id);
+    });
+  }
+
+  readStream(stream: string, { from = 0, limit, upTo, touchedAfter }: ReadStreamOptions = {}): StoredEvent[] {
     return this.sound(() => {
       const id = this.streamId(stream);
       if (id === undefined) return [];
-      const from = options.from ?? 0;
-      const limit = pageSize(options.limit);
-      const to = options.upTo === undefined ? Number.MAX_SAFE_INTEGER : this.revisionUpTo(id, options.upTo);
-      const found = rows(this.statements.stream.all(id, from, to, limit));
-      return found.map((cells) => this.eventOf(cells, stream));
+      const most = pageSize(limit);
+      const to = upTo === undefined ? Number.MAX_SAFE_INTEGER : this.revisionUpTo(id, upTo);
+      const own = (): StoredEvent[] => rows(this.statements.stream.all(id, from, to, most)).map((cells) => this.eventOf(cells, stream));
+      if (touchedAfter === undefined) return own();
+      // A commit between the two reads would leave a cached fold out of order for good.
+      return this.inOneTransaction(() => {
+        const positions = this.touches.between(id, touchedAfter, upTo ?? Number.MAX_SAFE_INTEGER, most);
+        const touching = positions.flatMap((position) => this.readAll(position - 1, 1));
+        return [...own(), ...touching].sort((a, b) => a.position - b.position).slice(0, most);
+      });
     });
   }
 
@@ -94,11 +109,18 @@ export class SqliteLogReader implements LogReader {
     return this.sound(() => rows(this.statements.rows.all(after, pageSize(limit))).map((cells) => this.rowOf(cells)));
   }
 
-  /** Whether the lookups by stream and by command lead to this row. */
+  /** Whether the lookups by stream, by touch and by command lead to this row. */
   isIndexed(row: StoredRow): boolean {
     const id = this.streamId(row.stream);
     if (id === undefined || rows(this.statements.place.all(id, row.revision))[0]?.[0] !== row.position) return false;
+    const isTouched = (stream: string): boolean => this.touches.between(this.streamId(stream) ?? 0, row.position - 1, row.position, 1).length > 0;
+    if (!touchesOf(row).every(isTouched)) return false;
     return row.index > 0 || rows(this.statements.command.all(hashOfCommand(row.commandId))).some(([at]) => at === row.position);
+  }
+
+  /** How many touches the file lists up to a position. */
+  countTouches(upTo: number): number {
+    return this.sound(() => this.touches.count(upTo));
   }
 
   findCommand(commandId: string): CommandTrace | undefined {
@@ -137,6 +159,15 @@ export class SqliteLogReader implements LogReader {
 
   close(): void {
     if (this.db.isOpen) this.db.close();
+  }
+
+  private inOneTransaction<R>(read: () => R): R {
+    this.statements.begin.run();
+    try {
+      return read();
+    } finally {
+      if (this.db.isTransaction) this.statements.end.run();
+    }
   }
 
   /** Damage is told by name, whoever comes upon it: SQLite's, and rows that make no sense. @throws LogFileRejected */
@@ -248,6 +279,8 @@ function prepareReads(db: DatabaseSync) {
   // The + keeps the planner on positions: a page is a range of them.
   const ofTypes = 'e.position > ? AND e.position <= ? AND +e.type IN (SELECT id FROM type WHERE name IN (SELECT value FROM json_each(?))) ORDER BY e.position';
   return {
+    begin: prepare('BEGIN'),
+    end: prepare('ROLLBACK'),
     head: prepare('SELECT position, time, chain FROM event ORDER BY position DESC LIMIT 1'),
     streamId: prepare('SELECT id FROM stream WHERE hash = ? AND name = ?'),
     streamHead: prepare('SELECT revision, position, void FROM event WHERE stream = ? ORDER BY revision DESC LIMIT 1'),

@@ -2,12 +2,15 @@
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { chainOf, genesisOf } from './chain.ts';
 import { hashOfCommand, hashOfName } from './schema.ts';
+import { Touches, touchesOf } from './touches.ts';
 
 /** Revisions of a stream's last event, and of its last one in effect; -1 = none. */
 export interface StreamHead {
   id: number;
   revision: number;
   inEffect: number;
+  /** Position of its last touch; 0 = none. */
+  touchedAt: number;
 }
 
 /** Where the log ends: what the next row builds on. */
@@ -49,12 +52,14 @@ type Cells = (number | string | Uint8Array)[];
 export class LogRows {
   end: LogEnd;
   private readonly statements: ReturnType<typeof prepareWrites>;
+  private readonly touches: Touches;
   private readonly heads = new Map<string, StreamHead>();
   private readonly types = new Map<string, number>();
   private readonly genesis: Uint8Array;
 
   constructor(db: DatabaseSync, namespace: string) {
     this.statements = prepareWrites(db);
+    this.touches = new Touches(db);
     this.genesis = genesisOf(namespace);
     this.end = this.readEnd();
   }
@@ -67,7 +72,7 @@ export class LogRows {
     if (id === undefined) return undefined;
     const [revision = -1, isVoid] = (cells(this.statements.streamHead.all(id))[0] ?? []) as number[];
     const inEffect = isVoid === 0 ? revision : ((cells(this.statements.streamInEffect.all(id))[0]?.[0] as number) ?? -1);
-    return this.keep(stream, { id, revision, inEffect });
+    return this.keep(stream, { id, revision, inEffect, touchedAt: this.touches.last(id) });
   }
 
   /** The appends that a command left, in log order. */
@@ -99,6 +104,11 @@ export class LogRows {
     if (begins) this.statements.addCommand.run(hashOfCommand(row.commandId), position);
     head.revision = row.revision;
     if (!row.void) head.inEffect = row.revision;
+    for (const stream of touchesOf(row)) {
+      const touched = this.headOf(stream) ?? this.addStream(stream);
+      this.touches.add(touched.id, position);
+      touched.touchedAt = position;
+    }
     this.end = { position, time, chain };
     return time;
   }
@@ -136,7 +146,7 @@ export class LogRows {
 
   private addStream(name: string): StreamHead {
     const { lastInsertRowid } = this.statements.addStream.run(hashOfName(name), name);
-    return this.keep(name, { id: Number(lastInsertRowid), revision: -1, inEffect: -1 });
+    return this.keep(name, { id: Number(lastInsertRowid), revision: -1, inEffect: -1, touchedAt: 0 });
   }
 
   private keep(name: string, head: StreamHead): StreamHead {

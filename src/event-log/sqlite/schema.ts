@@ -4,8 +4,10 @@ import { DatabaseSync } from 'node:sqlite';
 
 /** 'Biol' in the SQLite header. */
 export const APPLICATION_ID = 0x42696f6c;
-/** Version of the tables below, in the SQLite header. */
-export const FILE_FORMAT = 1;
+/** Version of the tables below, in the SQLite header. A file keeps it until its first touch, so older programs can open it until then. */
+const FIRST_FORMAT = 1;
+/** The latest version, which has the table of touches. */
+export const FILE_FORMAT = 2;
 
 /** Pages (4 KiB) of the write-ahead log before they are carried over: fewer, and random index pages are carried twice. */
 const CHECKPOINT_PAGES = 4000;
@@ -33,7 +35,7 @@ export type LogFileKind = 'log' | 'copy';
 export function createTables(file: string, namespace: string, kind: LogFileKind): void {
   const db = new DatabaseSync(file);
   try {
-    db.exec(`PRAGMA synchronous = FULL; PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${FILE_FORMAT};`);
+    db.exec(`PRAGMA synchronous = FULL; PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${FIRST_FORMAT};`);
     db.exec(`BEGIN; ${TABLES} COMMIT`);
     const insert = db.prepare('INSERT INTO log VALUES (?, ?)');
     insert.run('namespace', namespace);

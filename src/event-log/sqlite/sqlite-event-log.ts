@@ -60,7 +60,7 @@ export class SqliteEventLog implements EventLog {
   async append(request: AppendRequest): Promise<Appended> {
     const encoded = encodeAppend(request);
     const recordedAt = this.clock.now();
-    return appended(await this.log.write((to) => writeAppend(to, encoded, recordedAt), [request.stream]), request.commandId);
+    return appended(await this.log.write((to) => writeAppend(to, encoded, recordedAt), [request.stream, ...encoded.touched]), request.commandId);
   }
 
   /** Its one writer is this process. */
@@ -84,6 +84,10 @@ export class SqliteEventLog implements EventLog {
 
   streamHead(stream: string): { revision: number; position: number; inEffect: number | 'none' } | undefined {
     return this.log.reader.streamHead(stream);
+  }
+
+  touchedAt(stream: string): number {
+    return this.log.reader.touchedAt(stream);
   }
 
   readStream(stream: string, options?: ReadStreamOptions): StoredEvent[] {

@@ -4,6 +4,7 @@ import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisOf } from './chain.ts';
 import { asRejection, openChecked } from './file-check.ts';
 import type { SqliteLogReader } from './reader.ts';
+import { touchesOf } from './touches.ts';
 
 export interface Verification {
   readonly namespace: string;
@@ -40,15 +41,19 @@ export async function verifyLog(file: string, onProgress: (progress: Verificatio
 /** Page by page; the event loop runs in between. */
 export async function* verifying(reader: SqliteLogReader, of = reader.head().position): AsyncGenerator<VerificationProgress> {
   let chain: Uint8Array = genesisOf(reader.namespace);
-  for (let position = 0; position < of; await tick()) {
+  let position = 0;
+  let touches = 0;
+  for (; position < of; await tick()) {
     const rows = reader.readRows(position, PAGE);
     if (rows.length === 0) throw new LogFileRejected(reader.file, 'damaged', `position ${position + 1} is missing`);
     chain = assertChained(reader.file, chain, position, rows);
     for (const row of rows) {
+      touches += touchesOf(row).length;
       if (reader.isIndexed(row)) continue;
       throw new LogFileRejected(reader.file, 'damaged', `position ${row.position} is not found by its stream or its command`);
     }
     position += rows.length;
     yield { position, of };
   }
+  if (reader.countTouches(position) !== touches) throw new LogFileRejected(reader.file, 'damaged', 'the file lists a touch that no event has');
 }

@@ -1,5 +1,5 @@
 // An inquiry: a question that is answered from the log alone, however many events that takes.
-import type { LogReader } from '../../event-log/index.ts';
+import { pastOf, type LogReader } from '../../event-log/index.ts';
 import type { Event, EventCatalogue, Fold, Place, Recorded } from '../../kernel/index.ts';
 import { recordedOf } from '../recorded.ts';
 
@@ -27,7 +27,6 @@ export type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position'
 
 /** Positions looked at between two statements: none stays open while events are taken in. */
 const SPAN = 4_096;
-const PAGE = 4_096;
 
 export function wholeLog(log: Pick<LogReader, 'readStream' | 'readOf' | 'readFacts'>, catalogue: EventCatalogue, asOf: number): WholeLog {
   function* pages<S>(read: (types: readonly string[], after: number, upTo: number) => readonly S[], types: readonly string[], after: number, upTo: number): Iterable<readonly S[]> {
@@ -38,14 +37,11 @@ export function wholeLog(log: Pick<LogReader, 'readStream' | 'readOf' | 'readFac
   return {
     fold<E extends Event, S>({ initial, evolve }: Fold<E, S>, stream: string): S {
       let state = initial;
-      for (let from = 0; ; from += PAGE) {
-        const events = log.readStream(stream, { from, limit: PAGE, upTo: asOf });
-        for (const stored of events) {
-          const event = recordedOf(catalogue, stored);
-          if (event) state = evolve(state, event as unknown as Recorded<E>);
-        }
-        if (events.length < PAGE) return state;
+      for (const stored of pastOf(log, stream, { upTo: asOf })) {
+        const event = recordedOf(catalogue, stored);
+        if (event) state = evolve(state, event as never);
       }
+      return state;
     },
     *events<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Recorded<E>> {
       for (const page of pages((...span) => log.readOf(...span), types, after, upTo)) {

@@ -1,0 +1,17 @@
+// Whether guards still hold, by what can be read now.
+import { RevisionConflict } from './errors.ts';
+import type { AppendRequest, LogReader } from './event-log.ts';
+
+type Guarded = Pick<AppendRequest, 'stream' | 'guards'>;
+
+/** The conflict that an append would meet by its guards; undefined when all hold. */
+export function brokenGuard(log: Pick<LogReader, 'streamHead' | 'touchedAt'>, { stream: own, guards }: Guarded): RevisionConflict | undefined {
+  for (const { stream, revision, touchedAt = 0 } of guards) {
+    const inEffect = log.streamHead(stream)?.inEffect ?? 'none';
+    if (inEffect !== revision) return new RevisionConflict(stream, revision, inEffect, 'guard');
+    const touched = log.touchedAt(stream);
+    if (touched !== touchedAt) return new RevisionConflict(stream, touchedAt, touched, 'touch');
+  }
+  const unseen = guards.some(({ stream }) => stream === own) ? 0 : log.touchedAt(own);
+  return unseen === 0 ? undefined : new RevisionConflict(own, 0, unseen, 'touch');
+}

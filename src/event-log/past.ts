@@ -1,0 +1,18 @@
+// All that a stream's fold has to see: its own events and those that touch it, in log order.
+import type { LogReader, ReadStreamOptions, StoredEvent } from './event-log.ts';
+
+const PAGE = 4096;
+
+/** Page by page, so no statement stays open. The stream's own void events are included. */
+export function* pastOf(log: Pick<LogReader, 'readStream'>, stream: string, options: Omit<ReadStreamOptions, 'limit'> = {}): Generator<StoredEvent> {
+  let { from = 0, touchedAfter = 0 } = options;
+  for (;;) {
+    const events = log.readStream(stream, { ...options, from, touchedAfter, limit: PAGE });
+    for (const event of events) {
+      if (event.stream === stream) from = event.revision + 1;
+      else touchedAfter = event.position;
+      yield event;
+    }
+    if (events.length < PAGE) return;
+  }
+}

@@ -1,0 +1,57 @@
+// The table of touches: which events in effect touch which stream. It is made with the first one, in the same commit.
+import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import type { EventMetadata } from '../event-log.ts';
+import { FILE_FORMAT } from './schema.ts';
+
+const TABLE = 'CREATE TABLE touch (stream INTEGER NOT NULL, position INTEGER NOT NULL, PRIMARY KEY (stream, position)) STRICT, WITHOUT ROWID';
+
+/** The streams that a row touches. Most touch none, and their metadata is not parsed. */
+export function touchesOf(row: { readonly void: boolean; readonly metadata: string }): readonly string[] {
+  if (row.void || !row.metadata.includes('"touches"')) return [];
+  return [...new Set((JSON.parse(row.metadata) as EventMetadata).touches)];
+}
+
+const prepare = (db: DatabaseSync) => ({
+  last: db.prepare('SELECT position FROM touch WHERE stream = ? ORDER BY position DESC LIMIT 1'),
+  between: db.prepare('SELECT position FROM touch WHERE stream = ? AND position > ? AND position <= ? ORDER BY position LIMIT ?'),
+  count: db.prepare('SELECT count(*) AS n FROM touch WHERE position <= ?'),
+  add: db.prepare('INSERT INTO touch VALUES (?, ?)'),
+});
+
+/** Streams are given by their ids in the file. */
+export class Touches {
+  private readonly db: DatabaseSync;
+  private readonly format: StatementSync;
+  private prepared: ReturnType<typeof prepare> | undefined;
+
+  constructor(db: DatabaseSync) {
+    this.db = db;
+    this.format = db.prepare('PRAGMA user_version');
+  }
+
+  /** Position of the stream's last touch; 0 when there is none. */
+  last(stream: number): number {
+    return Number(this.statements()?.last.get(stream)?.['position'] ?? 0);
+  }
+
+  between(stream: number, after: number, upTo: number, limit: number): number[] {
+    return this.statements()?.between.all(stream, after, upTo, limit).map((row) => Number(row['position'])) ?? [];
+  }
+
+  count(upTo: number): number {
+    return Number(this.statements()?.count.get(upTo)?.['n'] ?? 0);
+  }
+
+  /** Within the writer's transaction. */
+  add(stream: number, position: number): void {
+    if (!this.statements()) this.db.exec(`${TABLE}; PRAGMA user_version = ${FILE_FORMAT}`);
+    this.prepared ??= prepare(this.db);
+    this.prepared.add.run(stream, position);
+  }
+
+  /** undefined while the file has no such table. Another connection may make it at any time. */
+  private statements(): ReturnType<typeof prepare> | undefined {
+    if (!this.prepared && this.format.get()?.['user_version'] === FILE_FORMAT) this.prepared = prepare(this.db);
+    return this.prepared;
+  }
+}
