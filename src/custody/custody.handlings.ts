@@ -1,5 +1,5 @@
 // How custody's commands meet their deciders: the stream that each is decided on, and what it is decided with.
-import { charter, CHARTER_STREAM, clauseKey, communityView, inForceAs, isInForce, material, materialStream, memberStream, membership, type Charter } from '../community/index.ts';
+import { charter, CHARTER_STREAM, clauseKey, communityView, inForceAs, isInForce, materialStream, memberStream, membership, type Charter } from '../community/index.ts';
 import { handles, inTurns, type Handling, type Load } from '../runtime/index.ts';
 import type { Act } from '../kernel/index.ts';
 import { NoteAttempt, ReserveTaking, SettleTaking } from './limits/account.commands.ts';
@@ -9,9 +9,10 @@ import { closuresIn, deniedByLimits } from './enforcement/denial.ts';
 import { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './enforcement/grandfathering.commands.ts';
 import { findingsIn, reviewing, reviewStream, type Findings } from './enforcement/grandfathering.ts';
 import { loadHolder } from './lots/holder.ts';
-import { intake } from './lots/intake.ts';
+import { intake, loadIntake } from './lots/intake.ts';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, LapseOffer, OfferCustody, RegisterLot, WithdrawOffer } from './lots/lot.commands.ts';
-import { lotFold, lotStream, type Lot, type Passes } from './lots/lot.events.ts';
+import { lotStream, type Passes } from './lots/lot.events.ts';
+import { lotFold, type Lot } from './lots/lot.ts';
 import { hadSince } from './lots.queries.ts';
 import { materialCustody } from './material-custody.view.ts';
 import { RegisterMaterial } from './lots/material.commands.ts';
@@ -80,20 +81,7 @@ export const custodyHandlings: readonly Handling[] = [
     stream: (command) => materialStream(command.material),
     context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
   }),
-  handles(intake, [RegisterLot], {
-    stream: (_, act) => lotStream(act.newId()),
-    context: (command, load, act) => {
-      const on = ground(load, act);
-      const custodian = loadHolder(command.custodian, on.charter, load);
-      return {
-        ...on,
-        material: load(material, materialStream(command.material)),
-        owner: loadHolder(command.owner, on.charter, load),
-        custodian,
-        reckoning: loadReckoning(custodian, { charter: on.charter, material: command.material, now: act.now }, load),
-      };
-    },
-  }),
+  handles(intake, [RegisterLot], { stream: (_, act) => lotStream(act.newId()), context: loadIntake }),
   handles(offering, [OfferCustody], {
     stream: ({ lot }) => lotStream(lot),
     context: (command, load, act, lot: Lot) => ({

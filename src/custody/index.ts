@@ -32,3 +32,8 @@ export * from './limits/yield.ts';
 export * from './lots/trust.process.ts';
 export * from './lots/trust.ts';
 export * from './columns.schemas.ts';
+export * from './lots/lot.ts';
+export * from './movements/movement.events.ts';
+export * from './movements/place.ts';
+export * from './movements/rejections.ts';
+export { numberOf } from './lot.rows.ts';

@@ -109,8 +109,13 @@ export function overdueLots({ lot }: Lots, viewer: Viewer, limit: number, custod
   }
 }
 
-export function lotById({ lot }: Lots, viewer: Viewer, id: string): LotRow | undefined {
-  const row = lot.get(id);
+type AllLots = Pick<CustodyTables, 'lot' | 'emptied'>;
+
+/** Empty or not, whoever asks. */
+export const anyLot = ({ lot, emptied }: AllLots, id: string): LotRow | undefined => lot.get(id) ?? emptied.get(id);
+
+export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | undefined {
+  const row = anyLot(tables, id);
   return row && maySee(viewer, ofLot(row)) ? row : undefined;
 }
 
@@ -120,8 +125,8 @@ export interface LotTold {
   readonly custodian: string;
 }
 
-export function lotTold({ lot }: Lots, id: string): LotTold | undefined {
-  const row = lot.get(id);
+export function lotTold(tables: AllLots, id: string): LotTold | undefined {
+  const row = anyLot(tables, id);
   return row && { owner: row.owner, custodian: row.custodian };
 }
 
@@ -160,7 +165,7 @@ function balancesIn(sums: readonly Balance[]): Balances {
 /** The whole stock, or a holder's, is summed already; undefined for what has to be added up. */
 function known({ stock, holding }: Pick<CustodyTables, 'stock' | 'holding'>, viewer: Viewer, { search, owner, custodian, material }: LotsAsked): Balances | undefined {
   if (!maySee(viewer, ['community']) || search !== undefined || owner !== undefined) return undefined;
-  const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter((row) => (material ?? row.material) === row.material);
+  const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter((row) => row.lots > 0 && (material ?? row.material) === row.material);
   return balancesIn(rows.map(({ material: of, amount, unit, lots: n }) => ({ material: of, quantity: { amount, unit: unit as Unit }, lots: n })));
 }
 

@@ -5,44 +5,15 @@ import type { GrandfatheringEvent } from './enforcement/grandfathering.ts';
 import type { LotEvent } from './lots/lot.events.ts';
 import type { MaterialEvent } from './lots/material.ts';
 import type { RequestEvent } from './lots/request.events.ts';
-import { handedOver, stockTables, takenIn } from './stock.rows.ts';
+import { booked, changeLot, lotIn, lotTables, merged, numberOf, openLot, split } from './lot.rows.ts';
+import type { MovementEvent } from './movements/movement.events.ts';
+import type { PlaceEvent } from './movements/place.ts';
+import { sourced } from './stock.rows.ts';
 
 const tables = {
   material: temporal({ name: 'text', wasteCode: 'text?', productClass: 'text?' }),
-  lot: temporal(
-    {
-      /** What people call it: the first eight digits of its id. */
-      number: 'text',
-      material: 'text',
-      /** Exact decimal. */
-      amount: 'text',
-      /** UN/CEFACT Recommendation 20. */
-      unit: 'text',
-      method: 'text',
-      instrument: 'text?',
-      ticket: 'text?',
-      owner: 'text',
-      custodian: 'text',
-      /** The community holds it for this person, who owns it or had custody: until the person is back. */
-      inTrustFor: 'text?',
-      /** Since when. */
-      heldFrom: 'instant',
-      location: 'text',
-      provenance: 'text',
-      model: 'text',
-      /** The open offer, and to whom. */
-      transfer: 'text?',
-      offeredTo: 'text?',
-      /** Ids of requests that wait for an answer. */
-      requests: 'json',
-      /** When a clause forbids it to be there any longer. */
-      leaveBy: 'instant?',
-      /** Clauses by which it should have left. */
-      overdue: 'json?',
-    },
-    [['custodian'], ['owner'], ['material'], ['inTrustFor'], ['offeredTo']],
-    { ordered: ['leaveBy'], text: ['number', 'material', 'provenance', 'location'] },
-  ),
+  ...lotTables,
+  place: temporal({ name: 'text', party: 'text' }, [['party']]),
   /** Links of the chain of custody: the intake, and every time that custody or ownership passed. */
   link: facts(
     {
@@ -104,11 +75,10 @@ const tables = {
     },
     [['party'], ['lot'], ['holder', 'state']],
   ),
-  ...stockTables,
 } as const;
 
 /** How a link of the chain came about. */
-export const LINKS = ['taken-in', 'handed-over', 'entrusted', 'returned', 'given-up'] as const;
+export const LINKS = ['taken-in', 'found', 'made', 'split-off', 'handed-over', 'entrusted', 'returned', 'given-up'] as const;
 export type Linked = (typeof LINKS)[number];
 
 type Rows = RowsOf<typeof tables>;
@@ -116,16 +86,7 @@ type Settled = Recorded<Extract<LotEvent, { type: 'OfferAccepted' | 'OfferDeclin
 type Entrusted = Recorded<Extract<LotEvent, { type: 'CustodyEntrusted' | 'CustodyReturned' }>>;
 type Answered = Recorded<Extract<RequestEvent, { type: 'RequestDeclined' | 'RequestWithdrawn' | 'RequestLapsed' }>>;
 
-/** Before the lot's row tells of the new custodian. */
-function goesTo(rows: Rows, lot: string, to: string): void {
-  const before = rows.lot.current(lot);
-  if (before) handedOver(rows, before, to);
-}
-
-/** Eight digits are enough to find a lot by, and few enough to be read out. */
-export const numberOf = (lot: string): string => lot.slice(0, 8);
-
-const waiting = (rows: Rows, lot: string): readonly string[] => (rows.lot.current(lot)?.requests ?? []) as readonly string[];
+const waiting = (rows: Rows, lot: string): readonly string[] => lotIn(rows, lot).requests as readonly string[];
 
 /** A link of the chain that no offer came before. */
 const link = ({ actor, time }: Recorded, how: Linked, ends: { readonly lot: string; readonly custodian: string; readonly from?: string; readonly owner: string; readonly formerOwner?: string }) => ({
@@ -136,9 +97,8 @@ const link = ({ actor, time }: Recorded, how: Linked, ends: { readonly lot: stri
 function passed(rows: Rows, event: Entrusted, to: { readonly custodian: string; readonly inTrustFor: string | null }): void {
   const { data: { lot, owner, person, community }, time } = event;
   const from = to.custodian === person ? community : person;
-  goesTo(rows, lot, to.custodian);
   rows.link.add(link(event, event.type === 'CustodyEntrusted' ? 'entrusted' : 'returned', { lot, owner, from, custodian: to.custodian }));
-  rows.lot.change(lot, { ...to, heldFrom: instantOf(time), overdue: null });
+  changeLot(rows, lot, { ...to, heldFrom: instantOf(time), overdue: null });
   for (const id of waiting(rows, lot)) rows.request.change(id, { holder: to.custodian });
 }
 
@@ -150,18 +110,18 @@ function settle(event: Settled, rows: Rows, state: 'accepted' | 'declined' | 'wi
 
 function letGo(event: Settled, rows: Rows, state: 'declined' | 'withdrawn' | 'lapsed'): void {
   settle(event, rows, state);
-  rows.lot.change(event.data.lot, { transfer: null, offeredTo: null });
+  changeLot(rows, event.data.lot, { transfer: null, offeredTo: null });
 }
 
 function answer(event: Answered, rows: Rows, state: 'declined' | 'withdrawn' | 'lapsed'): void {
   const { request, lot } = event.data;
   rows.request.change(request, { state });
-  rows.lot.change(lot, { requests: waiting(rows, lot).filter((id) => id !== request) });
+  changeLot(rows, lot, { requests: waiting(rows, lot).filter((id) => id !== request) });
 }
 
-export const materialCustody = view<MaterialEvent | LotEvent | RequestEvent | GrandfatheringEvent>()({
+export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent>()({
   name: 'material-custody',
-  version: 6,
+  version: 7,
   tables,
   project: {
     MaterialRegistered({ data }, rows) {
@@ -173,16 +133,28 @@ export const materialCustody = view<MaterialEvent | LotEvent | RequestEvent | Gr
       const { lot, material, quantity, method, instrument = null, ticket = null, owner, custodian, location, provenance, model } = data;
       const { amount, unit } = quantity;
       const held = { number: numberOf(lot), material, amount, unit, method, instrument, ticket, owner, custodian, location, provenance, model };
-      rows.lot.open(lot, { ...held, inTrustFor: null, heldFrom: instantOf(time), transfer: null, offeredTo: null, requests: [], leaveBy: data.leaveBy ?? null, overdue: null });
-      takenIn(rows, held);
-      rows.link.add(link(event, 'taken-in', { lot, custodian, owner }));
+      const where = { place: data.place ?? null, container: null, mergedInto: null, madeOf: data.madeOf ?? null };
+      openLot(rows, lot, { ...held, ...where, inTrustFor: null, heldFrom: instantOf(time), transfer: null, offeredTo: null, requests: [], leaveBy: data.leaveBy ?? null, overdue: null });
+      sourced(rows, held, quantity, 1);
+      rows.link.add(link(event, data.cause ?? 'taken-in', { lot, custodian, owner }));
     },
+
+    PlaceRegistered: ({ data: { place, name, party } }, rows) => rows.place.open(place, { name, party }),
+    LotSplit(event, rows) {
+      const { part: lot, custodian, owner } = event.data;
+      split(event, rows);
+      rows.link.add(link(event, 'split-off', { lot, custodian, owner }));
+    },
+    LotMerged: merged,
+    QuantityBooked: booked,
+    LotMoved: ({ data: { lot, place, location } }, rows) => changeLot(rows, lot, { place, location }),
+    LotPacked: ({ data: { lot, container } }, rows) => changeLot(rows, lot, { container }),
 
     CustodyOffered({ data, actor, time }, rows) {
       const { lot, material, transfer, from, owner, to, passes, request = null, expiresAt = null } = data;
       const offered = { lot, material, from, owner, to, passes, request, state: 'offered', offeredBy: actor, expiresAt };
       rows.transfer.open(transfer, { ...offered, offeredAt: instantOf(time), settledBy: null, settledAt: null, confirmedBy: [], because: null });
-      rows.lot.change(lot, { transfer, offeredTo: to });
+      changeLot(rows, lot, { transfer, offeredTo: to });
       if (request !== null) rows.request.change(request, { state: 'offered', transfer });
     },
 
@@ -192,21 +164,20 @@ export const materialCustody = view<MaterialEvent | LotEvent | RequestEvent | Gr
     },
 
     OfferAccepted(event, rows) {
-      const { lot, transfer, from, owner, to, passes, request, location, leaveBy = null } = event.data;
+      const { lot, transfer, from, owner, to, passes, request, location, place = null, leaveBy = null } = event.data;
       const { offeredBy = null, confirmedBy = [] } = rows.transfer.current(transfer) ?? {};
       const owned = passes === 'ownership-and-custody' && to !== owner ? { owner: to, formerOwner: owner } : { owner };
       rows.link.add({ ...link(event, 'handed-over', { lot, custodian: to, from, ...owned }), offeredBy, confirmedBy, transfer });
       settle(event, rows, 'accepted');
       const requests = waiting(rows, lot).filter((id) => id !== request);
-      goesTo(rows, lot, to);
-      rows.lot.change(lot, {
+      changeLot(rows, lot, {
         custodian: to,
         inTrustFor: null,
         heldFrom: instantOf(event.time),
         leaveBy,
         overdue: null,
         ...(passes === 'ownership-and-custody' ? { owner: to } : {}),
-        ...(location === undefined ? {} : { location }),
+        ...(location === undefined ? {} : { location, place }),
         transfer: null,
         offeredTo: null,
         requests,
@@ -226,20 +197,20 @@ export const materialCustody = view<MaterialEvent | LotEvent | RequestEvent | Gr
     OwnershipGivenUp(event, rows) {
       const { lot, custodian, person, community } = event.data;
       rows.link.add(link(event, 'given-up', { lot, custodian, owner: community, formerOwner: person }));
-      rows.lot.change(lot, { owner: community, ...(rows.lot.current(lot)?.inTrustFor === person ? { inTrustFor: null } : {}) });
+      changeLot(rows, lot, { owner: community, ...(lotIn(rows, lot).inTrustFor === person ? { inTrustFor: null } : {}) });
     },
 
-    StayJudged: ({ data: { lot, clauses, leaveBy = null } }, rows) => rows.lot.change(lot, clauses.length > 0 ? { overdue: clauses } : { leaveBy, overdue: null }),
+    StayJudged: ({ data: { lot, clauses, leaveBy = null } }, rows) => changeLot(rows, lot, clauses.length > 0 ? { overdue: clauses } : { leaveBy, overdue: null }),
     Grandfathered({ data: { stays = [] } }, rows) {
       // The lot may have left in the meantime: then its new holder's time is its own.
-      for (const { lot, since, leaveBy } of stays) if (rows.lot.current(lot)?.heldFrom === since) rows.lot.change(lot, { leaveBy });
+      for (const { lot, since, leaveBy } of stays) if (rows.lot.current(lot)?.heldFrom === since) changeLot(rows, lot, { leaveBy });
     },
 
     MaterialRequested({ data, actor, time }, rows) {
       const { request, party, lot, material, holder, purpose } = data;
       const asked = { party, lot, material, holder, purpose, state: 'open', transfer: null, requestedBy: actor };
       rows.request.open(request, { ...asked, requestedAt: instantOf(time), because: null });
-      rows.lot.change(lot, { requests: [...waiting(rows, lot), request] });
+      changeLot(rows, lot, { requests: [...waiting(rows, lot), request] });
     },
     RequestDeclined: (event, rows) => answer(event, rows, 'declined'),
     RequestWithdrawn: (event, rows) => answer(event, rows, 'withdrawn'),

@@ -2,11 +2,12 @@
 import { affiliatesOf, evaluate, quotasIn, representativeKey, type Clause, type CommunityTables, type Role, type Scope, type Viewer } from '../community/index.ts';
 import { bindingOn, type GovernanceTables } from '../governance/index.ts';
 import type { Instant } from '../kernel/index.ts';
+import { anyLot } from './lots.queries.ts';
 import type { CustodyTables, LotRow, RequestRow, TransferRow } from './material-custody.queries.ts';
 import type { custodyRejections } from './rejections.ts';
 
 /** Name of the refusal that somebody would meet. Nothing refuses a second request of the same party: it would only say the same again. */
-export type WhyNot = keyof typeof custodyRejections | 'AskedAlready';
+export type WhyNot = keyof typeof custodyRejections | 'LotIsEmpty' | 'LotIsPacked' | 'AskedAlready';
 
 export type May<T = object> = ({ readonly may: true } & T) | { readonly may: false; readonly why: WhyNot };
 
@@ -36,7 +37,7 @@ export interface Asking {
 const not = (why: WhyNot): { readonly may: false; readonly why: WhyNot } => ({ may: false, why });
 
 /** A person acts for itself, a keeper for the community, a representative in scope. */
-function actsAs({ viewer, people }: Asking, party: string, scope: Scope): boolean {
+export function actsAs({ viewer, people }: Pick<Asking, 'viewer' | 'people'>, party: string, scope: Scope): boolean {
   if (viewer.person === undefined) return false;
   if (party === viewer.person) return true;
   const appointed = people.representative.get(representativeKey(party, viewer.person));
@@ -53,6 +54,8 @@ export function missingSeconds({ people, governance, now }: Omit<Asking, 'viewer
 function mayOffer(asking: Asking, lot: LotRow): LotMay['offer'] {
   const { custodian, owner, inTrustFor, transfer } = lot;
   if (!actsAs(asking, custodian, 'transfers')) return not('NotTheCustodian');
+  if (lot.amount === '0') return not('LotIsEmpty');
+  if (lot.container !== null) return not('LotIsPacked');
   if (inTrustFor !== null && asking.people.member.get(inTrustFor)?.status === 'suspended') return not('HeldInTrust');
   return transfer === null ? { may: true, as: custodian, owned: actsAs(asking, owner, 'transfers') } : not('AlreadyOffered');
 }
@@ -65,10 +68,11 @@ function mayConfirm(asking: Asking, offer: TransferRow): May {
   return missingSeconds(asking, offer).some((role) => roles.includes(role)) ? { may: true } : not('MayNotConfirm');
 }
 
-function mayAsk(asking: Asking, { custodian, offeredTo }: LotRow, requests: readonly RequestRow[]): LotMay['ask'] {
+function mayAsk(asking: Asking, { custodian, offeredTo, amount }: LotRow, requests: readonly RequestRow[]): LotMay['ask'] {
   const { viewer, people } = asking;
   const appointed = viewer.parties.filter((party) => people.representative.get(representativeKey(party, viewer.person ?? '')) && actsAs(asking, party, 'requests'));
   if (appointed.length === 0) return not('MayNotRequest');
+  if (amount === '0') return not('LotIsEmpty');
   const others = appointed.filter((party) => party !== custodian);
   if (others.length === 0) return not('HeldAlready');
   const left = others.filter((party) => party !== offeredTo);
@@ -85,8 +89,9 @@ export function mayTakeBack(asking: Asking, { party, state }: RequestRow): May<{
 }
 
 /** undefined where there is no such lot. Who may not see it can ask for it. */
-export function mayWith({ lot, transfer, request }: CustodyTables, asking: Asking, id: string): LotMay | undefined {
-  const row = lot.get(id);
+export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotMay | undefined {
+  const { transfer, request } = tables;
+  const row = anyLot(tables, id);
   if (!row) return undefined;
   const offer = row.transfer === null ? undefined : transfer.get(row.transfer);
   const holds = actsAs(asking, row.custodian, 'transfers');

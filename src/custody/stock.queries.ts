@@ -1,5 +1,5 @@
 // Where the stock came from, and who holds it. It costs the same however many lots there are.
-import { add, dimensionOf, subtract, type Quantity, type Unit } from '../kernel/index.ts';
+import { add, compare, dimensionOf, inProportion, isPositive, subtract, type Quantity, type Unit } from '../kernel/index.ts';
 import type { CustodyTables } from './material-custody.queries.ts';
 
 /** So much of a material, from a source or with a holder. `end`: null for all others together. */
@@ -23,6 +23,9 @@ export interface Flows {
 /** Sources of a material that are told one by one; provenances are free text. */
 const MOST = 500;
 
+/** Less than this many kilograms is left over by rounding shares. */
+const ROUNDING = 1e-6;
+
 type StockTables = Pick<CustodyTables, 'stock' | 'holding' | 'source'>;
 type StockRow = NonNullable<ReturnType<StockTables['stock']['get']>>;
 
@@ -33,7 +36,19 @@ const isMass = ({ unit }: { readonly unit: string }): boolean => dimensionOf(uni
 function rest(stock: readonly StockRow[], told: readonly Flow[]): Flow[] {
   const left = new Map(stock.map((row) => [row.material, quantityOf(row)]));
   for (const { material, quantity } of told) left.set(material, subtract(left.get(material) as Quantity, quantity));
-  return [...left].filter(([, { amount }]) => amount !== '0').map(([material, quantity]) => ({ material, end: null, quantity }));
+  return [...left].filter(([, { amount }]) => Number(amount) >= ROUNDING).map(([material, quantity]) => ({ material, end: null, quantity }));
+}
+
+/** What has left the stock is taken from all sources of its material in proportion. */
+function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[] {
+  const came = sources.filter(({ quantity }) => isPositive(quantity));
+  const totals = new Map([...Map.groupBy(came, ({ material }) => material)].map(([material, some]) => [material, massOfAll(some)]));
+  const held = new Map(stock.map((row) => [row.material, quantityOf(row)]));
+  return came.flatMap((flow) => {
+    const [left, total] = [held.get(flow.material), totals.get(flow.material)];
+    if (!left || !total) return [];
+    return compare(left, total) >= 0 ? flow : { ...flow, quantity: inProportion(flow.quantity, left, total) };
+  });
 }
 
 /** Position of the last lot or handover; 0 before the first. */
@@ -41,16 +56,16 @@ export const stockSince = ({ stock }: Pick<StockTables, 'stock'>): number => Mat
 
 /** For who may see all lots. `holders`: registered parties and the community; what they do not have is with persons. */
 export function flows({ stock, holding, source }: StockTables, holders: readonly string[]): Flows {
-  const all = [...stock.scan()];
+  const all = [...stock.scan()].filter(({ lots }) => lots > 0);
   const weighed = all.filter(isMass);
   const flowOf = (end: string) => (row: StockRow | { readonly material: string; readonly amount: string; readonly unit: string }): Flow => ({ material: row.material, end, quantity: quantityOf(row) });
-  const sources = source.list({ limit: MOST }).rows.filter(isMass).map((row) => flowOf(row.provenance)(row));
+  const sources = stillThere(weighed, source.list({ limit: MOST }).rows.filter(isMass).map((row) => flowOf(row.provenance)(row)));
   const held = holders.flatMap((holder) => [...holding.scan({ custodian: holder })].filter(isMass).map(flowOf(holder)));
   return {
     sources: [...sources, ...rest(weighed, sources)],
     holders: [...held, ...rest(weighed, held)],
     unweighed: all.filter((row) => !isMass(row)).map((row) => ({ material: row.material, quantity: quantityOf(row) })),
-    since: Math.max(0, ...all.map(({ since }) => since)),
+    since: stockSince({ stock }),
   };
 }
 

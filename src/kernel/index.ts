@@ -2,6 +2,7 @@
 export * from './canonical-json.ts';
 export * from './clock.ts';
 export * from './decider.ts';
+export * from './defined.ts';
 export * from './event.ts';
 export * from './ids.ts';
 export * from './local-time.ts';

@@ -83,3 +83,13 @@ export const shareOf = (q: Quantity, { n, d }: { readonly n: number; readonly d:
 export const compare = (a: Quantity, b: Quantity): number => new Exact(a.amount).cmp(convert(b, a.unit).amount);
 
 export const isPositive = (q: Quantity): boolean => new Exact(q.amount).isPositive() && !new Exact(q.amount).isZero();
+
+export const isNegative = (q: Quantity): boolean => new Exact(q.amount).lessThan(0);
+
+export const negated = (q: Quantity): Quantity => subtract({ amount: '0', unit: q.unit }, q);
+
+/** As much of a quantity as `part` is of `whole`, rounded down to a billionth of its unit. @throws UnitsDoNotAgree */
+export function inProportion(q: Quantity, part: Quantity, whole: Quantity): Quantity {
+  const exact = new Exact(q.amount).times(convert(part, whole.unit).amount).div(whole.amount);
+  return { amount: exact.toDecimalPlaces(9, Decimal.ROUND_DOWN).toFixed(), unit: q.unit };
+}

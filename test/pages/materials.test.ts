@@ -27,7 +27,7 @@ const catalogue = tablesAfter(materialCustody, recorded([
 ])) as CustodyTables;
 
 const LOT: LotRow = {
-  key: 'c22e3d1c-0000', number: 'c22e3d1c', since: 9, material: 'glass', amount: '4300', unit: 'KGM', method: 'weighed', instrument: null, ticket: null, owner: COMMUNITY, custodian: 'ground', inTrustFor: null, heldFrom: NOON,
+  key: 'c22e3d1c-0000', number: 'c22e3d1c', since: 9, material: 'glass', amount: '4300', unit: 'KGM', method: 'weighed', instrument: null, ticket: null, owner: COMMUNITY, custodian: 'ground', inTrustFor: null, place: null, container: null, mergedInto: null, madeOf: null, heldFrom: NOON,
   location: 'Carnival Ground', provenance: 'a dissolved warehouse', model: 'segregated', transfer: null, offeredTo: null, requests: [], leaveBy: null, overdue: null,
 };
 const link = (custodian: string, at: Instant, more: Partial<LinkRow> = {}): LinkRow => ({

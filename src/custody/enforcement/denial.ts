@@ -6,7 +6,8 @@ import {
 import type { AttemptEvent, DecidingBarrier } from '../../defence/index.ts';
 import { massOf, type Act, type Instant, type Quantity, type Rejection } from '../../kernel/index.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
-import type { HeldLot, Passes } from '../lots/lot.events.ts';
+import type { Passes } from '../lots/lot.events.ts';
+import type { HeldLot } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
 
 export interface Denied {
@@ -21,6 +22,8 @@ export interface Denied {
 /** What would come to whom, by whose hands. */
 export interface Asked extends Pick<Movement, 'act' | 'material' | 'gets'> {
   readonly holder: Holder;
+  /** Materials that went into it, whose restrictions it carries. */
+  readonly madeOf?: readonly string[] | undefined;
   /** Standing of the person who takes it over. */
   readonly taker?: Membership;
   /** Standing of each other person who has confirmed it. */

@@ -4,6 +4,7 @@ import { add, instantOf, massOf, msOf, type Instant, type Quantity, type Recorde
 import type { Drawn } from '../limits/account.events.ts';
 import type { LotEvent, LotId } from '../lots/lot.events.ts';
 import { allotment, dayOf } from '../limits/yield.ts';
+import { quantitiesAfter, type QuantityEvent } from '../movements/quantities.ts';
 
 type Registered = Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>;
 type Passing = Recorded<Extract<LotEvent, { type: 'CustodyOffered' | 'OfferAccepted' }>>;
@@ -35,11 +36,14 @@ export class PreviewedShares {
     for (const one of this.own.values()) this.enter(one, this.from);
   }
 
-  registered({ data: { lot, material, quantity, owner }, time }: Registered, community: string): void {
+  stocked(event: Registered | Recorded<QuantityEvent>, community: string): void {
+    const { lot, material, owner } = event.data;
     if (owner !== community) return;
-    const owned = { material, mass: massOf(quantity) };
-    this.own.set(lot, owned);
-    if (this.begun) this.enter(owned, instantOf(time));
+    const lots = event.type === 'LotRegistered' ? [[lot, event.data.quantity] as const] : quantitiesAfter(event);
+    for (const [id, quantity] of lots) this.own.set(id, { material, mass: massOf(quantity) });
+    const isCorrected = event.type === 'QuantityBooked' && ['intake', 'made'].includes(event.data.cause);
+    const came = event.type === 'LotRegistered' ? event.data.quantity : isCorrected ? event.data.change : undefined;
+    if (this.begun && came) this.enter({ material, mass: massOf(came) }, instantOf(event.time));
   }
 
   /** What the community gives away with it; undefined where it does not. */

@@ -14,6 +14,7 @@ import { PreviewedShares } from './preview.shares.ts';
 import { holderOf } from '../lots/holder.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { RequestEvent } from '../lots/request.events.ts';
+import { quantitiesAfter, QUANTITY_EVENTS, type QuantityEvent } from '../movements/quantities.ts';
 
 export const previewRejections = defineRejections({
   NothingToPreview: [422, 'this proposal has no clauses to preview', 'Choose one that adopts a protocol.'],
@@ -84,12 +85,12 @@ class Standings<E extends Event, S> {
 
 type Moves = Extract<LotEvent, { type: 'LotRegistered' | 'CustodyOffered' | 'OfferAccepted' }> | Extract<RequestEvent, { type: 'MaterialRequested' }>;
 type Attempted = Extract<AttemptEvent, { type: 'SiphonAttempted' }>;
-type Told = CharterEvent | MembershipEvent | PartyEvent | LotEvent | Extract<RequestEvent, { type: 'MaterialRequested' }> | Attempted;
+type Told = CharterEvent | MembershipEvent | PartyEvent | LotEvent | Extract<RequestEvent, { type: 'MaterialRequested' }> | Attempted | QuantityEvent;
 
 const typesOf = <T extends string>(described: Readonly<Record<T, unknown>>): readonly T[] => Object.keys(described) as T[];
 const [OF_CHARTER, OF_MEMBERS, OF_PARTIES] = [typesOf(charterEvents), typesOf(membershipEvents), typesOf(partyEvents)];
 const OF_LOTS = ['LotRegistered', 'CustodyOffered', 'TransferConfirmed', 'OfferAccepted', 'OfferDeclined', 'OfferWithdrawn', 'OfferLapsed', 'CustodyEntrusted', 'CustodyReturned'] as const;
-const TYPES: readonly Told['type'][] = [...OF_CHARTER, ...OF_MEMBERS, ...OF_PARTIES, ...OF_LOTS, 'MaterialRequested', 'SiphonAttempted'];
+const TYPES: readonly Told['type'][] = [...OF_CHARTER, ...OF_MEMBERS, ...OF_PARTIES, ...OF_LOTS, ...QUANTITY_EVENTS, 'MaterialRequested', 'SiphonAttempted'];
 
 const isOf = <E extends Event>(types: readonly E['type'][], event: Recorded): event is Recorded<E> => types.includes(event.type);
 
@@ -119,6 +120,7 @@ class Ground {
     if (isOf<CharterEvent>(OF_CHARTER, event)) this.charter = charter.evolve(this.charter, event);
     else if (isOf<MembershipEvent>(OF_MEMBERS, event)) this.members.take(event);
     else if (isOf<PartyEvent>(OF_PARTIES, event)) this.parties.take(event);
+    else if (isOf<QuantityEvent>(QUANTITY_EVENTS, event)) this.resized(event);
     else if (event.type === 'SiphonAttempted') {
       const { party: by } = event.data;
       const attempts = this.attempts.get(by);
@@ -152,6 +154,16 @@ class Ground {
   takes({ holder, material, quantity }: Asked, at: Instant): void {
     const mass = quantity && massOf(quantity);
     if (mass) this.taken.set(holder.id, [...(this.taken.get(holder.id) ?? []), { material, mass, at }]);
+  }
+
+  private resized(event: Recorded<QuantityEvent>): void {
+    const { material, custodian: party } = event.data;
+    for (const [lot, quantity] of quantitiesAfter(event)) {
+      const since = event.type === 'QuantityBooked' ? (this.stays.get(lot)?.since ?? instantOf(event.time)) : event.data.heldFrom;
+      this.quantities.set(lot, quantity);
+      if (quantity.amount === '0') this.stays.delete(lot);
+      else this.stays.set(lot, { material, party, since });
+    }
   }
 
   private moved(event: Recorded<LotEvent | Moves>) {
@@ -264,7 +276,7 @@ export const preview: Inquiry<PreviewAsked, Preview> = {
     for (const event of log.events<Told>(TYPES, 0, Infinity)) {
       last = event;
       shares.begin(event.time);
-      if (event.type === 'LotRegistered') shares.registered(event, ground.community);
+      if (event.type === 'LotRegistered' || isOf<QuantityEvent>(QUANTITY_EVENTS, event)) shares.stocked(event, ground.community);
       const allotted = event.type === 'CustodyOffered' || event.type === 'OfferAccepted' ? shares.allotted(event, ground.community) : undefined;
       if (event.type === 'OfferAccepted' || event.type === 'CustodyEntrusted' || event.type === 'CustodyReturned') judgeStay(event.data.lot, ground.stays.get(event.data.lot), event.position, event.time);
       const moved = ground.take(event);

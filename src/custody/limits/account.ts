@@ -11,7 +11,8 @@ import type { NoteAttempt, ReserveTaking, SettleTaking } from './account.command
 import { accountFold, accountRejections, accountStream, type Account, type AccountEvent, type Drawn } from './account.events.ts';
 import { countsAttempts, type Denied } from '../enforcement/denial.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
-import type { ClauseInForce, Lot, TransferId } from '../lots/lot.events.ts';
+import type { ClauseInForce, TransferId } from '../lots/lot.events.ts';
+import type { Lot } from '../lots/lot.ts';
 import { reports, reportsAsked, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
 import { allotment, keyOfSharing, sharingsOf, yields, yieldStream } from './yield.ts';

@@ -2,35 +2,40 @@
 import { owes, process } from '../../runtime/index.ts';
 import type { AccountEvent } from './account.events.ts';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { AnyLotEvent } from '../lots/lot.ts';
 import type { JudgeStay, NoteOverdue } from './stay.commands.ts';
 
-type Stays = { readonly data: { readonly lot: string; readonly leaveBy?: string } };
+type Stays = { readonly data: { readonly lot: string; readonly leaveBy?: string | undefined } };
 const until = ({ data: { lot, leaveBy } }: Stays) => (leaveBy === undefined ? undefined : { key: lot, due: leaveBy });
 
-export const judgingStays = process<LotEvent | GrandfatheringEvent>()({
+export const judgingStays = process<AnyLotEvent | GrandfatheringEvent>()({
   name: 'judging-stays',
-  version: 1,
+  version: 2,
   opens: {
     LotRegistered: until,
     OfferAccepted: until,
     StayJudged: until,
+    QuantityBooked: until,
+    LotSplit: ({ data: { part, leaveBy } }) => until({ data: { lot: part, leaveBy } }),
+    LotMerged: ({ data: { into, leaveBy } }) => until({ data: { lot: into, leaveBy } }),
     // Nothing is owed any more for what was overdue: its new holder's time has to be found.
     CustodyEntrusted: ({ data: { lot, overdue } }) => (overdue ? { key: lot } : undefined),
     CustodyReturned: ({ data: { lot, overdue } }) => (overdue ? { key: lot } : undefined),
     Grandfathered: ({ data: { stays = [] } }) => stays.map(({ lot, leaveBy }) => ({ key: lot, due: leaveBy })),
   },
-  discharges: { OfferAccepted: ({ data }) => data.lot, StayJudged: ({ data }) => data.lot },
+  discharges: { OfferAccepted: ({ data }) => data.lot, StayJudged: ({ data }) => data.lot, LotMerged: ({ data }) => data.lot },
   run: ({ key }) => owes<JudgeStay>('JudgeStay', { lot: key }),
 });
 
 const note = (party: string, lot: string) => ({ key: `${party} ${lot}`, data: { party, lot } });
 
-export const notingOverdue = process<LotEvent | AccountEvent>()({
+export const notingOverdue = process<AnyLotEvent | AccountEvent>()({
   name: 'noting-overdue',
-  version: 1,
+  version: 2,
   opens: {
     StayJudged: ({ data: { custodian, lot, clauses, overdue } }) => (clauses.length > 0 || overdue ? note(custodian, lot) : undefined),
+    LotMerged: ({ data: { custodian, lot, overdue } }) => (overdue ? note(custodian, lot) : undefined),
+    QuantityBooked: ({ data: { custodian, lot, overdue } }) => (overdue ? note(custodian, lot) : undefined),
     OfferAccepted: ({ data: { from, lot, overdue } }) => (overdue ? note(from, lot) : undefined),
     CustodyEntrusted: ({ data: { person, lot, overdue } }) => (overdue ? note(person, lot) : undefined),
     CustodyReturned: ({ data: { community, lot, overdue } }) => (overdue ? note(community, lot) : undefined),

@@ -1,7 +1,8 @@
 // Stays: a lot that has been with somebody for as long as the clauses in force allow is judged, and is overdue from then on until it is handed over.
 import { bindingsOf, evaluate, leaveBy, type Charter } from '../../community/index.ts';
 import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '../../kernel/index.ts';
-import { lotFold, type Lot, type LotEvent } from '../lots/lot.events.ts';
+import type { LotEvent } from '../lots/lot.events.ts';
+import { isEmpty, lotFold, type Lot } from '../lots/lot.ts';
 import type { JudgeStay } from './stay.commands.ts';
 
 export const stayRejections = defineRejections({
@@ -18,6 +19,7 @@ export const staying = decider<LotEvent, Lot>()({
     JudgeStay(_: JudgeStay, state: Lot, { charter, actor, now }: { readonly charter: Charter } & Act): Decision<LotEvent> {
       if (actor !== SYSTEM_ACTOR || state.status === 'absent') return refuse(stayRejections.NothingToJudge());
       const { lot, material, custodian, owner, heldFrom: since, overdue } = state;
+      if (isEmpty(state)) return accept({ type: 'StayJudged', data: { lot, material, custodian, owner, since, clauses: [] } });
       const stay = { material, party: custodian, since };
       const by = leaveBy(charter, stay, now);
       const verdict = evaluate(bindingsOf(charter, now), { act: 'stay', ...stay, at: now });

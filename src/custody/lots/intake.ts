@@ -1,11 +1,16 @@
 // Intake: a lot comes onto the books, in somebody's hands and in somebody's ownership.
-import { communityRejections, holdsRole, leaveBy, type Charter, type Membership } from '../../community/index.ts';
-import { accept, decider, dimensionOf, isPositive, quantity, refuse, type Act } from '../../kernel/index.ts';
-import type { Reckoning } from '../limits/account.ts';
-import { denial, denied } from '../enforcement/denial.ts';
-import { actsFor, canHold, isInNameOf, isOutside, type Holder } from './holder.ts';
+import {
+  charter as charterFold, CHARTER_STREAM, communityRejections, holdsRole, leaveBy, material as materialFold, materialStream, membership as membershipFold,
+  memberStream, type Charter, type Membership,
+} from '../../community/index.ts';
+import { accept, decider, defined, dimensionOf, isPositive, quantity, refuse, Rejection, type Act } from '../../kernel/index.ts';
+import type { Load } from '../../runtime/index.ts';
+import { loadReckoning, type Reckoning } from '../limits/account.ts';
+import { denial, denied, type Denied } from '../enforcement/denial.ts';
+import { actsFor, canHold, isInNameOf, isOutside, loadHolder, type Holder } from './holder.ts';
 import type { RegisterLot } from './lot.commands.ts';
-import { lotFold, type Lot, type LotEvent, type Method } from './lot.events.ts';
+import type { LotEvent, Method } from './lot.events.ts';
+import { lotFold, type Lot } from './lot.ts';
 import type { Material } from './material.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import { sharingsOf } from '../limits/yield.ts';
@@ -26,51 +31,66 @@ const FITS: Readonly<Record<Method, readonly string[]>> = {
   estimated: ['mass', 'volume', 'count'],
 };
 
+type LotRegistered = Extract<LotEvent, { type: 'LotRegistered' }>;
+
+/** A new lot, as an act states it. */
+export type NewLot = Omit<LotRegistered['data'], 'owner' | 'custodian' | 'leaveBy' | 'reports' | 'sharedOut'>;
+
+export function loadIntake(of: Pick<RegisterLot, 'material' | 'owner' | 'custodian'>, load: Load, { actor, now }: Act): Omit<IntakeContext, keyof Act> {
+  const rules = load(charterFold, CHARTER_STREAM);
+  const custodian = loadHolder(of.custodian, rules, load);
+  return {
+    charter: rules,
+    membership: load(membershipFold, memberStream(actor)),
+    material: load(materialFold, materialStream(of.material)),
+    owner: loadHolder(of.owner, rules, load),
+    custodian,
+    reckoning: loadReckoning(custodian, { charter: rules, material: of.material, now }, load),
+  };
+}
+
+/** What may not be acquired cannot be had by writing it into the books either. */
+export function deniedIntake({ material, madeOf }: Pick<NewLot, 'material' | 'madeOf'>, context: IntakeContext): Denied | undefined {
+  const { charter, membership, owner, custodian, reckoning: { overdue, attempts }, now } = context;
+  const taken = { act: 'intake', material, madeOf, taker: membership, overdue, attempts } as const;
+  const leaves = isOutside(custodian) ? { leaves: {} } : {};
+  return custodian.id === owner.id
+    ? denied(charter, now, { ...taken, holder: owner, gets: 'ownership-and-custody', ...leaves })
+    : denied(charter, now, { ...taken, holder: custodian, gets: 'custody', ...leaves }, { ...taken, holder: owner, gets: 'ownership' });
+}
+
+/** The one way onto the books, whether a lot is taken in, found or made. */
+export function registration(lot: NewLot, context: IntakeContext): LotRegistered | Rejection {
+  const { charter, membership, owner, custodian, reckoning: { reports }, now } = context;
+  const { material, method } = lot;
+  const insider = !isOutside(custodian) && actsFor(custodian, { act: context, membership }, 'transfers');
+  if (!holdsRole(membership, 'keeper') && !insider) return rejections.MayNotTakeIn();
+  if (!isInNameOf(context, custodian, owner)) return rejections.InAnotherName();
+  if (context.material.status === 'absent') return communityRejections.NotInTheCatalogue({ materials: [material] });
+  for (const holder of [custodian, owner]) if (!canHold(holder)) return rejections.CannotHold({ party: holder.id });
+  const stated = quantity(lot.quantity.amount, lot.quantity.unit);
+  if (!isPositive(stated)) return rejections.NothingThere();
+  if (dimensionOf(stated.unit) === 'count' && stated.amount.includes('.')) return rejections.PiecesAreWhole();
+  if (!FITS[method].includes(dimensionOf(stated.unit))) return rejections.MethodDoesNotFit({ method, unit: stated.unit });
+  const by = deniedIntake(lot, context);
+  if (by) return denial(by);
+  const sharings = owner.kind === 'community' ? sharingsOf(charter, material) : [];
+  const duties = defined({
+    leaveBy: leaveBy(charter, { material, party: custodian.id, since: now }, now),
+    reports: reports.length === 0 ? undefined : reports,
+    sharedOut: sharings.length === 0 ? undefined : sharings.map(({ protocol, clause, since }) => ({ protocol, clause: clause.id, since })),
+  });
+  return { type: 'LotRegistered', data: { ...lot, quantity: stated, owner: owner.id, custodian: custodian.id, ...duties } };
+}
+
 export const intake = decider<LotEvent, Lot>()({
   ...lotFold,
   decide: {
     RegisterLot(command: RegisterLot, _: Lot, context: IntakeContext) {
-      const { charter, membership, material, owner, custodian } = context;
-      const insider = !isOutside(custodian) && actsFor(custodian, { act: context, membership }, 'transfers');
-      if (!holdsRole(membership, 'keeper') && !insider) return refuse(rejections.MayNotTakeIn());
-      if (!isInNameOf(context, custodian, owner)) return refuse(rejections.InAnotherName());
-      if (material.status === 'absent') return refuse(communityRejections.NotInTheCatalogue({ materials: [command.material] }));
-      for (const holder of [custodian, owner]) if (!canHold(holder)) return refuse(rejections.CannotHold({ party: holder.id }));
-      const stated = quantity(command.quantity.amount, command.quantity.unit);
-      if (!isPositive(stated)) return refuse(rejections.NothingThere());
-      if (dimensionOf(stated.unit) === 'count' && stated.amount.includes('.')) return refuse(rejections.PiecesAreWhole());
-      const { method, instrument, ticket, location, provenance, model } = command;
-      if (!FITS[method].includes(dimensionOf(stated.unit))) return refuse(rejections.MethodDoesNotFit({ method, unit: stated.unit }));
-      // What may not be acquired cannot be had by writing it into the books either.
-      const { overdue, attempts, reports } = context.reckoning;
-      const taken = { act: 'intake', material: command.material, taker: membership, overdue, attempts } as const;
-      const leaves = isOutside(custodian) ? { leaves: {} } : {};
-      const by =
-        custodian.id === owner.id
-          ? denied(charter, context.now, { ...taken, holder: owner, gets: 'ownership-and-custody', ...leaves })
-          : denied(charter, context.now, { ...taken, holder: custodian, gets: 'custody', ...leaves }, { ...taken, holder: owner, gets: 'ownership' });
-      if (by) return refuse(denial(by));
-      const until = leaveBy(charter, { material: command.material, party: custodian.id, since: context.now }, context.now);
-      const sharedOut = owner.kind === 'community' ? sharingsOf(charter, command.material).map(({ protocol, clause, since }) => ({ protocol, clause: clause.id, since })) : [];
-      return accept({
-        type: 'LotRegistered',
-        data: {
-          lot: context.newId(),
-          material: command.material,
-          quantity: stated,
-          method,
-          ...(instrument === undefined ? {} : { instrument }),
-          ...(ticket === undefined ? {} : { ticket }),
-          owner: owner.id,
-          custodian: custodian.id,
-          location,
-          provenance,
-          model,
-          ...(until === undefined ? {} : { leaveBy: until }),
-          ...(reports.length === 0 ? {} : { reports }),
-          ...(sharedOut.length === 0 ? {} : { sharedOut }),
-        },
-      });
+      const { material, method, instrument, ticket, location, provenance, model } = command;
+      const lot = { lot: context.newId(), material, quantity: command.quantity, method, ...defined({ instrument, ticket }), location, provenance, model };
+      const registered = registration(lot, context);
+      return registered instanceof Rejection ? refuse(registered) : accept(registered);
     },
   },
 });

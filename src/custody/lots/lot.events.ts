@@ -1,6 +1,6 @@
-// What happens to a lot: events, and the fold that knows who owns it, who holds it and what is offered.
+// How a lot comes onto the books and passes from hand to hand.
 import type { Denial, PartyId } from '../../community/index.ts';
-import { describeEvents, instantOf, type Audience, type Event, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { describeEvents, type Audience, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
 
 export type LotId = string;
 export type TransferId = string;
@@ -55,6 +55,15 @@ interface OfTrust {
 
 export type ClauseInForce = Pick<Denial, 'protocol' | 'clause'>;
 
+/** The clauses that something came to stand against. */
+export interface Because {
+  readonly protocol: string;
+  /** Of the charter with that text in it. */
+  readonly charterRevision: number;
+  /** Ids of the clauses. */
+  readonly clauses: readonly string[];
+}
+
 export type LotEvent =
   | Event<
       'LotRegistered',
@@ -68,6 +77,13 @@ export type LotEvent =
         readonly owner: PartyId;
         readonly custodian: PartyId;
         readonly location: string;
+        readonly place?: string;
+        /** When it came, if that was before it was written down. */
+        readonly occurredAt?: Instant;
+        /** Absent: it was taken in. */
+        readonly cause?: 'made' | 'found';
+        /** Materials that went into it, whose restrictions it carries. */
+        readonly madeOf?: readonly string[];
         readonly provenance: string;
         readonly model: CustodyModel;
         readonly leaveBy?: Instant;
@@ -84,7 +100,7 @@ export type LotEvent =
    * too long. `leaveBy`: when that is so of the recipient, by the clauses in force. `reports`: those that ask the recipient for a
    * report from now on.
    */
-  | Event<'OfferAccepted', TransferEnds & { readonly location?: string; readonly reserved?: readonly string[]; readonly overdue?: true; readonly leaveBy?: Instant; readonly reports?: readonly ClauseInForce[] }>
+  | Event<'OfferAccepted', TransferEnds & { readonly location?: string; readonly place?: string; readonly reserved?: readonly string[]; readonly overdue?: true; readonly leaveBy?: Instant; readonly reports?: readonly ClauseInForce[] }>
   /** `clauses`: those by which the lot is overdue with its custodian. Without any it may stay, until `leaveBy` if something forbids it then. `overdue`: it was before, by clauses that were in force then. */
   | Event<
       'StayJudged',
@@ -110,140 +126,23 @@ export type LotEvent =
   | Event<'TrustSettled', { readonly lot: LotId; readonly material: string; readonly owner: PartyId; readonly custodian: PartyId; readonly person: PartyId }>
   | Event<'OwnershipGivenUp', { readonly lot: LotId; readonly material: string; readonly custodian: PartyId; readonly person: PartyId; readonly community: PartyId }>;
 
-const among = (...parties: readonly PartyId[]): readonly Audience[] => ['community', ...[...new Set(parties)].map((party) => ({ party }))];
-const concerned = ({ from, owner, to }: TransferEnds): readonly Audience[] => among(from, owner, to);
+export const membersAnd = (...parties: readonly PartyId[]): readonly Audience[] => ['community', ...[...new Set(parties)].map((party) => ({ party }))];
+const concerned = ({ from, owner, to }: TransferEnds): readonly Audience[] => membersAnd(from, owner, to);
+
+/** An event reaches its lot from whichever stream it is appended to. */
+export const touches = ({ lot }: { readonly lot: LotId }): readonly string[] => [lotStream(lot)];
 
 export const lotEvents = describeEvents<LotEvent>({
-  LotRegistered: { wire: 'custody.lot-registered.v1', visibility: ({ owner, custodian }) => among(owner, custodian) },
-  CustodyOffered: { wire: 'custody.custody-offered.v1', visibility: concerned },
-  TransferConfirmed: { wire: 'custody.transfer-confirmed.v1', visibility: concerned },
-  OfferAccepted: { wire: 'custody.offer-accepted.v1', visibility: concerned },
-  OfferDeclined: { wire: 'custody.offer-declined.v1', visibility: concerned },
-  OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', visibility: concerned },
-  OfferLapsed: { wire: 'custody.offer-lapsed.v1', visibility: concerned },
-  CustodyEntrusted: { wire: 'custody.custody-entrusted.v1', visibility: ({ owner, person }) => [...among(owner), { person }] },
-  CustodyReturned: { wire: 'custody.custody-returned.v1', visibility: ({ owner, person }) => [...among(owner), { person }] },
-  TrustSettled: { wire: 'custody.trust-settled.v1', visibility: ({ owner, custodian, person }) => [...among(owner, custodian), { person }] },
-  OwnershipGivenUp: { wire: 'custody.ownership-given-up.v1', visibility: ({ custodian, person }) => [...among(custodian), { person }] },
-  StayJudged: { wire: 'custody.stay-judged.v1', visibility: ({ owner, custodian }) => among(owner, custodian) },
+  LotRegistered: { wire: 'custody.lot-registered.v1', touches, visibility: ({ owner, custodian }) => membersAnd(owner, custodian) },
+  CustodyOffered: { wire: 'custody.custody-offered.v1', touches, visibility: concerned },
+  TransferConfirmed: { wire: 'custody.transfer-confirmed.v1', touches, visibility: concerned },
+  OfferAccepted: { wire: 'custody.offer-accepted.v1', touches, visibility: concerned },
+  OfferDeclined: { wire: 'custody.offer-declined.v1', touches, visibility: concerned },
+  OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches, visibility: concerned },
+  OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches, visibility: concerned },
+  CustodyEntrusted: { wire: 'custody.custody-entrusted.v1', touches, visibility: ({ owner, person }) => [...membersAnd(owner), { person }] },
+  CustodyReturned: { wire: 'custody.custody-returned.v1', touches, visibility: ({ owner, person }) => [...membersAnd(owner), { person }] },
+  TrustSettled: { wire: 'custody.trust-settled.v1', touches, visibility: ({ owner, custodian, person }) => [...membersAnd(owner, custodian), { person }] },
+  OwnershipGivenUp: { wire: 'custody.ownership-given-up.v1', touches, visibility: ({ custodian, person }) => [...membersAnd(custodian), { person }] },
+  StayJudged: { wire: 'custody.stay-judged.v1', touches, visibility: ({ owner, custodian }) => membersAnd(owner, custodian) },
 });
-
-export interface OfferEnds {
-  readonly transfer: TransferId;
-  readonly from: PartyId;
-  readonly owner: PartyId;
-  readonly to: PartyId;
-  readonly passes: Passes;
-  readonly request?: RequestId;
-  readonly purpose?: string;
-}
-
-export interface OpenOffer extends OfferEnds {
-  readonly expiresAt?: Instant;
-  /** The person who offered it. */
-  readonly offeredBy: string;
-  /** Persons who have confirmed it. */
-  readonly confirmedBy: readonly string[];
-}
-
-/** A lot on the books: exactly one owner and one custodian at every position. */
-export interface HeldLot {
-  readonly status: 'held';
-  readonly lot: LotId;
-  readonly material: string;
-  readonly quantity: Quantity;
-  readonly owner: PartyId;
-  readonly custodian: PartyId;
-  /** Position from which the custodian has had it. */
-  readonly heldSince: number;
-  /** The time of that. */
-  readonly heldFrom: Instant;
-  /** Clauses by which it should have left by now. */
-  readonly overdue?: readonly Denial[];
-  readonly offer?: OpenOffer;
-  /** The last offer that lapsed because a protocol came into force. */
-  readonly forbidden?: OpenOffer;
-  /** The community has it for this person until the person is back; `ended`: who may never be. */
-  readonly trust?: { readonly for: PartyId; readonly ended: boolean };
-  /** Requests that an acceptance has met. */
-  readonly met: readonly RequestId[];
-  /** When transfers were accepted that were reserved on an account. */
-  readonly drawn?: Readonly<Record<TransferId, Instant>>;
-}
-
-export type Lot = { readonly status: 'absent' } | HeldLot;
-
-export const lotFold: Fold<LotEvent, Lot> = {
-  name: 'lot',
-  initial: { status: 'absent' },
-  evolve: evolveLot,
-};
-
-export function evolveLot(lot: Lot, event: Recorded<LotEvent>): Lot {
-  if (event.type === 'LotRegistered') {
-    const { lot: id, material, quantity, owner, custodian } = event.data;
-    return { status: 'held', lot: id, material, quantity, owner, custodian, heldSince: event.position, heldFrom: instantOf(event.time), met: [] };
-  }
-  if (lot.status === 'absent') return lot;
-  switch (event.type) {
-    case 'CustodyOffered': {
-      const { transfer, from, owner, to, passes, request, purpose, expiresAt } = event.data;
-      const terms = { ...(request === undefined ? {} : { request }), ...(purpose === undefined ? {} : { purpose }), ...(expiresAt === undefined ? {} : { expiresAt }) };
-      return { ...lot, offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] } };
-    }
-    case 'TransferConfirmed': {
-      const { offer } = lot;
-      return offer ? { ...lot, offer: { ...offer, confirmedBy: [...offer.confirmedBy, event.data.by] } } : lot;
-    }
-    case 'OfferAccepted': {
-      const { to, passes, request, transfer, reserved } = event.data;
-      const { offer: _settled, trust: _over, overdue: _handedOver, ...held } = lot;
-      return {
-        ...held,
-        ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
-        custodian: to,
-        heldSince: event.position,
-        heldFrom: instantOf(event.time),
-        owner: passes === 'ownership-and-custody' ? to : held.owner,
-        met: request === undefined ? held.met : [...held.met, request],
-      };
-    }
-    case 'OfferDeclined':
-    case 'OfferWithdrawn': {
-      const { offer: _settled, ...held } = lot;
-      return held;
-    }
-    case 'OfferLapsed': {
-      const { offer, ...held } = lot;
-      return event.data.because && offer ? { ...held, forbidden: offer } : held;
-    }
-    case 'CustodyEntrusted': {
-      const { overdue: _, ...held } = lot;
-      return { ...held, custodian: event.data.community, heldSince: event.position, heldFrom: instantOf(event.time), trust: { for: event.data.person, ended: event.data.because === 'ended' } };
-    }
-    case 'CustodyReturned': {
-      const { trust: _, overdue: _handedOver, ...held } = lot;
-      return { ...held, custodian: event.data.person, heldSince: event.position, heldFrom: instantOf(event.time) };
-    }
-    case 'OwnershipGivenUp': {
-      const { trust, ...held } = lot;
-      const { person, community } = event.data;
-      return { ...held, owner: community, ...(trust === undefined || trust.for === person ? {} : { trust }) };
-    }
-    case 'StayJudged': {
-      const { overdue: _, ...held } = lot;
-      return event.data.clauses.length > 0 ? { ...held, overdue: event.data.clauses } : held;
-    }
-    default:
-      return lot;
-  }
-}
-
-/** The clauses that something came to stand against. */
-export interface Because {
-  readonly protocol: string;
-  /** Of the charter with that text in it. */
-  readonly charterRevision: number;
-  /** Ids of the clauses. */
-  readonly clauses: readonly string[];
-}

@@ -8,7 +8,9 @@ import { attemptByAcceptance, denial, denied, deniedOffer, isKeptOut, leaving, t
 import { actsFor, canHold, isInNameOf, isOutside, takesBack, type Actor, type Holder } from './holder.ts';
 import type { LapseForbiddenOffer } from '../enforcement/grandfathering.commands.ts';
 import type { AcceptOffer, ConfirmTransfer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
-import { lotFold, type HeldLot, type Lot, type LotEvent, type OfferEnds, type OpenOffer, type Passes } from './lot.events.ts';
+import type { LotEvent, Passes } from './lot.events.ts';
+import { isEmpty, lotFold, type HeldLot, type Lot, type OfferEnds, type OpenOffer } from './lot.ts';
+import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import type { Request } from './request.events.ts';
 
@@ -87,9 +89,9 @@ const isOpen = (found: Open | Rejection): found is Open => 'offer' in found;
  * What its holder could not acquire now may go back to the community's own, and nowhere else: asked as if it were to be got again. What a
  * party has within a quota does not count against it once more.
  */
-function passingOn({ material, quantity }: HeldLot, passes: Passes, { custodian, owner, recipient, reckonings }: TransferContext): Asked[] {
+function passingOn({ material, madeOf, quantity }: HeldLot, passes: Passes, { custodian, owner, recipient, reckonings }: TransferContext): Asked[] {
   if (!isOutside(recipient)) return [];
-  const had = (holder: Holder, gets: Asked['gets']): Asked => ({ act: 'offer', material, quantity, holder, gets, takings: untaken(reckonings[holder.id]?.takings) });
+  const had = (holder: Holder, gets: Asked['gets']): Asked => ({ act: 'offer', material, madeOf, quantity, holder, gets, takings: untaken(reckonings[holder.id]?.takings) });
   return passes === 'custody' ? [had(custodian, 'custody')] : [had(custodian, 'custody'), had(owner, 'ownership')];
 }
 
@@ -102,6 +104,8 @@ export const offering = decider<LotEvent, Lot>()({
       const { recipient, charter, membership } = context;
       const forbidden = mayOffer(passes, context, { act: context, membership });
       if (forbidden) return refuse(forbidden);
+      if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
+      if (lot.container !== undefined) return refuse(movementRejections.LotIsPacked({ lot: lot.lot, container: lot.container }));
       if (lot.trust && !lot.trust.ended) return refuse(rejections.HeldInTrust({ for: lot.trust.for }));
       if (lot.offer) return refuse(rejections.AlreadyOffered({ transfer: lot.offer.transfer }));
       if (to === lot.custodian) return refuse(rejections.OfferedToItsHolder());
@@ -111,7 +115,7 @@ export const offering = decider<LotEvent, Lot>()({
       const expiresAt = command.expiresAt === undefined ? undefined : instantOf(msOf(command.expiresAt));
       if (expiresAt !== undefined && expiresAt <= context.now) return refuse(rejections.OfferEndsInThePast({ expiresAt }));
       const { takings, overdue, attempts, allotted } = context.reckonings[to] ?? UNRECKONED;
-      const lotAsked = { material: lot.material, quantity: lot.quantity, takings, overdue, attempts, allotted };
+      const lotAsked = { material: lot.material, madeOf: lot.madeOf, quantity: lot.quantity, takings, overdue, attempts, allotted };
       const by = denied(charter, context.now, { ...lotAsked, act: 'offer', holder: recipient, gets: passes, ...leaving(lot, context, recipient) }, ...passingOn(lot, passes, context));
       if (by) return refuse(denial(by, context.commandId), deniedOffer(lot, command, by, context));
       const { request, purpose } = command;
@@ -139,8 +143,8 @@ export const answering = decider<LotEvent, Lot>()({
       if (lot.custodian !== offer.from || lot.owner !== offer.owner) return refuse(rejections.CustodyHasMoved());
       const seconds = context.seconds.flatMap(({ person, standing }) => (person === context.actor ? [] : [standing]));
       const { takings, overdue, attempts, reports, allotted, reserved } = context.reckonings[recipient.id] ?? UNRECKONED;
-      const { material, quantity } = lot;
-      const passes = { act: 'acceptance', material, quantity, holder: recipient, gets: offer.passes, taker: membership, seconds, takings, overdue, attempts, allotted, ...leaving(lot, context, recipient) } as const;
+      const { material, madeOf, quantity } = lot;
+      const passes = { act: 'acceptance', material, madeOf, quantity, holder: recipient, gets: offer.passes, taker: membership, seconds, takings, overdue, attempts, allotted, ...leaving(lot, context, recipient) } as const;
       const by = denied(charter, now, passes);
       if (by && !isKeptOut(charter, by)) return refuse(denial(by));
       if (by) return refuse(denial(by, context.commandId), attemptByAcceptance(lot, offer, by, context));

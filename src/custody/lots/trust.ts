@@ -2,7 +2,8 @@
 // until it is given up.
 import { belongs, isInForce, isMember, type Charter, type Membership, type PartyId } from '../../community/index.ts';
 import { accept, decider, defineRejections, describeEvents, refuse, SYSTEM_ACTOR, type Act, type Decision, type Event, type Fold, type Recorded } from '../../kernel/index.ts';
-import { lotFold, type HeldLot, type Lot, type LotEvent, type LotId } from './lot.events.ts';
+import type { LotEvent, LotId } from './lot.events.ts';
+import { lotFold, type HeldLot, type Lot } from './lot.ts';
 import type { CustodyTables } from '../material-custody.queries.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import { endsOf } from './transfer.ts';

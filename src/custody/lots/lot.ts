@@ -1,0 +1,177 @@
+// A lot as its events leave it: how much there is, who owns it, who holds it, where, and what is offered.
+import type { Denial, PartyId } from '../../community/index.ts';
+import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import type { MovementEvent } from '../movements/movement.events.ts';
+import type { CustodyModel, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
+
+export interface OfferEnds {
+  readonly transfer: TransferId;
+  readonly from: PartyId;
+  readonly owner: PartyId;
+  readonly to: PartyId;
+  readonly passes: Passes;
+  readonly request?: RequestId;
+  readonly purpose?: string;
+}
+
+export interface OpenOffer extends OfferEnds {
+  readonly expiresAt?: Instant;
+  /** The person who offered it. */
+  readonly offeredBy: string;
+  /** Persons who have confirmed it. */
+  readonly confirmedBy: readonly string[];
+}
+
+/** A lot on the books: exactly one owner and one custodian at every position. */
+export interface HeldLot {
+  readonly status: 'held';
+  readonly lot: LotId;
+  readonly material: string;
+  /** Zero when nothing is left of it. */
+  readonly quantity: Quantity;
+  readonly model: CustodyModel;
+  readonly location: string;
+  readonly place?: string;
+  readonly container?: string;
+  /** The lot that it went into. */
+  readonly mergedInto?: LotId;
+  /** Materials that went into it, whose restrictions it carries. */
+  readonly madeOf?: readonly string[];
+  readonly owner: PartyId;
+  readonly custodian: PartyId;
+  /** Position from which the custodian has had it. */
+  readonly heldSince: number;
+  /** The time of that. */
+  readonly heldFrom: Instant;
+  /** Clauses by which it should have left by now. */
+  readonly overdue?: readonly Denial[];
+  readonly offer?: OpenOffer;
+  /** The last offer that lapsed because a protocol came into force. */
+  readonly forbidden?: OpenOffer;
+  /** The community has it for this person until the person is back; `ended`: who may never be. */
+  readonly trust?: { readonly for: PartyId; readonly ended: boolean };
+  /** Requests that an acceptance has met. */
+  readonly met: readonly RequestId[];
+  /** When transfers were accepted that were reserved on an account. */
+  readonly drawn?: Readonly<Record<TransferId, Instant>>;
+}
+
+export type Lot = { readonly status: 'absent' } | HeldLot;
+
+export type AnyLotEvent = LotEvent | MovementEvent;
+
+export const isEmpty = ({ quantity }: HeldLot): boolean => quantity.amount === '0';
+
+export const lotFold: Fold<AnyLotEvent, Lot> = {
+  name: 'lot',
+  initial: { status: 'absent' },
+  evolve: evolveLot,
+};
+
+export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent>): Lot {
+  if (lot.status === 'absent') return begun(event) ?? lot;
+  if (event.type === 'LotMerged' && event.data.into === lot.lot) {
+    const { total, heldSince = event.position, heldFrom, madeOf } = event.data;
+    const { madeOf: _, ...heap } = lot;
+    return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf }) };
+  }
+  // An act on this lot's stream may go on with another lot: a part that it has split off, say.
+  if (event.data.lot !== lot.lot) return lot;
+  return afterMovement(lot, event) ?? afterTransfer(lot, event) ?? afterTrustOrStay(lot, event) ?? lot;
+}
+
+function begun(event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  if (event.type !== 'LotRegistered' && event.type !== 'LotSplit') return undefined;
+  const { material, quantity, owner, custodian, model, location, place, madeOf } = event.data;
+  const held = { status: 'held', material, quantity, owner, custodian, model, location, ...defined({ place, madeOf }), met: [] } as const;
+  return event.type === 'LotSplit'
+    ? { ...held, lot: event.data.part, heldSince: event.data.heldSince ?? event.position, heldFrom: event.data.heldFrom }
+    : { ...held, lot: event.data.lot, heldSince: event.position, heldFrom: instantOf(event.time) };
+}
+
+/** An empty lot is not overdue. */
+function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
+  const { overdue: _, ...inTime } = lot;
+  return { ...(quantity.amount === '0' ? inTime : lot), quantity };
+}
+
+function afterMovement(lot: HeldLot, event: AnyLotEvent): HeldLot | undefined {
+  switch (event.type) {
+    case 'LotSplit':
+    case 'QuantityBooked':
+      return withQuantity(lot, event.data.left);
+    case 'LotMerged':
+      return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
+    case 'LotMoved':
+      return { ...lot, place: event.data.place, location: event.data.location };
+    case 'LotPacked': {
+      const { container: _, ...loose } = lot;
+      return event.data.container === null ? loose : { ...loose, container: event.data.container };
+    }
+    default:
+      return undefined;
+  }
+}
+
+function afterTransfer(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  switch (event.type) {
+    case 'CustodyOffered': {
+      const { transfer, from, owner, to, passes, request, purpose, expiresAt } = event.data;
+      const terms = { ...(request === undefined ? {} : { request }), ...(purpose === undefined ? {} : { purpose }), ...(expiresAt === undefined ? {} : { expiresAt }) };
+      return { ...lot, offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] } };
+    }
+    case 'TransferConfirmed': {
+      const { offer } = lot;
+      return offer ? { ...lot, offer: { ...offer, confirmedBy: [...offer.confirmedBy, event.data.by] } } : lot;
+    }
+    case 'OfferAccepted': {
+      const { to, passes, request, transfer, reserved, location, place } = event.data;
+      const { offer: _settled, trust: _over, overdue: _handedOver, place: before, ...held } = lot;
+      return {
+        ...held,
+        ...defined({ location, place: location === undefined ? before : place }),
+        ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
+        custodian: to,
+        heldSince: event.position,
+        heldFrom: instantOf(event.time),
+        owner: passes === 'ownership-and-custody' ? to : held.owner,
+        met: request === undefined ? held.met : [...held.met, request],
+      };
+    }
+    case 'OfferDeclined':
+    case 'OfferWithdrawn': {
+      const { offer: _settled, ...held } = lot;
+      return held;
+    }
+    case 'OfferLapsed': {
+      const { offer, ...held } = lot;
+      return event.data.because && offer ? { ...held, forbidden: offer } : held;
+    }
+    default:
+      return undefined;
+  }
+}
+
+function afterTrustOrStay(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
+  switch (event.type) {
+    case 'CustodyEntrusted': {
+      const { overdue: _, ...held } = lot;
+      return { ...held, custodian: event.data.community, heldSince: event.position, heldFrom: instantOf(event.time), trust: { for: event.data.person, ended: event.data.because === 'ended' } };
+    }
+    case 'CustodyReturned': {
+      const { trust: _, overdue: _handedOver, ...held } = lot;
+      return { ...held, custodian: event.data.person, heldSince: event.position, heldFrom: instantOf(event.time) };
+    }
+    case 'OwnershipGivenUp': {
+      const { trust, ...held } = lot;
+      const { person, community } = event.data;
+      return { ...held, owner: community, ...(trust === undefined || trust.for === person ? {} : { trust }) };
+    }
+    case 'StayJudged': {
+      const { overdue: _, ...held } = lot;
+      return event.data.clauses.length > 0 ? { ...held, overdue: event.data.clauses } : held;
+    }
+    default:
+      return undefined;
+  }
+}

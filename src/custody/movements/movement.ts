@@ -1,0 +1,151 @@
+// A movement: the steps of one act over any number of lots, appended together or not at all. Each step sees the lots as the steps before
+// left them, and throws the rejection if it cannot be taken. No step changes who owns or holds anything.
+import { leaveBy, type Charter } from '../../community/index.ts';
+import {
+  add, compare, defined, dimensionOf, instantOf, isNegative, isPositive, msOf, quantity, Rejection, subtract,
+  type Act, type Instant, type Quantity,
+} from '../../kernel/index.ts';
+import { lotStream, type LotId } from '../lots/lot.events.ts';
+import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
+import { custodyRejections } from '../rejections.ts';
+import type { Booking, Carried, OnLot } from './movement.events.ts';
+import { at, type Place } from './place.ts';
+import { movementRejections as rejections } from './rejections.ts';
+
+/** In one act: more would hold up other commands for too long. */
+export const MOST_LOTS = 200;
+
+/** A phone's clock may be this far ahead, ms. */
+const CLOCK_SLACK = 5 * 60_000;
+
+/** When something happened, as it goes on record. @throws Rejection NotHappenedYet */
+export function occurred(stated: string | undefined, now: Instant): { readonly occurredAt?: Instant } {
+  if (stated === undefined) return {};
+  if (msOf(stated) > msOf(now) + CLOCK_SLACK) throw rejections.NotHappenedYet({ occurredAt: stated });
+  return { occurredAt: instantOf(Math.min(msOf(stated), msOf(now))) };
+}
+
+function assertWholePieces({ amount, unit }: Quantity): void {
+  if (dimensionOf(unit) === 'count' && amount.includes('.')) throw custodyRejections.PiecesAreWhole();
+}
+
+/** An amount of material that somebody states, in plain notation. @throws Rejection NothingThere, PiecesAreWhole */
+export function measured(stated: Quantity): Quantity {
+  const plain = quantity(stated.amount, stated.unit);
+  if (!isPositive(plain)) throw custodyRejections.NothingThere();
+  assertWholePieces(plain);
+  return plain;
+}
+
+const kindOf = (lot: HeldLot): string => [lot.material, lot.owner, lot.custodian, lot.model, dimensionOf(lot.quantity.unit)].join();
+
+export class Movement {
+  readonly events: AnyLotEvent[] = [];
+  private readonly lots = new Map<LotId, Lot>();
+  private readonly act: Act & { readonly charter: Charter };
+  private readonly when: { readonly occurredAt?: Instant };
+
+  /** @param lots all that it works on. The handling has to load new ones, too, so that the append is guarded on them. */
+  constructor(act: Act & { readonly charter: Charter }, lots: readonly Lot[], occurredAt?: string) {
+    this.act = act;
+    this.when = occurred(occurredAt, act.now);
+    for (const lot of lots) if (lot.status === 'held') this.lots.set(lot.lot, lot);
+  }
+
+  /** The lot after the steps so far. */
+  lot(id: LotId): HeldLot {
+    const lot = this.lots.get(id);
+    if (lot?.status !== 'held') throw custodyRejections.NoSuchLot({ lot: id });
+    return lot;
+  }
+
+  /** The lot keeps its id, and the part gets a new one. */
+  split(id: LotId, part: LotId, amount: Quantity): void {
+    const lot = this.filled(id);
+    const order = compare(amount, lot.quantity);
+    if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
+    if (order === 0) throw rejections.NothingWouldStay({ lot: id });
+    if (!isPositive(amount)) throw custodyRejections.NothingThere();
+    assertWholePieces(amount);
+    const { model, location, place } = lot;
+    const parted = { part, quantity: amount, left: subtract(lot.quantity, amount), model, location, ...defined({ place }) };
+    this.add({ type: 'LotSplit', data: { ...this.on(lot), ...this.carried(lot), ...parted } });
+  }
+
+  /** The heap keeps its id. One that was used up can be filled again, so that its label stays good. */
+  merge(id: LotId, into: LotId): void {
+    const [lot, heap] = [this.filled(id), this.unmerged(into)];
+    const mixes = id !== into && kindOf(lot) === kindOf(heap) && lot.model !== 'identity-preserved' && lot.trust?.for === heap.trust?.for;
+    if (!mixes) throw rejections.LotsDoNotMix({ lot: id, into });
+    const carried = isEmpty(heap) ? this.carried(lot) : this.carried(lot, heap);
+    const merged = { into, quantity: lot.quantity, total: add(heap.quantity, lot.quantity), ...(lot.overdue ? { overdue: true as const } : {}) };
+    this.add({ type: 'LotMerged', data: { ...this.on(lot), ...carried, ...merged } });
+  }
+
+  /** More of a lot, or less, for a cause. Whether its holder may have more is for the act to ask. */
+  book(id: LotId, booking: Booking): void {
+    const lot = isNegative(booking.change) ? this.filled(id) : this.unmerged(id);
+    if (booking.change.amount === '0') throw custodyRejections.NothingThere();
+    assertWholePieces(booking.change);
+    const left = add(lot.quantity, booking.change);
+    if (isNegative(left)) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
+    const stay = defined({
+      leaveBy: isEmpty(lot) ? this.carried(lot).leaveBy : undefined,
+      overdue: lot.overdue && !isPositive(left) ? (true as const) : undefined,
+    });
+    this.add({ type: 'QuantityBooked', data: { ...this.on(lot), ...booking, left, ...stay } });
+  }
+
+  move(id: LotId, place: Place): void {
+    this.add({ type: 'LotMoved', data: { ...this.on(this.filled(id)), ...at(place) } });
+  }
+
+  /** Into a container, or with null out of it. */
+  pack(id: LotId, container: string | null): void {
+    this.add({ type: 'LotPacked', data: { ...this.on(this.filled(id)), container } });
+  }
+
+  /** A step that was decided elsewhere: an intake, an offer, an acceptance. A rejection ends the movement. */
+  add(event: AnyLotEvent | Rejection): void {
+    if (event instanceof Rejection) throw event;
+    const { actor, commandId, now } = this.act;
+    const other = event.type === 'LotSplit' ? [event.data.part] : event.type === 'LotMerged' ? [event.data.into] : [];
+    for (const id of [event.data.lot, ...other]) {
+      // It has no position yet, and comes after everything that has one.
+      const place = { position: Number.MAX_SAFE_INTEGER, stream: lotStream(id), revision: 0, time: msOf(now), actor, commandId };
+      this.lots.set(id, evolveLot(this.lots.get(id) ?? lotFold.initial, { ...event, ...place }));
+    }
+    this.events.push(event);
+  }
+
+  private unmerged(id: LotId): HeldLot {
+    const lot = this.lot(id);
+    if (lot.mergedInto !== undefined) throw rejections.LotIsEmpty({ lot: id, mergedInto: lot.mergedInto });
+    return lot;
+  }
+
+  private filled(id: LotId): HeldLot {
+    const lot = this.unmerged(id);
+    if (isEmpty(lot)) throw rejections.LotIsEmpty({ lot: id });
+    return lot;
+  }
+
+  private on({ lot, material, owner, custodian }: HeldLot): OnLot {
+    return { lot, material, owner, custodian, ...this.when };
+  }
+
+  /** Of two lots the stricter one counts: the older for time limits, the newer for what a barrier lets finish its way. */
+  private carried(lot: HeldLot, other = lot): Carried {
+    const heldFrom = lot.heldFrom < other.heldFrom ? lot.heldFrom : other.heldFrom;
+    const heldSince = Math.max(lot.heldSince, other.heldSince);
+    const madeOf = [...new Set([...(lot.madeOf ?? []), ...(other.madeOf ?? [])])];
+    return {
+      heldFrom,
+      ...defined({
+        heldSince: heldSince === Number.MAX_SAFE_INTEGER ? undefined : heldSince,
+        leaveBy: leaveBy(this.act.charter, { material: lot.material, party: lot.custodian, since: heldFrom }, this.act.now),
+        madeOf: madeOf.length === 0 ? undefined : madeOf,
+      }),
+    };
+  }
+}

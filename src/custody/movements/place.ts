@@ -1,0 +1,34 @@
+// Places: where material lies. Events name a place by its id, and repeat its name as their `location`.
+import type { PartyId } from '../../community/index.ts';
+import { describeEvents, type Event, type Fold } from '../../kernel/index.ts';
+import { membersAnd } from '../lots/lot.events.ts';
+import { movementRejections } from './rejections.ts';
+
+export const placeStream = (place: string): string => `place-${place}`;
+
+interface Named {
+  readonly place: string;
+  readonly name: string;
+  /** Whose place it is. */
+  readonly party: PartyId;
+}
+
+export type PlaceEvent = Event<'PlaceRegistered', Named>;
+
+export const placeEvents = describeEvents<PlaceEvent>({
+  PlaceRegistered: { wire: 'custody.place-registered.v1', visibility: ({ party }) => membersAnd(party), touches: ({ place }) => [placeStream(place)] },
+});
+
+export type Place = { readonly status: 'absent' } | (Named & { readonly status: 'registered' });
+
+export const placeFold: Fold<PlaceEvent, Place> = {
+  name: 'place',
+  initial: { status: 'absent' },
+  evolve: (_, { data }) => ({ status: 'registered', ...data }),
+};
+
+/** A place as events name it. @throws Rejection NoSuchPlace */
+export function at(place: Place): { readonly place: string; readonly location: string } {
+  if (place.status === 'absent') throw movementRejections.NoSuchPlace();
+  return { place: place.place, location: place.name };
+}
