@@ -99,7 +99,8 @@ async function untilReady(url: string, patience: number): Promise<void> {
     const response = await fetch(`${url}/health/ready`).catch(() => undefined);
     last = (await response?.text()) ?? last;
     if (response?.ok) return;
-    await sleep(5);
+    // Often at first, for the time of a start; seldom later, to leave the cores to views that are being built.
+    await sleep(until - performance.now() > patience - 10_000 ? 5 : 500);
   }
   throw new Error(`${url} did not get ready: ${last}`);
 }
