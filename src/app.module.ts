@@ -1,7 +1,7 @@
 // The application: the edge and the rooms.
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
 import { CommunityModule } from './community/community.module.ts';
-import { CustodyModule } from './custody/custody.module.ts';
+import { custodyModules } from './custody/custody.module.ts';
 import { DefenceModule } from './defence/defence.module.ts';
 import { GovernanceModule } from './governance/governance.module.ts';
 import { HttpModule, type EdgeParts } from './http/http.module.ts';
@@ -10,7 +10,7 @@ import { MyPageModule } from './my-page/my-page.module.ts';
 import { PagesModule } from './pages/pages.module.ts';
 
 /** Modules of the domain rooms. Their views and processes are also in registry.ts, which workers load. */
-export const ROOMS: readonly Type[] = [CommunityModule, GovernanceModule, CustodyModule, DefenceModule, NoticesModule, MyPageModule];
+export const ROOMS: readonly Type[] = [CommunityModule, GovernanceModule, ...custodyModules, DefenceModule, NoticesModule, MyPageModule];
 
 @Module({})
 export class AppModule {

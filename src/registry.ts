@@ -7,6 +7,7 @@ import {
 import {
   accountEvents, accounts, grandfathered, grandfatheringEvents, holdingsEvents, lapsingForbidden, lapsingOffers, lotEvents, materialCustody, materialEvents, preview, requestEvents, reviewingEnactments,
   askingReports, enteringYields, judgingStays, notingAttempts, notingOverdue, reportEvents, settlingTakings, trustProcesses, yieldEvents,
+  custodyCapabilities, movementEvents, placeEvents,
 } from './custody/index.ts';
 import { attemptEvents, defenceLog, evidenceEvents, sabotageEvents } from './defence/index.ts';
 import {
@@ -45,6 +46,9 @@ export const catalogue = new EventCatalogue([
   ...councilEvents,
   materialEvents,
   lotEvents,
+  movementEvents,
+  placeEvents,
+  ...custodyCapabilities.flatMap(({ events }) => events),
   requestEvents,
   grandfatheringEvents,
   accountEvents,
@@ -59,7 +63,8 @@ export const catalogue = new EventCatalogue([
   calendarAddressEvents,
 ]);
 
-export const views: readonly View[] = [communityView, actsView, disclosuresView, protocolStatus, delegationsView, ...deliberationViews, disputesView, ...sessionViews, ...pollingViews, ...sealingViews, materialCustody, grandfathered, accounts, defenceLog, noticesView, calendarAddressesView] as readonly View[];
+export const views: readonly View[] = [communityView, actsView, disclosuresView, protocolStatus, delegationsView, ...deliberationViews, disputesView, ...sessionViews, ...pollingViews, ...sealingViews, materialCustody, grandfathered, accounts,
+  ...custodyCapabilities.flatMap((one) => one.views), defenceLog, noticesView, calendarAddressesView] as readonly View[];
 
 export const processes: readonly Process[] = [
   linkingPersons,
@@ -87,7 +92,9 @@ export const processes: readonly Process[] = [
   enteringYields,
   notingAttempts,
   ...trustProcesses,
+  ...custodyCapabilities.flatMap((one) => one.processes),
   telling,
 ];
 
-export const inquiries: readonly Inquiry[] = [count, delegates, growth, recount, rollSeal, rollTree, preview, minutes, stagedPersons, ...sealingInquiries];
+export const inquiries: readonly Inquiry[] = [count, delegates, growth, recount, rollSeal, rollTree, preview, minutes, stagedPersons, ...sealingInquiries,
+  ...custodyCapabilities.flatMap((one) => one.inquiries)];

@@ -6,6 +6,7 @@ import { flood, secondHands } from './second-hands.ts';
 import { secondLooks, timeToObject } from './second-looks.ts';
 import { adopt, ballot, count, ELECTORATE, propose, vote } from './voting.ts';
 import { placeOf } from './winter.ts';
+import { yard } from './yard/index.ts';
 
 const TEMPERATURES = 'time,vessel,celsius\n2147-08-11T23:40:00Z,3,37.1\n2147-08-12T00:10:00Z,3,58.9\n2147-08-12T00:40:00Z,3,71.4\n';
 
@@ -238,6 +239,7 @@ export function yearsEnd(s: Script): void {
   flood(s, copper);
   s.send(undefined, 'GET /protocols/frost-days', undefined, { expect: 'NotFound', tell: 'The frost is over, and so is its protocol.' });
   secondLooks(s);
+  yard(s);
   s.on('2147-12-31T17:00:00Z');
   const held = new Map<string, number>();
   for (const { custodian } of s.lots) held.set(custodian, (held.get(custodian) ?? 0) + 1);

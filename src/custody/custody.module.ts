@@ -22,13 +22,37 @@ import { judgingStays, notingOverdue } from './limits/stay.process.ts';
 import { TransferController } from './lots/transfer.controller.ts';
 import { enteringYields } from './limits/yield.process.ts';
 import { trustProcesses } from './lots/trust.process.ts';
+import { PlaceController } from './movements/place.controller.ts';
+import { placeHandling } from './movements/place.handlings.ts';
+import { IntakeModule } from './intake/intake.module.ts';
+import { CorrectionsModule } from './corrections/corrections.module.ts';
+import { HandoversModule } from './handovers/handovers.module.ts';
+import { TicketsModule } from './tickets/tickets.module.ts';
+import { HeapsModule } from './heaps/heaps.module.ts';
+import { CountsModule } from './counts/counts.module.ts';
+import { ContainersModule } from './containers/containers.module.ts';
+import { RunsModule } from './runs/runs.module.ts';
+import { LedgerModule } from './ledger/ledger.module.ts';
 
 @Module(
   domainRoom({
-    controllers: [MaterialController, LotController, TransferController, RequestController, BalanceController, FlowController, PreviewController, GrandfatheredController, RefusalController, QuotaController, ReportController],
-    handlings: custodyHandlings,
+    controllers: [MaterialController, PlaceController, LotController, TransferController, RequestController, BalanceController, FlowController, PreviewController, GrandfatheredController, RefusalController, QuotaController, ReportController],
+    handlings: [...custodyHandlings, placeHandling],
     views: [materialCustody, grandfathered, accounts],
     processes: [lapsingOffers, reviewingEnactments, lapsingForbidden, settlingTakings, judgingStays, notingOverdue, askingReports, enteringYields, notingAttempts, ...trustProcesses],
   }),
 )
 export class CustodyModule {}
+
+export const custodyModules = [
+  CustodyModule,
+  IntakeModule,
+  CorrectionsModule,
+  HandoversModule,
+  TicketsModule,
+  HeapsModule,
+  CountsModule,
+  ContainersModule,
+  RunsModule,
+  LedgerModule,
+];

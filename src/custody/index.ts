@@ -37,3 +37,4 @@ export * from './movements/movement.events.ts';
 export * from './movements/place.ts';
 export * from './movements/rejections.ts';
 export { numberOf } from './lot.rows.ts';
+export { custodyCapabilities } from './custody.registry.ts';

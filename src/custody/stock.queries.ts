@@ -23,9 +23,6 @@ export interface Flows {
 /** Sources of a material that are told one by one; provenances are free text. */
 const MOST = 500;
 
-/** Less than this many kilograms is left over by rounding shares. */
-const ROUNDING = 1e-6;
-
 type StockTables = Pick<CustodyTables, 'stock' | 'holding' | 'source'>;
 type StockRow = NonNullable<ReturnType<StockTables['stock']['get']>>;
 
@@ -36,7 +33,7 @@ const isMass = ({ unit }: { readonly unit: string }): boolean => dimensionOf(uni
 function rest(stock: readonly StockRow[], told: readonly Flow[]): Flow[] {
   const left = new Map(stock.map((row) => [row.material, quantityOf(row)]));
   for (const { material, quantity } of told) left.set(material, subtract(left.get(material) as Quantity, quantity));
-  return [...left].filter(([, { amount }]) => Number(amount) >= ROUNDING).map(([material, quantity]) => ({ material, end: null, quantity }));
+  return [...left].filter(([, { amount }]) => amount !== '0').map(([material, quantity]) => ({ material, end: null, quantity }));
 }
 
 /** What has left the stock is taken from all sources of its material in proportion. */
@@ -47,7 +44,12 @@ function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[
   return came.flatMap((flow) => {
     const [left, total] = [held.get(flow.material), totals.get(flow.material)];
     if (!left || !total) return [];
-    return compare(left, total) >= 0 ? flow : { ...flow, quantity: inProportion(flow.quantity, left, total) };
+    if (compare(left, total) >= 0) return flow;
+    // The last source takes what rounding has left over.
+    const quantity = compare(flow.quantity, total) === 0 ? left : inProportion(flow.quantity, left, total);
+    held.set(flow.material, subtract(left, quantity));
+    totals.set(flow.material, subtract(total, flow.quantity));
+    return { ...flow, quantity };
   });
 }
 

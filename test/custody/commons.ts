@@ -4,7 +4,7 @@ import {
   type CharterEvent, type Clause, type MembershipEvent, type Office, type PartyEvent, type PartyKind, type PersonEvent, type Scope, type Untouchable, type Viewer,
 } from '../../src/community/index.ts';
 import { custodyHandlings } from '../../src/custody/custody.handlings.ts';
-import { accountEvents, grandfatheringEvents, holdingsEvents, lotEvents, materialEvents, reportEvents, requestEvents, yieldEvents } from '../../src/custody/index.ts';
+import { accountEvents, grandfatheringEvents, holdingsEvents, lotEvents, materialEvents, movementEvents, reportEvents, requestEvents, yieldEvents } from '../../src/custody/index.ts';
 import { delegationEvents, proposalEvents, undertakingEvents, undertakingsEvents } from '../../src/governance/index.ts';
 import { RegisterLot } from '../../src/custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '../../src/custody/lots/material.commands.ts';
@@ -23,7 +23,7 @@ import { tablesAfter } from '../support/memory-tables.ts';
 export const MIDSUMMER = '2147-06-21T12:00:00.000Z';
 
 export const catalogue = new EventCatalogue([
-  charterEvents, personEvents, membershipEvents, partyEvents, proposalEvents, delegationEvents, undertakingsEvents, undertakingEvents, materialEvents, lotEvents, requestEvents, grandfatheringEvents, holdingsEvents, accountEvents, reportEvents, yieldEvents, attemptEvents, evidenceEvents, sabotageEvents,
+  charterEvents, personEvents, membershipEvents, partyEvents, proposalEvents, delegationEvents, undertakingsEvents, undertakingEvents, materialEvents, lotEvents, movementEvents, requestEvents, grandfatheringEvents, holdingsEvents, accountEvents, reportEvents, yieldEvents, attemptEvents, evidenceEvents, sabotageEvents,
 ]);
 
 /** Seals so that a test can see who sealed what. */

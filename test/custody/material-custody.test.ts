@@ -51,7 +51,7 @@ describe('a lot', () => {
   test('is shown with what it is, how that was found, whose it is, who answers for it, and where it is', () => {
     expect(built(commons).tables().lot.get(lot)).toEqual({
       key: lot, number: lot.slice(0, 8), since: commons.log.head().position, material: 'biosilk', amount: '12.5', unit: 'KGM', method: 'weighed', instrument: 'Scale 3',
-      ticket: 'T-17', owner: idOf('zara'), custodian: COMMUNITY, inTrustFor: null,
+      ticket: 'T-17', owner: idOf('zara'), custodian: COMMUNITY, inTrustFor: null, place: null, container: null, mergedInto: null, madeOf: null,
       location: 'Common store', provenance: 'Quay 4', model: 'segregated', transfer: null, offeredTo: null, requests: [],
       heldFrom: MIDSUMMER, leaveBy: null, overdue: null,
     });

@@ -13,6 +13,8 @@ import { startTestService, type ServiceHere } from '../support/service.ts';
 import { listen } from '../support/sse.ts';
 import { call, charterNow, dataOf, done, join, positionOf, QUICK_RULES, showing, Town, type CallOptions, type Reply, type Townsperson } from '../support/town.ts';
 import { until } from '../support/until.ts';
+import { openYard, type Yard } from '../support/yard.ts';
+import { TOURS } from '../custody/tours/index.ts';
 
 const EMERGENCY = {
   conveners: ['steward'], notice: {}, voting: { minutes: 1 }, decision: { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } }, presence: { n: 1, d: 3 },
@@ -23,6 +25,7 @@ const SIMULATED = { argv: ['--clock', 'simulated'] };
 let service: ServiceHere;
 let forming: ServiceHere;
 let paper: ServiceHere;
+let yard: Yard;
 let contract: Contract;
 let stop: () => void;
 let operator: string;
@@ -41,7 +44,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   stop?.();
-  await Promise.all([service?.close(), forming?.close(), paper?.close()]);
+  await Promise.all([service?.close(), forming?.close(), paper?.close(), yard?.close()]);
 });
 
 const now = (): number => service.service.stores.clock.now();
@@ -808,6 +811,12 @@ test('a town that brings its register, and votes on paper as well', async () => 
   const position = await newest();
   for (const path of ['', '/stations', '/batches', '/voters-on-paper', '/claims', '/recount']) await there(zara, 'GET', `${on}${path}?waitFor=${position}`);
   await there(late, 'GET', `${on}/provisional-ballot`);
+  expect(told()).toEqual([]);
+});
+
+test('a yard does everything that custody can do', async () => {
+  yard = await openYard();
+  for (const { walk } of Object.values(TOURS)) await walk(yard);
   expect(told()).toEqual([]);
 });
 

@@ -13,6 +13,7 @@ import { follow, listen, type Listening } from '../support/sse.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { call, done } from '../support/town.ts';
 import { History, PERSONAL, type Teller } from './history.ts';
+import { TOURED } from '../custody/tours/index.ts';
 import { KINDS, sees, SIGHT } from './sight.ts';
 import { until } from '../support/until.ts';
 
@@ -94,7 +95,7 @@ async function read(feed: Followed, to: number): Promise<string[]> {
 
 test('the history has every type of event, and every kind of reader', () => {
   // The post is held where there are several replicas, and a proposal expires after a year and lapses after 90 days.
-  expect([...new Set(events.map(({ type }) => type))].toSorted()).toEqual(catalogue.types().filter((type) => !['PostHeld', 'ProposalExpired', 'ProposalLapsed'].includes(type)).toSorted());
+  expect([...new Set(events.map(({ type }) => type))].toSorted()).toEqual(catalogue.types().filter((type) => !['PostHeld', 'ProposalExpired', 'ProposalLapsed', ...TOURED].includes(type)).toSorted());
   expect(history.readers.map(({ name }) => name).toSorted()).toEqual(NAMES.toSorted());
   expect(new Set(history.readers.flatMap(({ kinds }) => kinds))).toEqual(new Set(KINDS));
 });

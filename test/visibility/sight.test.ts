@@ -16,6 +16,7 @@ import type { CalendarAddressEvent } from '../../src/my-page/index.ts';
 import type { NoticeEvent, PostEvent } from '../../src/notices/index.ts';
 import { catalogue } from '../../src/registry.ts';
 import { NOON } from '../support/given.ts';
+import { TOURED } from '../custody/tours/index.ts';
 import { KINDS, sees, SIGHT, type Kind, type Reader } from './sight.ts';
 
 const ends = { lot: 'lot', material: 'm', transfer: 't', from: 'from', owner: 'owner', to: 'to', passes: 'custody', request: 'r' } as const;
@@ -297,8 +298,8 @@ function textsIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
-test('every type of event of the service has a line in the table, and an example', () => {
-  const types = catalogue.types().toSorted();
+test('every type of event of the service has a line in the table, and an example, unless a tour of custody checks it', () => {
+  const types = catalogue.types().filter((type) => !TOURED.includes(type)).toSorted();
   expect([...SIGHT.keys()].toSorted()).toEqual(types);
   expect(EVENTS.map(({ type }) => type).toSorted()).toEqual(types);
   for (const event of EVENTS) {

@@ -3,3 +3,4 @@ export { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody, RegisterLot, 
 export { IsWasteCode, RegisterMaterial } from '../lots/material.commands.ts';
 export { DeclineRequest, RequestMaterial, WithdrawRequest } from '../lots/request.commands.ts';
 export { GiveUpOwnership } from '../lots/trust.commands.ts';
+export { RegisterPlace } from '../movements/place.commands.ts';

@@ -24,7 +24,7 @@ export type Passes = (typeof PASSES)[number];
 export const OVERDUE = {
   type: 'array',
   items: { type: 'object', properties: { protocol: { type: 'string' }, clause: { type: 'string' }, words: { type: 'string' } } satisfies Record<keyof Denial, object>, required: ['protocol', 'clause', 'words'] },
-  description: 'Clauses by which it should have left.',
+  description: 'The clauses whose time limit the lot has exceeded.',
 };
 
 /** A transfer's ends, in every event of it, so that each tells by itself whom it concerns. */

@@ -12,5 +12,6 @@ export const movementRejections = defineRejections({
     'Choose different lots with the same material, owner, holder, kind of unit and chain-of-custody model. Identity-preserved lots stay apart.',
   ],
   NotHappenedYet: [422, 'that time is in the future', 'Enter when it happened, or leave the time out.'],
+  MayNotAddPlace: [403, 'you cannot add a place for this party', 'Ask a keeper, a steward or someone who acts for the party.'],
   NoSuchPlace: [422, 'there is no such place', 'Choose one from the list of places, or add it first.'],
 });

@@ -11,6 +11,7 @@ import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { actsOf } from './acts.ts';
+import { partsOfLot } from './capabilities.ts';
 import { marksOf, type Present } from './lot.ts';
 import { LotPage } from './lot.page.tsx';
 import { numberShown } from './naming.ts';
@@ -91,6 +92,7 @@ export class LotPages {
     const chain = chainOf(tables, viewer, row.key);
     const seen = {
       visit, tables, row, chain,
+      parts: await partsOfLot(visit, row, tables),
       bindings: bindingOn(governance, row.material, now),
       barriers: barriersOn(mandates, row.material, now),
       votes: votesOn(visit, governance, row.material),

@@ -7,6 +7,7 @@ import { Steps } from '../kit/steps.tsx';
 import type { Visit } from '../visit.ts';
 import type { Acts } from './acts.ts';
 import { Awaited, Possible } from './acts.page.tsx';
+import type { LotParts } from './custody-pages.ts';
 import { Hands } from './hands.page.tsx';
 import { changesSince, headingOf, originOf, rulesGone, signatures, type Method, type Present } from './lot.ts';
 import { numberShown, quantityOf, stuffOf } from './naming.ts';
@@ -17,6 +18,7 @@ export interface LotSeen {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly row: LotRow;
+  readonly parts: readonly LotParts[];
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
   readonly barriers: readonly StandingBarrier[];
@@ -90,7 +92,8 @@ function Stay({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; rea
 }
 
 export function LotPage({ seen }: { readonly seen: LotSeen }) {
-  const { visit, tables, row, chain, bindings, present, acts, refusal } = seen;
+  const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
+  const links = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
   const { materials } = visit.words;
   return (
     <>
@@ -98,10 +101,12 @@ export function LotPage({ seen }: { readonly seen: LotSeen }) {
       <h1><Phrase of={headingOf(visit, tables, row)} /></h1>
       <p class="quote">{originOf(visit, row, chain[0]).join(' ')}<Stay visit={visit} row={row} /></p>
       <Refusal visit={visit} refusal={refusal} />
+      {parts.map(({ notice }) => notice)}
       {acts && <Awaited visit={visit} row={row} acts={acts} />}
+      {links.length > 0 && <p class="acts no-print">{links.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}</p>}
       <div class="lead"><Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} /></div>
       <div class="two near">
-        <div><Rules seen={seen} /><Signatures seen={seen} /></div>
+        <div><Rules seen={seen} />{parts.map(({ section }) => section)}<Signatures seen={seen} /></div>
         <div>
           {acts && <Possible visit={visit} row={row} acts={acts} />}
           {present ? <Changed visit={visit} bindings={bindings} present={present} /> : <Label seen={seen} />}

@@ -1,12 +1,13 @@
 // The stock: what there is, lot by lot, and what waits for whoever looks at it.
 import { Controller } from '@nestjs/common';
-import { lotsFound, materialCustody, materials, offersTo, requestsTo, secondsAwaited, summing, type CustodyTables } from '../../custody/index.ts';
+import { anyLot, lotsFound, materialCustody, materials, offersTo, requestsTo, secondsAwaited, summing, type CustodyTables } from '../../custody/index.ts';
 import { protocolStatus } from '../../governance/index.ts';
 import { inTurns, notFound, type Html } from '../../http/index.ts';
 import { strong } from '../kit/phrase.tsx';
 import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
+import { custodyLinks, custodyWaiting } from './capabilities.ts';
 import { CataloguePage, type CatalogueSeen } from './catalogue.page.tsx';
 import { whom, what } from './naming.ts';
 import { addressOf, askedIn, isNarrowed, stockOf } from './stock.ts';
@@ -25,13 +26,14 @@ async function waitingFor(visit: Visit, tables: CustodyTables): Promise<Waiting[
   const parties = [viewer.person, ...viewer.parties];
   const seconds = viewer.member ? secondsAwaited(tables, { viewer, people, now, governance: await visit.read(protocolStatus) }, MOST) : [];
   const lotOf = (lot: string): string => {
-    const row = tables.lot.get(lot);
+    const row = anyLot(tables, lot);
     return row ? what(visit, tables, row) : '';
   };
   return [
     ...parties.flatMap((party) => offersTo(tables, party, MOST)).map(({ lot, to }) => ({ text: waits.offer(lotOf(lot), whom(visit, to)), href: `/lots/${lot}`, act: waits.answer })),
     ...parties.flatMap((party) => requestsTo(tables, party, MOST)).map(({ key, party, lot }) => ({ text: waits.request(visit.name(party), lotOf(lot)), href: `/requests/${key}`, act: waits.answer })),
     ...seconds.map(({ lot }) => ({ text: waits.second(lotOf(lot)), href: `/lots/${lot}`, act: waits.confirm })),
+    ...await custodyWaiting(visit),
   ];
 }
 
@@ -47,6 +49,7 @@ export class StockPages {
     const stock = stockOf(visit, tables, asked, await inTurns(summing(tables, visit.viewer, asked)));
     const seen = {
       visit, tables, asked, stock, rows: page.rows, isNarrowed: isNarrowed(asked), waiting: await waitingFor(visit, tables),
+      links: custodyLinks(visit),
       next: page.next === undefined ? undefined : addressOf(visit, asked, page.next),
     };
     return this.pages.show(visit, { title: visit.words.materials.title, section: 'materials', main: StockPage(seen) });

@@ -3,6 +3,7 @@ import { MaterialPatterns, patternOf, Swatch } from '../kit/material.tsx';
 import { Phrase } from '../kit/phrase.tsx';
 import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
+import type { Link } from './custody-pages.ts';
 import { numberShown, what, whom } from './naming.ts';
 import { addressOf, type Stock, type Sum } from './stock.ts';
 import { WaitingList, type Waiting } from './waiting.tsx';
@@ -15,6 +16,7 @@ export interface StockSeen {
   readonly stock: Stock;
   readonly rows: readonly LotRow[];
   readonly waiting: readonly Waiting[];
+  readonly links: readonly Link[];
   readonly next: string | undefined;
 }
 
@@ -120,7 +122,7 @@ export function StockPage(seen: StockSeen) {
       {isEmpty ? <Empty visit={visit} isNarrowed={isNarrowed} /> : <h1><Phrase of={stock.heading} /></h1>}
       {asked.search !== undefined && !isEmpty && <p class="quote">{words.found(asked.search)}</p>}
       <WaitingList waiting={waiting} />
-      <p class="foot">{visit.viewer.member && !visit.isPast && <a href="/lots/new">{visit.words.materials.intake.title}</a>}<a href={visit.to('/materials')}>{words.catalogue}</a>{viewer.person !== undefined && <a href={visit.to('/requests')}>{words.requests}</a>}</p>
+      <p class="foot">{visit.viewer.member && !visit.isPast && <a href="/lots/new">{visit.words.materials.intake.title}</a>}{seen.links.map(({ href, text }) => <a href={href}>{text}</a>)}<a href={visit.to('/materials')}>{words.catalogue}</a>{viewer.person !== undefined && <a href={visit.to('/requests')}>{words.requests}</a>}</p>
       {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
       {!isEmpty && <><Sums visit={visit} asked={asked} stock={stock} /><Lots {...seen} /></>}
       {!isEmpty && <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />}

@@ -11,6 +11,7 @@ import { Forms } from '../forms.ts';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
+import { actName } from './act-name.ts';
 import { ComingBack } from './coming-back.ts';
 import { Letters } from './contact.page.tsx';
 import { stepsFor } from './joining.ts';
@@ -53,7 +54,7 @@ export class MyPages {
     if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
     const { viewer, people, words, open } = visit;
     const [acts, delegations, notices, status] = await Promise.all([visit.read(actsView), visit.read(delegationsView), visit.read(noticesView), visit.read(protocolStatus)]);
-    const mine = mineIn({ community: people, acts, delegations }, viewer, open, (what) => what in words.joining.mine.acts);
+    const mine = mineIn({ community: people, acts, delegations }, viewer, open, (what) => actName(words, what) !== undefined);
     const contact = contactOf(notices, this.secrets, viewer.person);
     return this.pages.show(visit, {
       title: words.frame.me,
@@ -91,7 +92,7 @@ export class MyPages {
     if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
     const { viewer, query, words } = visit;
     const { rows, next } = actsOf(await visit.read(actsView), viewer.person, { limit: 100, ...(query['cursor'] ? { after: query['cursor'] } : {}) });
-    const main = ActsPage({ visit, acts: rows.filter(({ what }) => what in words.joining.mine.acts), next });
+    const main = ActsPage({ visit, acts: rows.filter(({ what }) => actName(words, what) !== undefined), next });
     return this.pages.show(visit, { title: words.frame.me, main });
   }
 

@@ -6,6 +6,7 @@ import { NoLetters } from '../kit/no-letters.tsx';
 import { Qr } from '../kit/qr.tsx';
 import { scopeInWords } from '../kit/scope.ts';
 import type { Visit } from '../visit.ts';
+import { actName } from './act-name.ts';
 import { AddressForm, CodeForm } from './contact.page.tsx';
 import { Reach } from './link.tsx';
 import type { DeviceSeen, Mine } from './mine.ts';
@@ -120,7 +121,7 @@ function ActList({ visit, acts }: { readonly visit: Visit; readonly acts: Mine['
   const { mine } = visit.words.joining;
   return (
     <ul class="news done">{acts.map(({ what, at, by, onBehalfOf }) => (
-      <li><b>{mine.acts[what]}</b>{onBehalfOf === null ? '' : ` ${mine.inNameOf(visit.name(onBehalfOf))}`}<span>{visit.when(at)}{by === visit.viewer.person ? '' : `, ${mine.byOperator}`}</span></li>
+      <li><b>{actName(visit.words, what)}</b>{onBehalfOf === null ? '' : ` ${mine.inNameOf(visit.name(onBehalfOf))}`}<span>{visit.when(at)}{by === visit.viewer.person ? '' : `, ${mine.byOperator}`}</span></li>
     ))}</ul>
   );
 }

@@ -50,7 +50,7 @@ export function WaitsList({ visit, waits: { shown, all } }: { readonly visit: Vi
     <>
       <div class="yours row">
         <div><h2>{one.title}</h2>{one.until !== undefined && <p>{until(one)}{one.kind !== 'sessions' && `: ${time.left(say.left(one.until))}`}</p>}</div>
-        <a class="btn" href={one.to}>{today.waits[one.kind].act}</a>
+        <a class="btn" href={one.to}>{one.act}</a>
       </div>
       {others.length > 0 && (
         <ul class="also" aria-label={today.also}>

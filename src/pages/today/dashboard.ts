@@ -85,7 +85,7 @@ function lastVisit({ viewer, say, now }: Visit, { acts }: DashboardTables): Inst
 
 /** `302 kg of timber`. */
 export function lotNamed(visit: Visit, custody: CustodyTables, lot: string): string {
-  const row = custody.lot.get(lot);
+  const row = custody.lot.get(lot) ?? custody.emptied.get(lot);
   return row ? what(visit, custody, row) : '';
 }
 

@@ -9,6 +9,7 @@ import { Backups, ExampleCast, Post, type Html } from '../../http/index.ts';
 import { waitingFor } from '../../my-page/index.ts';
 import { contactOf, noticesView, reachNobody } from '../../notices/index.ts';
 import { ruleNamed } from '../kit/rules.ts';
+import { custodyWaiting } from '../materials/capabilities.ts';
 import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
@@ -19,7 +20,7 @@ import { marksOf } from './marks.ts';
 import { outsidePage } from './outside.ts';
 import { NoCommunity, Outside, Visitors } from './visitors.page.tsx';
 import { publicPage, type PublicShown } from './visitors.ts';
-import { NO_WAITS, mostWaits, waitsIn } from './waits.ts';
+import { NO_WAITS, mostWaits, waitsIn, withCustody } from './waits.ts';
 
 @Controller()
 export class TodayPages {
@@ -46,7 +47,8 @@ export class TodayPages {
   private async members(visit: Visit): Promise<Html> {
     const tables = await this.tables(visit);
     const isWall = visit.query['wall'] !== undefined;
-    const shown = await dashboard(visit, tables, this.lookups, isWall);
+    const council = await dashboard(visit, tables, this.lookups, isWall);
+    const shown = isWall ? council : { ...council, waits: withCustody(council.waits, await custodyWaiting(visit), mostWaits(visit)) };
     const noLetters = this.example === undefined && !visit.isPast && !isWall && reachNobody(this.post.means, visit.viewer);
     const unconfirmed = visit.isPast || isWall ? undefined : await this.unconfirmed(visit);
     const seesBackup = !visit.isPast && !isWall && visit.viewer.roles.includes('steward');
@@ -67,7 +69,8 @@ export class TodayPages {
     const tables = await this.tables(visit);
     const materials = (code: string): string => tables.custody.material.get(code)?.name ?? code;
     const waits = visit.isPast || viewer.person === undefined ? NO_WAITS : waitsIn(visit, waitingFor(tables, { ...viewer, person: viewer.person }, visit.now), (lot) => lotNamed(visit, tables.custody, lot), mostWaits(visit));
-    return Outside({ visit, waits, shown, own: outsidePage(visit, tables.custody, tables.defence, materials, (by) => ruleNamed(tables.governance, by)?.title) });
+    const all = withCustody(waits, await custodyWaiting(visit), mostWaits(visit));
+    return Outside({ visit, waits: all, shown, own: outsidePage(visit, tables.custody, tables.defence, materials, (by) => ruleNamed(tables.governance, by)?.title) });
   }
 
   private async tables(visit: Visit): Promise<DashboardTables> {

@@ -2,6 +2,7 @@
 import type { Instant } from '../../kernel/index.ts';
 import type { MyPage } from '../../my-page/index.ts';
 import type { Sentence } from '../kit/phrase.tsx';
+import type { Waiting as CustodyWait } from '../materials/waiting.tsx';
 import type { Visit } from '../visit.ts';
 
 type Waiting = MyPage['waiting'];
@@ -14,14 +15,16 @@ export const WAITS = [
 export type WaitKind = (typeof WAITS)[number];
 
 export interface Wait {
-  readonly kind: WaitKind;
+  readonly kind: WaitKind | 'custody';
+  /** What its button says. */
+  readonly act: string;
   readonly to: string;
   readonly title: string;
   /** When it is too late, or when it begins. */
   readonly until?: Instant;
 }
 
-type Entry = Omit<Wait, 'kind'>;
+type Entry = Omit<Wait, 'kind' | 'act'>;
 
 /** Names things for the reader. `lots`: what is in a lot, with its amount. */
 interface Teller extends Pick<Visit, 'words' | 'viewer'> {
@@ -94,9 +97,15 @@ export function waitsIn(visit: Pick<Visit, 'words' | 'viewer' | 'name' | 'to'>, 
   const shown: Wait[] = [];
   for (const kind of WAITS) {
     const rows = waiting[kind].slice(0, most - shown.length) as never;
-    for (const one of TOLD[kind](by, rows)) shown.push({ ...one, kind, to: visit.to(one.to) });
+    for (const one of TOLD[kind](by, rows)) shown.push({ ...one, kind, act: visit.words.today.waits[kind].act, to: visit.to(one.to) });
   }
   return { shown, all: WAITS.reduce((sum, kind) => sum + waiting[kind].length, 0), votes: waiting.ballots.length };
+}
+
+/** The same, with what waits in the yard after the rest. */
+export function withCustody({ shown, all, votes }: Waits, more: readonly CustodyWait[], most: number): Waits {
+  const added = more.map(({ text, href, act }): Wait => ({ kind: 'custody', title: text, to: href, act }));
+  return { shown: [...shown, ...added].slice(0, most), all: all + more.length, votes };
 }
 
 /** The greeting on a phone: votes, where there are any, or else whatever it is. */

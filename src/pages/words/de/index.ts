@@ -1,6 +1,7 @@
 // Deutsch. Die Anrede ist „Sie“, wie in den Briefen.
 import type { Words } from '../en/index.ts';
 import { clauses, decisions, roll, turning } from './decisions.ts';
+import { custody } from './custody/index.ts';
 import { defence } from './defence.ts';
 import { example, faults, frame, people, readable, refused, time, units } from './general.ts';
 import { materials } from './materials.ts';
@@ -29,6 +30,7 @@ export const german: Words = {
   decisions,
   sessions,
   materials,
+  custody,
   defence,
   joining,
   parties,

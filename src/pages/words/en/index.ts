@@ -1,5 +1,6 @@
 // English. Short sentences that a native speaker would say to a colleague; names, dates and numbers come in as they are to be read.
 import { clauses, decisions, roll, turning } from './decisions.ts';
+import { custody } from './custody/index.ts';
 import { defence } from './defence.ts';
 import { example, faults, frame, people, readable, refused, time, units } from './general.ts';
 import { materials } from './materials.ts';
@@ -28,6 +29,7 @@ export const english = {
   decisions,
   sessions,
   materials,
+  custody,
   defence,
   joining,
   parties,

@@ -58,4 +58,12 @@ export const custody = {
   RequestIsForAnother: 'Diese Anfrage gilt einem anderen Posten oder kommt von jemand anderem. Prüfen Sie Posten und Empfänger.',
   OnlyTheServiceLapses:
     'Dieser Schritt lässt sich nicht von Hand oder vorzeitig auslösen. Der Dienst erledigt das selbst, Sie müssen nichts tun.',
+  LotIsEmpty: 'Von diesem Posten ist nichts mehr übrig. Auf seiner Seite steht, was daraus wurde. Wählen Sie einen anderen.',
+  LotIsPacked: 'Dieser Posten liegt in einem Behälter, der nur als Ganzes bewegt wird. Packen Sie ihn zuerst aus.',
+  NotEnoughInLot: 'Laut Buch enthält der Posten weniger. Prüfen Sie die Menge. Wenn das Buch nicht stimmt, berichtigen Sie es zuerst.',
+  NothingWouldStay: 'Das ist der ganze Posten, es gibt also nichts abzuteilen. Geben Sie weniger an, oder verwenden Sie ihn, wie er ist.',
+  LotsDoNotMix: 'Diese Posten lassen sich nicht zusammenlegen. Material, Eigentümer, Verwahrer, Art der Einheit und Nachweismodell müssen gleich sein.',
+  NotHappenedYet: 'Dieser Zeitpunkt liegt in der Zukunft. Geben Sie an, wann es war, oder lassen Sie die Zeit weg.',
+  MayNotAddPlace: 'Sie können für diesen Partner keinen Ort anlegen. Bitten Sie jemanden, der für ihn handelt.',
+  NoSuchPlace: 'Diesen Ort gibt es nicht. Wählen Sie einen aus der Liste, oder legen Sie ihn zuerst an.',
 };

@@ -1,6 +1,15 @@
 // Every refusal in German. A new capability adds a file to this folder and lists it here.
 import { community } from './community.ts';
 import { custody } from './custody.ts';
+import { intake } from './intake.ts';
+import { corrections } from './corrections.ts';
+import { handovers } from './handovers.ts';
+import { tickets } from './tickets.ts';
+import { heaps } from './heaps.ts';
+import { counts } from './counts.ts';
+import { containers } from './containers.ts';
+import { runs } from './runs.ts';
+import { ledger } from './ledger.ts';
 import { defence } from './defence.ts';
 import { governance } from './governance.ts';
 import { http } from './http.ts';
@@ -12,6 +21,15 @@ import { runtime } from './runtime.ts';
 const texts: Readonly<Record<string, string>> = {
   ...community,
   ...custody,
+  ...intake,
+  ...corrections,
+  ...handovers,
+  ...tickets,
+  ...heaps,
+  ...counts,
+  ...containers,
+  ...runs,
+  ...ledger,
   ...defence,
   ...governance,
   ...http,

@@ -49,4 +49,12 @@ export const custody = {
   RequestIsForAnother: 'Este pedido refere-se a outro lote ou vem de outra entidade. Verifique o lote e o destinatário.',
   OnlyTheServiceLapses:
     'Este passo não pode ser dado manualmente nem antes do prazo. O serviço trata disto automaticamente. Não precisa de fazer nada.',
+  LotIsEmpty: 'Já não resta nada deste lote. Veja na página dele o que lhe aconteceu e escolha outro.',
+  LotIsPacked: 'Este lote está num contentor, que só se move inteiro. Retire-o primeiro do contentor.',
+  NotEnoughInLot: 'Segundo o registo, o lote tem menos do que isso. Verifique a quantidade. Se o registo estiver errado, corrija-o primeiro.',
+  NothingWouldStay: 'Isso é o lote inteiro, pelo que não há nada a separar. Indique uma quantidade menor ou use o lote como está.',
+  LotsDoNotMix: 'Estes lotes não podem ser juntos. O material, o proprietário, o detentor, o tipo de unidade e o modelo de custódia têm de ser iguais.',
+  NotHappenedYet: 'Essa hora ainda não chegou. Indique quando aconteceu ou deixe a hora em branco.',
+  MayNotAddPlace: 'Não pode criar um local para esta entidade. Peça a um fiel de armazém, a um administrador ou a quem a represente.',
+  NoSuchPlace: 'Esse local não existe. Escolha um da lista ou crie-o primeiro.',
 };

@@ -1,0 +1,4 @@
+// What worker threads need for packing lots.
+import type { Registered } from '../registered.ts';
+
+export const containersRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };

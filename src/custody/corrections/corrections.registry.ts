@@ -1,0 +1,4 @@
+// What worker threads need for correcting entries.
+import type { Registered } from '../registered.ts';
+
+export const correctionsRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };

@@ -1,0 +1,4 @@
+// What worker threads need for counting stock.
+import type { Registered } from '../registered.ts';
+
+export const countsRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };

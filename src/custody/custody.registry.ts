@@ -1,0 +1,22 @@
+// The capabilities that are built on lots and movements, as worker threads load them.
+import { intakeRegistry } from './intake/intake.registry.ts';
+import { correctionsRegistry } from './corrections/corrections.registry.ts';
+import { handoversRegistry } from './handovers/handovers.registry.ts';
+import { ticketsRegistry } from './tickets/tickets.registry.ts';
+import { heapsRegistry } from './heaps/heaps.registry.ts';
+import { countsRegistry } from './counts/counts.registry.ts';
+import { containersRegistry } from './containers/containers.registry.ts';
+import { runsRegistry } from './runs/runs.registry.ts';
+import { ledgerRegistry } from './ledger/ledger.registry.ts';
+
+export const custodyCapabilities = [
+  intakeRegistry,
+  correctionsRegistry,
+  handoversRegistry,
+  ticketsRegistry,
+  heapsRegistry,
+  countsRegistry,
+  containersRegistry,
+  runsRegistry,
+  ledgerRegistry,
+];

@@ -1,0 +1,41 @@
+// Routes of places.
+import { Controller, Get, Post } from '@nestjs/common';
+import { paging, visiblePage, type Viewer } from '../../community/index.ts';
+import {
+  Acting, answer, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, Paging, Reading, Rejects, rowOf, Viewing, Views,
+} from '../../http/index.ts';
+import { membersAnd } from '../lots/lot.events.ts';
+import { materialCustody } from '../material-custody.view.ts';
+import { RegisterPlace } from './place.commands.ts';
+
+const placeRow = rowOf(materialCustody.tables.place, {
+  key: { format: 'uuid', description: 'The place’s id.' },
+  name: { description: 'What people call the place.' },
+  party: { description: 'Id of the party whose place it is.' },
+});
+
+@Controller('places')
+export class PlaceController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes('Add a place', 'For keepers, stewards and anyone acting for the party whose place it is.')
+  @Rejects('MayNotAddPlace', 'InAnotherName', 'CannotHold')
+  register(@Command(RegisterPlace) command: RegisterPlace, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Places where material is kept', 'Members see them all. Others see their own.')
+  @Answers(placeRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(materialCustody, at);
+    const page = (later?: string) => tables.place.list(paging({ after: cursor, limit }, later));
+    return answer(position, visiblePage(viewer, ({ party }) => membersAnd(party), page));
+  }
+}

@@ -1,0 +1,31 @@
+// Who may add a place, and what that is decided with.
+import { charter, CHARTER_STREAM, holdsRole, memberStream, membership, type Membership } from '../../community/index.ts';
+import { accept, decider, refuse, type Act } from '../../kernel/index.ts';
+import { handles } from '../../runtime/index.ts';
+import { actsFor, canHold, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
+import { custodyRejections } from '../rejections.ts';
+import { RegisterPlace } from './place.commands.ts';
+import { placeFold, placeStream, type Place, type PlaceEvent } from './place.ts';
+import { movementRejections } from './rejections.ts';
+
+const placing = decider<PlaceEvent, Place>()({
+  ...placeFold,
+  decide: {
+    RegisterPlace({ name, party }: RegisterPlace, _, act: Act & { readonly standing: Membership; readonly holder: Holder }) {
+      const { standing, holder } = act;
+      const isOfficer = holdsRole(standing, 'keeper') || holdsRole(standing, 'steward');
+      if (!isOfficer && !actsFor(holder, { act, membership: standing }, 'transfers')) return refuse(movementRejections.MayNotAddPlace());
+      if (!isInNameOf(act, holder)) return refuse(custodyRejections.InAnotherName());
+      if (!canHold(holder)) return refuse(custodyRejections.CannotHold({ party }));
+      return accept({ type: 'PlaceRegistered', data: { place: act.newId(), name: name.trim(), party } });
+    },
+  },
+});
+
+export const placeHandling = handles(placing, [RegisterPlace], {
+  stream: (_, act) => placeStream(act.newId()),
+  context: ({ party }, load, { actor }) => ({
+    standing: load(membership, memberStream(actor)),
+    holder: loadHolder(party, load(charter, CHARTER_STREAM), load),
+  }),
+});

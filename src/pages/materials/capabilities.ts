@@ -1,0 +1,28 @@
+// The pages of custody's capabilities, the most used first.
+import type { CustodyTables, LotRow } from '../../custody/index.ts';
+import type { Visit } from '../visit.ts';
+import type { Link, LotParts } from './custody-pages.ts';
+import type { Waiting } from './waiting.tsx';
+import { intakePages } from './intake/pages.ts';
+import { correctionsPages } from './corrections/pages.ts';
+import { handoversPages } from './handovers/pages.ts';
+import { ticketsPages } from './tickets/pages.ts';
+import { heapsPages } from './heaps/pages.ts';
+import { countsPages } from './counts/pages.ts';
+import { containersPages } from './containers/pages.ts';
+import { runsPages } from './runs/pages.ts';
+import { ledgerPages } from './ledger/pages.ts';
+
+const ALL = [intakePages, correctionsPages, handoversPages, ticketsPages, heapsPages, countsPages, containersPages, runsPages, ledgerPages];
+
+export const custodyRoutes = ALL.flatMap(({ routes }) => routes);
+
+export const custodyLinks = (visit: Visit): Link[] => ALL.flatMap(({ links }) => links?.(visit) ?? []);
+
+export async function custodyWaiting(visit: Visit): Promise<Waiting[]> {
+  if (visit.isPast || visit.viewer.person === undefined) return [];
+  return (await Promise.all(ALL.map(async ({ waiting }) => waiting?.(visit) ?? []))).flat();
+}
+
+export const partsOfLot = (visit: Visit, lot: LotRow, tables: CustodyTables): Promise<LotParts[]> =>
+  Promise.all(ALL.map(async ({ onLot }) => onLot?.(visit, lot, tables) ?? {}));

@@ -1,0 +1,29 @@
+// What a capability of custody adds to the pages: its own, and its part in those that they all share.
+import type { Type } from '@nestjs/common';
+import type { VNode } from 'preact';
+import type { CustodyTables, LotRow } from '../../custody/index.ts';
+import type { Visit } from '../visit.ts';
+import type { Waiting } from './waiting.tsx';
+
+export interface Link {
+  readonly href: string;
+  readonly text: string;
+}
+
+export interface LotParts {
+  /** What the reader can do with the lot, each on a page of its own. Left out when the past is read. */
+  readonly acts?: readonly Link[];
+  /** What the reader has to know first: it stands under the heading. */
+  readonly notice?: VNode | undefined;
+  readonly section?: VNode | undefined;
+}
+
+export interface CustodyPages {
+  readonly routes: readonly Type[];
+  /** Ways in, shown with the stock. */
+  readonly links?: (visit: Visit) => readonly Link[];
+  /** Asked only in the present, for somebody who is signed in. Today shows it, so it must cost little. */
+  readonly waiting?: (visit: Visit) => Promise<readonly Waiting[]>;
+  /** For a lot that the reader may see. */
+  readonly onLot?: (visit: Visit, lot: LotRow, tables: CustodyTables) => LotParts | Promise<LotParts>;
+}

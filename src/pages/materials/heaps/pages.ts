@@ -1,0 +1,4 @@
+// The pages for splitting, merging and writing off lots.
+import type { CustodyPages } from '../custody-pages.ts';
+
+export const heapsPages: CustodyPages = { routes: [] };

@@ -1,0 +1,6 @@
+// Words for packing lots, in German.
+import type { Words } from '../../en/index.ts';
+
+export const containers: Words['custody']['containers'] = {
+  acts: {},
+};

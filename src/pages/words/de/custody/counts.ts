@@ -1,0 +1,6 @@
+// Words for counting stock, in German.
+import type { Words } from '../../en/index.ts';
+
+export const counts: Words['custody']['counts'] = {
+  acts: {},
+};

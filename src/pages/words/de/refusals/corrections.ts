@@ -1,0 +1,2 @@
+// The refusals of src/custody/corrections, in German.
+export const corrections = {};

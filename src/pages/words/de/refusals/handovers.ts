@@ -1,0 +1,2 @@
+// The refusals of src/custody/handovers, in German.
+export const handovers = {};

@@ -1,0 +1,2 @@
+// The refusals of src/custody/heaps, in German.
+export const heaps = {};

@@ -1,0 +1,2 @@
+// The refusals of src/custody/intake, in German.
+export const intake = {};

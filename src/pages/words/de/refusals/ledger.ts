@@ -1,0 +1,2 @@
+// The refusals of src/custody/ledger, in German.
+export const ledger = {};

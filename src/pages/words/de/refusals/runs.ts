@@ -1,0 +1,2 @@
+// The refusals of src/custody/runs, in German.
+export const runs = {};

@@ -1,0 +1,4 @@
+// Words for packing lots.
+export const containers = {
+  acts: {},
+};

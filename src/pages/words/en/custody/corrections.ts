@@ -1,0 +1,4 @@
+// Words for correcting entries.
+export const corrections = {
+  acts: {},
+};

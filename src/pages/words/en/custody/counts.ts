@@ -1,0 +1,4 @@
+// Words for counting stock.
+export const counts = {
+  acts: {},
+};

@@ -1,0 +1,4 @@
+// Words for handing over loads.
+export const handovers = {
+  acts: {},
+};

@@ -1,0 +1,4 @@
+// Words for splitting, merging and writing off lots.
+export const heaps = {
+  acts: {},
+};

@@ -1,0 +1,4 @@
+// Words for taking loads in.
+export const intake = {
+  acts: {},
+};

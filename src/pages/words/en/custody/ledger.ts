@@ -1,0 +1,4 @@
+// Words for tracing and adding up.
+export const ledger = {
+  acts: {},
+};

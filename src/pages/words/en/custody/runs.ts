@@ -1,0 +1,4 @@
+// Words for facilities, runs and yields.
+export const runs = {
+  acts: {},
+};

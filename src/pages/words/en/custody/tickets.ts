@@ -1,0 +1,4 @@
+// Words for taking in files of tickets.
+export const tickets = {
+  acts: {},
+};

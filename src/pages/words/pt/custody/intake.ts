@@ -1,0 +1,6 @@
+// Words for taking loads in, in Portuguese.
+import type { Words } from '../../en/index.ts';
+
+export const intake: Words['custody']['intake'] = {
+  acts: {},
+};

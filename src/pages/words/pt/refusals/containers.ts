@@ -1,0 +1,2 @@
+// The refusals of src/custody/containers, in Portuguese.
+export const containers = {};

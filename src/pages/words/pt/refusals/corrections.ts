@@ -1,0 +1,2 @@
+// The refusals of src/custody/corrections, in Portuguese.
+export const corrections = {};

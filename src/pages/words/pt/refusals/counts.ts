@@ -1,0 +1,2 @@
+// The refusals of src/custody/counts, in Portuguese.
+export const counts = {};

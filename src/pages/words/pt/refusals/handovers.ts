@@ -1,0 +1,2 @@
+// The refusals of src/custody/handovers, in Portuguese.
+export const handovers = {};

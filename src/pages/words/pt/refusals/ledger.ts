@@ -1,0 +1,2 @@
+// The refusals of src/custody/ledger, in Portuguese.
+export const ledger = {};

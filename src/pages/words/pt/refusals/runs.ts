@@ -1,0 +1,2 @@
+// The refusals of src/custody/runs, in Portuguese.
+export const runs = {};

@@ -1,0 +1,2 @@
+// The refusals of src/custody/tickets, in Portuguese.
+export const tickets = {};

@@ -1,0 +1,4 @@
+// The last week of the year: packing lots.
+import type { Script } from '../script.ts';
+
+export function containers(_s: Script): void {}

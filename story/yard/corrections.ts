@@ -1,0 +1,4 @@
+// The last week of the year: correcting entries.
+import type { Script } from '../script.ts';
+
+export function corrections(_s: Script): void {}

@@ -1,0 +1,4 @@
+// The last week of the year: taking loads in.
+import type { Script } from '../script.ts';
+
+export function intake(_s: Script): void {}

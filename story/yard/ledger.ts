@@ -1,0 +1,4 @@
+// The last week of the year: tracing and adding up.
+import type { Script } from '../script.ts';
+
+export function ledger(_s: Script): void {}

@@ -1,0 +1,24 @@
+// The tours of custody.
+import type { Tour } from './tour.ts';
+import { intake } from './intake.ts';
+import { corrections } from './corrections.ts';
+import { handovers } from './handovers.ts';
+import { tickets } from './tickets.ts';
+import { heaps } from './heaps.ts';
+import { counts } from './counts.ts';
+import { containers } from './containers.ts';
+import { runs } from './runs.ts';
+import { ledger } from './ledger.ts';
+
+const places: Tour = {
+  sight: { PlaceRegistered: ['party'] },
+  async walk({ does, reads, rana, meridian }) {
+    await does(rana, 'POST /places', { name: 'Depot', party: meridian });
+    await reads(rana, '/places');
+  },
+};
+
+export const TOURS = { places, intake, corrections, handovers, tickets, heaps, counts, containers, runs, ledger };
+
+/** Types of events whose visibility the tours check. */
+export const TOURED = Object.values(TOURS).flatMap(({ sight }) => Object.keys(sight));

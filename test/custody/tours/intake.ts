@@ -1,0 +1,7 @@
+// A tour of every route and event for taking loads in.
+import type { Tour } from './tour.ts';
+
+export const intake: Tour = {
+  sight: {},
+  async walk() {},
+};
