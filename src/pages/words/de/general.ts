@@ -67,6 +67,7 @@ export const refused: Words['refused'] = {
 };
 
 export const faults: Words['faults'] = {
+  amount: 'Geben Sie eine Zahl ein, etwa 12,5.',
   missing: 'Füllen Sie das aus.',
   isLength: 'Das ist zu kurz oder zu lang.',
   hazardIsMarked: 'Dieser Schlüssel steht für gefährlichen Abfall. Ergänzen Sie das *, oder wählen Sie den Schlüssel der ungefährlichen Art.',

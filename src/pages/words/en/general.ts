@@ -74,6 +74,7 @@ export const refused = {
 
 /** Faults of fields, by their code. */
 export const faults: Readonly<Record<string, string>> = {
+  amount: 'Enter a number, such as 12.5.',
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',
   hazardIsMarked: 'This code stands for hazardous waste. Add the * after it, or choose the code for the non-hazardous kind.',

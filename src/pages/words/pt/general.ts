@@ -61,6 +61,7 @@ export const refused: Words['refused'] = {
 };
 
 export const faults: Words['faults'] = {
+  amount: 'Indique um número, por exemplo 12,5.',
   missing: 'Preencha este campo.',
   isLength: 'O texto é demasiado curto ou demasiado longo.',
   hazardIsMarked: 'Este código é de um resíduo perigoso. Acrescente o * no fim ou escolha o código do resíduo não perigoso.',
