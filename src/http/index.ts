@@ -90,3 +90,4 @@ export { Standing } from './standing.ts';
 export { momentOf } from './moment.ts';
 export { Names, namesOf } from './names.ts';
 export { withTotal } from './totals.ts';
+export { edgeRejections } from './rejections.ts';
