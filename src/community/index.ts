@@ -49,6 +49,7 @@ export * from './people/relinking.schemas.ts';
 export * from './people/relinking.ts';
 export * from './parties/representation.ts';
 export * from './charter/rules.ts';
+export * from './charter/second-person.ts';
 export * from './row-schema.ts';
 export * from './membership/standing.process.ts';
 export * from './membership/standing.queries.ts';

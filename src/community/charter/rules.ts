@@ -60,7 +60,12 @@ export interface Rules extends AftermathRules {
   readonly roleMinimum?: RoleMinimum;
   /** Who can read ballots, and when. Absent: `USUAL_PRIVACY`. */
   readonly privacy?: PrivacyRule;
+  /** A correction or count that changes the books by more kilograms, litres or pieces needs a second person. */
+  readonly largeDifference?: number;
 }
+
+/** About a pallet's load. */
+export const USUAL_LARGE_DIFFERENCE = 500;
 
 export type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
 
@@ -115,7 +120,7 @@ export const changed = (rules: Rules, { decision, contest, timelock, ...change }
 /** Whether two sets of rules say the same, in whatever words: 7 days are 168 hours, 2/4 is 1/2. */
 export const sameRules = (a: Rules, b: Rules): boolean => contentHash(inOneWay(a)) === contentHash(inOneWay(b));
 
-function inOneWay({ decision, lateSwing, corroborations, sponsors, admission = 1, contest, timelock, veto, disputes, roleMinimum = {}, delegation, emergency, canvass = {}, objections = {}, outage = {}, privacy = USUAL_PRIVACY, ...durations }: Rules): object {
+function inOneWay({ decision, lateSwing, corroborations, sponsors, admission = 1, contest, timelock, veto, disputes, roleMinimum = {}, delegation, emergency, canvass = {}, objections = {}, outage = {}, privacy = USUAL_PRIVACY, largeDifference = USUAL_LARGE_DIFFERENCE, ...durations }: Rules): object {
   const lowest = ({ n, d }: Fraction): Fraction => {
     let [a, b] = [n, d];
     while (b !== 0) [a, b] = [b, a % b];
@@ -128,7 +133,7 @@ function inOneWay({ decision, lateSwing, corroborations, sponsors, admission = 1
   const minimum = OFFICES.map((role) => roleMinimum[role] ?? 0);
   const lasting = Object.entries({ ...durations, outage }).toSorted().map(([name, duration]) => [name, msOfDuration(duration)]);
   const delegated = delegation?.allowed ? [delegation.topics.toSorted(), delegation.cap ?? null] : null;
-  return { rules, aftermath, delegated, emergency: emergencyInOneWay(emergency, lowest, ruled), private: { ...privacy, allowed: privacy.allowed.toSorted(), release: msOfDuration(privacy.release) }, minimum, lateSwing: lowest(lateSwing), corroborations, sponsors: sponsorsAsked({ sponsors }), admission, canvass: msOfDuration(canvass), objections: msOfDuration(objections), durations: lasting };
+  return { rules, aftermath, delegated, emergency: emergencyInOneWay(emergency, lowest, ruled), private: { ...privacy, allowed: privacy.allowed.toSorted(), release: msOfDuration(privacy.release) }, minimum, lateSwing: lowest(lateSwing), corroborations, sponsors: sponsorsAsked({ sponsors }), admission, largeDifference, canvass: msOfDuration(canvass), objections: msOfDuration(objections), durations: lasting };
 }
 
 const DAY = 86_400_000;
@@ -141,7 +146,7 @@ export const SHORTEST_OUTAGE = 600_000;
 /** Largest minimum of a role: so many memberships is a removal decided with. */
 const MOST_NEEDED = 100;
 
-type Lasting = keyof Omit<Rules, 'decision' | 'lateSwing' | 'corroborations' | 'sponsors' | 'admission' | 'canvass' | 'objections' | 'outage' | 'roleMinimum' | 'delegation' | 'emergency' | 'privacy' | keyof AftermathRules>;
+type Lasting = keyof Omit<Rules, 'decision' | 'lateSwing' | 'corroborations' | 'sponsors' | 'admission' | 'canvass' | 'objections' | 'outage' | 'roleMinimum' | 'delegation' | 'emergency' | 'privacy' | 'largeDifference' | keyof AftermathRules>;
 
 /** Bounds of the durations in ms: a rule can neither abolish what it regulates nor put it beyond anybody's lifetime. */
 const BOUNDS: Readonly<Record<Lasting, readonly [least: number, most: number]>> = {

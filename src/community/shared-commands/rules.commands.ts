@@ -385,4 +385,11 @@ export class StatedRules {
   @Optional()
   @Nested(() => StatedPrivacy)
   readonly privacy?: StatedPrivacy;
+
+  @Doc('A correction or count that changes the books by more kilograms, litres or pieces than this needs a second person. 500 by default.')
+  @Optional()
+  @IsInt()
+  @Min(0)
+  @Max(1_000_000_000)
+  readonly largeDifference?: number;
 }

@@ -1,0 +1,24 @@
+// When a change to the books of material needs a second person, and who that can be.
+import { compare, inBaseUnit, isNegative, negated, type Quantity } from '../../kernel/index.ts';
+import type { Load } from '../../runtime/index.ts';
+import { holdsRole, membership, memberStream, type Office } from '../membership/membership.ts';
+import { office, officeStream } from '../membership/office.ts';
+import type { Charter } from './charter.ts';
+import { USUAL_LARGE_DIFFERENCE } from './rules.ts';
+
+/** Whether a difference, up or down, is above the charter's threshold. */
+export function isLargeDifference(charter: Charter, difference: Quantity): boolean {
+  const threshold = (charter.status === 'absent' ? undefined : charter.rules.largeDifference) ?? USUAL_LARGE_DIFFERENCE;
+  const size = inBaseUnit(isNegative(difference) ? negated(difference) : difference);
+  return compare(size, { amount: String(threshold), unit: size.unit }) > 0;
+}
+
+/** Who can confirm what `first` did: the other keepers or, if there are none, the other stewards. */
+export function secondsTo(first: string, holdersOf: (role: Office) => readonly string[]): readonly string[] {
+  const others = (role: Office) => holdersOf(role).filter((person) => person !== first);
+  const keepers = others('keeper');
+  return keepers.length > 0 ? keepers : others('steward');
+}
+
+export const loadSeconds = (first: string, load: Load): readonly string[] =>
+  secondsTo(first, (role) => load(office, officeStream(role)).filter((person) => holdsRole(load(membership, memberStream(person)), role)));
