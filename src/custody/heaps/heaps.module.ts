@@ -1,7 +1,9 @@
 // The wiring for splitting, merging and writing off lots.
 import { Module } from '@nestjs/common';
 import { domainRoom } from '../../http/index.ts';
+import { HeapsController } from './heaps.controller.ts';
+import { heapHandlings } from './heaps.handlings.ts';
 import { heapsRegistry } from './heaps.registry.ts';
 
-@Module(domainRoom({ ...heapsRegistry, controllers: [], handlings: [] }))
+@Module(domainRoom({ ...heapsRegistry, controllers: [HeapsController], handlings: heapHandlings }))
 export class HeapsModule {}

@@ -1,0 +1,66 @@
+// Finding and recovering: a lot gains material that was not on the books, or that had been taken from it.
+import type { PartyId } from '../../community/index.ts';
+import { accept, compare, decider, defined, isPositive, negated, subtract, type Act, type Fold, type Quantity } from '../../kernel/index.ts';
+import { denial } from '../enforcement/denial.ts';
+import { canHold, isOutside } from '../lots/holder.ts';
+import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
+import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { measured } from '../movements/movement.ts';
+import { custodyRejections } from '../rejections.ts';
+import { oneAct, workOn, type InHand } from './heap.ts';
+import type { RecordFind, RecoverTaken } from './heaps.commands.ts';
+import { heapRejections } from './rejections.ts';
+
+/** What was taken from a lot and has not come back, by who owned it at the time. */
+type Missing = Readonly<Record<PartyId, Quantity>>;
+
+export const missingFold: Fold<AnyLotEvent, Missing> = {
+  name: 'missing',
+  initial: {},
+  evolve(missing, event) {
+    if (event.type !== 'QuantityBooked' || event.data.cause !== 'taken') return missing;
+    const { owner, change } = event.data;
+    const before = missing[owner];
+    return { ...missing, [owner]: before ? subtract(before, change) : negated(change) };
+  },
+};
+
+interface FindContext extends InHand {
+  readonly intake: Omit<IntakeContext, keyof Act>;
+  readonly missing: Missing;
+}
+
+/** Protocols judge material that turns up as they judge an intake. */
+function assertMayHaveMore(lot: HeldLot, context: FindContext): void {
+  if (!canHold(context.intake.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
+  const denied = deniedIntake(lot, { ...context, ...context.intake });
+  if (denied) throw denial(denied);
+}
+
+export const finding = decider<AnyLotEvent, null>()({
+  ...oneAct,
+  decide: {
+    RecordFind(command: RecordFind, _, context: FindContext) {
+      const movement = workOn(command, context);
+      const lot = movement.lot(command.lot);
+      if (isOutside(context.intake.custodian)) throw custodyRejections.MayNotTakeIn();
+      if (!canHold(context.intake.owner)) throw custodyRejections.CannotHold({ party: lot.owner });
+      assertMayHaveMore(lot, context);
+      movement.book(lot.lot, { cause: 'found', change: measured(command.quantity), reason: command.reason });
+      return accept(...movement.events);
+    },
+
+    /** Booked against `taken`, so that this total is always what is still missing. */
+    RecoverTaken(command: RecoverTaken, _, context: FindContext) {
+      const movement = workOn(command, context);
+      const lot = movement.lot(command.lot);
+      const missing = context.missing[lot.owner];
+      if (!missing || !isPositive(missing)) throw heapRejections.NothingIsMissing();
+      const change = command.quantity ? measured(command.quantity) : missing;
+      if (compare(change, missing) > 0) throw heapRejections.MoreThanWasTaken({ missing });
+      assertMayHaveMore(lot, context);
+      movement.book(lot.lot, { cause: 'taken', change, ...defined({ reason: command.reason }) });
+      return accept(...movement.events);
+    },
+  },
+});

@@ -1,0 +1,71 @@
+// Routes for splitting, merging, moving and writing off lots.
+import { Controller, Post } from '@nestjs/common';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { MergeLots, MoveLot, RecordFind, RecoverTaken, SplitLot, WriteOff } from './heaps.commands.ts';
+
+const IN_HAND = ['NoSuchLot', 'NotTheCustodian', 'InAnotherName', 'AlreadyOffered', 'LotIsPacked', 'HeldInTrust', 'LotIsEmpty', 'NotHappenedYet'];
+const AMOUNT = ['NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree'];
+const MORE = ['CannotHold', 'DeniedByProtocol', 'DeniedByBarrier'];
+
+@Controller('lots')
+export class HeapsController {
+  constructor(private readonly commands: Commands) {}
+
+  @Post(':lot/splits')
+  @ForLinkedPersons()
+  @Describes('Split parts off a lot', 'For its holder. The lot keeps its id. `id` names the first part, and the events name them all.')
+  @Rejects(...IN_HAND, ...AMOUNT, 'NotEnoughInLot', 'NothingWouldStay')
+  split(@Command(SplitLot) command: SplitLot, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':lot/merges')
+  @ForLinkedPersons()
+  @Describes(
+    'Merge other lots into this one',
+    'For their holder. Material, owner and chain-of-custody model must match. Time limits run from the oldest lot.',
+  )
+  @Rejects(...IN_HAND, 'LotsDoNotMix')
+  merge(@Command(MergeLots) command: MergeLots, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':lot/moves')
+  @ForLinkedPersons()
+  @Describes('Move a lot to a place', 'For its holder. Moving it into or out of the community takes a handover instead.')
+  @Rejects(...IN_HAND, 'NoSuchPlace', 'PlaceIsInOtherHands', 'LotIsThereAlready')
+  move(@Command(MoveLot) command: MoveLot, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':lot/write-offs')
+  @ForLinkedPersons()
+  @Describes(
+    'Record material as used up, disposed of, lost or taken',
+    'For its holder. To use or dispose of it you must also act for its owner, unless a facility holds it for the community. '
+      + 'A part that was taken becomes a lot of its own, named by `id`.',
+  )
+  @Rejects(...IN_HAND, ...AMOUNT, 'NotEnoughInLot', 'NotYoursToUse', 'DisposalNeedsCode', 'CodeIsForDisposal', 'LossNeedsReason')
+  writeOff(@Command(WriteOff) command: WriteOff, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':lot/finds')
+  @ForLinkedPersons()
+  @Describes(
+    'Add found material to a lot',
+    'For its holder, if that is the community, a member or a facility. Protocols apply as they do to an intake.',
+  )
+  @Rejects(...IN_HAND, ...AMOUNT, ...MORE, 'MayNotTakeIn')
+  find(@Command(RecordFind) command: RecordFind, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':lot/recoveries')
+  @ForLinkedPersons()
+  @Describes('Record that taken material has come back', 'For the holder it was taken from. Protocols apply as they do to an intake.')
+  @Rejects(...IN_HAND, ...AMOUNT, ...MORE, 'NothingIsMissing', 'MoreThanWasTaken')
+  recover(@Command(RecoverTaken) command: RecoverTaken, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+}

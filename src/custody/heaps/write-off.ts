@@ -1,0 +1,43 @@
+// Writing off: material is used up, disposed of, lost, or taken without right.
+import { accept, compare, decider, defined, negated } from '../../kernel/index.ts';
+import { actsFor } from '../lots/holder.ts';
+import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
+import { measured } from '../movements/movement.ts';
+import { movementRejections } from '../movements/rejections.ts';
+import { oneAct, partId, workOn, type InHand } from './heap.ts';
+import type { WriteOff } from './heaps.commands.ts';
+import { heapRejections as rejections } from './rejections.ts';
+
+/** Holding a lot gives no right to consume it. Facilities are the exception: they exist to process the community's material. */
+function mayConsume(lot: HeldLot, context: InHand): boolean {
+  const [owner, custodian] = [context.holders.get(lot.owner), context.holders.get(lot.custodian)];
+  if (owner?.kind === 'community' && custodian?.kind === 'facility') return true;
+  return owner !== undefined && actsFor(owner, { act: context, membership: context.membership }, 'transfers');
+}
+
+function assertJustified({ cause, operation, reason }: WriteOff, lot: HeldLot, context: InHand): void {
+  const isDeliberate = cause === 'used' || cause === 'disposed';
+  if (isDeliberate && !mayConsume(lot, context)) throw rejections.NotYoursToUse();
+  if (!isDeliberate && reason === undefined) throw rejections.LossNeedsReason();
+  if (cause === 'disposed' && operation === undefined) throw rejections.DisposalNeedsCode();
+  if (cause !== 'disposed' && operation !== undefined) throw rejections.CodeIsForDisposal();
+}
+
+export const writingOff = decider<AnyLotEvent, null>()({
+  ...oneAct,
+  decide: {
+    WriteOff(command: WriteOff, _, context: InHand) {
+      const { cause, operation, reason } = command;
+      const movement = workOn(command, context);
+      const lot = movement.lot(command.lot);
+      if (isEmpty(lot)) throw movementRejections.LotIsEmpty({ lot: lot.lot });
+      assertJustified(command, lot, context);
+      const gone = command.quantity ? measured(command.quantity) : lot.quantity;
+      // A part that was taken becomes a lot of its own, so that it stays its owner's whoever gets the rest.
+      const from = cause === 'taken' && compare(gone, lot.quantity) < 0 ? partId(context) : lot.lot;
+      if (from !== lot.lot) movement.split(lot.lot, from, gone);
+      movement.book(from, { cause, change: negated(gone), ...defined({ operation, reason }) });
+      return accept(...movement.events);
+    },
+  },
+});
