@@ -1,4 +1,6 @@
 // What worker threads need for taking loads in.
 import type { Registered } from '../registered.ts';
+import { intakeEvents } from './intake.events.ts';
+import { yardView } from './yard.view.ts';
 
-export const intakeRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const intakeRegistry: Registered = { events: [intakeEvents], views: [yardView], processes: [], inquiries: [] };

@@ -1,0 +1,35 @@
+// Loads that are more likely a slip than a fact: over 40 tonnes net, or over a hundred times what the material usually brings.
+import { compare, convert, dimensionOf, inBaseUnit, times, type Quantity, type Unit } from '../../kernel/index.ts';
+import { loadsKey, type YardTables } from './yard.view.ts';
+
+const HEAVIEST: Quantity = { amount: '40', unit: 'TNE' };
+const TIMES_THE_USUAL = 100;
+/** Fewer loads than this say nothing about what is usual. */
+const FEWEST_LOADS = 3;
+
+export interface LoadLimit {
+  /** The most that is recorded without a question. */
+  readonly limit: Quantity;
+  /** The usual load, if the limit comes from it. */
+  readonly usual?: Quantity;
+}
+
+/** The median of the latest loads, so that one slip does not make the next one look normal. */
+export function usualLoad({ loads }: Pick<YardTables, 'loads'>, material: string, unit: Unit): Quantity | undefined {
+  const amounts = (loads.get(loadsKey(material, unit))?.amounts ?? []) as readonly string[];
+  if (amounts.length < FEWEST_LOADS) return undefined;
+  const base = inBaseUnit({ amount: '0', unit }).unit;
+  return amounts.map((amount) => convert({ amount, unit: base }, unit)).toSorted(compare)[Math.floor((amounts.length - 1) / 2)];
+}
+
+export function loadLimit(unit: Unit, usual: Quantity | undefined): LoadLimit | undefined {
+  const byHabit = usual && { limit: times(usual, TIMES_THE_USUAL), usual };
+  if (dimensionOf(unit) !== 'mass') return byHabit;
+  return byHabit && compare(byHabit.limit, HEAVIEST) < 0 ? byHabit : { limit: convert(HEAVIEST, unit) };
+}
+
+/** The limit that a load exceeds, if any. */
+export function improbable(net: Quantity, usual: Quantity | undefined): LoadLimit | undefined {
+  const found = loadLimit(net.unit, usual);
+  return found && compare(net, found.limit) > 0 ? found : undefined;
+}

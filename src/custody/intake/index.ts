@@ -1,0 +1,6 @@
+// What pages need for taking loads in.
+export * from './improbable.ts';
+export * from './intake.commands.ts';
+export * from './intake.events.ts';
+export * from './rejections.ts';
+export * from './yard.view.ts';

@@ -1,0 +1,126 @@
+// Commands of the yard.
+import { IsBoolean, IsIn, IsUUID, Matches, ValidateIf } from 'class-validator';
+import { Doc, IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
+import { StatedQuantity } from '../lots/lot.commands.ts';
+import { CUSTODY_MODELS, METHODS, type CustodyModel, type Method } from '../lots/lot.events.ts';
+import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { ENTRY_KINDS, type EntryKind } from './intake.events.ts';
+
+export class TakeInLoad {
+  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  readonly material!: string;
+
+  @Doc('What the scale shows, including any tare. Or the volume, or the number of pieces.')
+  @Nested(() => StatedQuantity)
+  readonly quantity!: StatedQuantity;
+
+  @Doc('The empty weight of the container or vehicle, which is taken off. `GET /tares` lists the known ones.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly tare?: StatedQuantity;
+
+  @Doc('How the quantity was determined. By default mass is weighed, pieces are counted and volume is estimated.')
+  @Optional()
+  @IsIn(METHODS)
+  readonly method?: Method;
+
+  @Doc('The owner’s id: the community, a member or a registered party.')
+  @IsUUID()
+  readonly owner!: string;
+
+  @Doc('Id of the party that holds the load and is responsible for it.')
+  @IsUUID()
+  readonly custodian!: string;
+
+  @Doc('Id of the place where it was unloaded. Required unless it goes into a heap.')
+  @ValidateIf(({ place, into }: TakeInLoad) => place !== undefined || into === undefined)
+  @IsUUID()
+  readonly place?: string;
+
+  @Doc('Where the material came from.')
+  @IsText(1000)
+  readonly provenance!: string;
+
+  @Doc('Id of the lot that it is added to. By default it starts a new heap.')
+  @Optional()
+  @IsUUID()
+  readonly into?: string;
+
+  @Doc('The ISO 22095 chain-of-custody model. By default the heap’s, or `segregated` for a new heap.')
+  @Optional()
+  @IsIn(CUSTODY_MODELS)
+  readonly model?: CustodyModel;
+
+  @Doc('Number of the weighbridge ticket or count sheet.')
+  @Optional()
+  @IsText(200)
+  readonly ticket?: string;
+
+  @Doc('When it arrived, if that was earlier.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
+
+  @Doc('Records the amount even if it is improbable.')
+  @Optional()
+  @IsBoolean()
+  readonly confirmed?: boolean;
+}
+
+export class RecordTare {
+  @Doc('What the container or vehicle is called, or its number plate.')
+  @IsText(100)
+  readonly name!: string;
+
+  @Doc('Its empty weight.')
+  @Nested(() => StatedQuantity)
+  readonly mass!: StatedQuantity;
+}
+
+export class RemoveTare {
+  @Doc('The tare’s id.')
+  @IsUUID()
+  readonly tare!: string;
+}
+
+export class OpenMatter {
+  @Doc('The kind of entry that was refused.')
+  @IsIn(ENTRY_KINDS)
+  readonly kind!: EntryKind;
+
+  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  readonly material!: string;
+
+  @Doc('How much material moved.')
+  @Nested(() => StatedQuantity)
+  readonly quantity!: StatedQuantity;
+
+  @Doc('Id of the lot that the entry named.')
+  @Optional()
+  @IsUUID()
+  readonly lot?: string;
+
+  @Doc('Id of the party that the material went to or came from.')
+  @Optional()
+  @IsUUID()
+  readonly party?: string;
+
+  @Doc('Name of the refusal, such as `DeniedByProtocol`.')
+  @Matches(/^[A-Z][A-Za-z]{0,63}$/, { message: 'refusal must be the name of a refusal' })
+  readonly refusal!: string;
+
+  @Doc('When the material moved, if that was earlier.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
+}
+
+export class ResolveMatter {
+  @Doc('The open matter’s id.')
+  @IsUUID()
+  readonly matter!: string;
+
+  @Doc('What was done about it.')
+  @IsText(1000)
+  readonly resolution!: string;
+}

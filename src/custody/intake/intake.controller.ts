@@ -1,0 +1,117 @@
+// Routes of the yard: loads, tares and open matters.
+import { Controller, Get, Post } from '@nestjs/common';
+import { IsIn } from 'class-validator';
+import { paging } from '../../community/index.ts';
+import {
+  Acting, answer, Answers, Command, Commands, Describes, ForLinkedPersons, ForRoles, Listing, Paging, Reading, Rejects, rowOf, Views,
+} from '../../http/index.ts';
+import { UNITS } from '../../kernel/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
+import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
+import { ENTRY_KINDS } from './intake.events.ts';
+import { yardView } from './yard.view.ts';
+
+const STATES = ['open', 'resolved'] as const;
+
+class MatterListing extends Paging {
+  @Doc('Which matters to list. By default the open ones.')
+  @Optional()
+  @IsIn(STATES)
+  readonly state?: (typeof STATES)[number];
+}
+
+const unit = { enum: UNITS, description: 'UN/CEFACT code of the unit.' };
+
+const tareRow = rowOf(yardView.tables.tare, {
+  key: { format: 'uuid', description: 'The tare’s id.' },
+  name: 'What the container or vehicle is called.',
+  amount: 'Its empty weight.',
+  unit,
+});
+
+const matterRow = rowOf(yardView.tables.matter, {
+  key: { format: 'uuid', description: 'The matter’s id.' },
+  kind: { enum: ENTRY_KINDS, description: 'The kind of entry that was refused.' },
+  amount: 'How much material moved.',
+  unit,
+  lot: 'Id of the lot that the entry named.',
+  party: 'Id of the party that the material went to or came from.',
+  refusal: 'Name of the refusal.',
+  occurredAt: 'When the material moved.',
+  openedBy: 'Id of the person who made the entry.',
+  state: { enum: STATES, description: 'Whether somebody has resolved it.' },
+  resolution: 'What was done about it.',
+  resolvedBy: 'Id of the person who resolved it.',
+});
+
+@Controller()
+export class IntakeController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Post('intakes')
+  @ForLinkedPersons()
+  @Describes(
+    'Take in a load',
+    'For keepers, and for anyone acting for the member or facility that holds it. The answer’s `id` is the load’s lot. '
+      + 'Over 40 t net, or over a hundred times the median of the material’s last 15 loads, it needs `confirmed`.',
+  )
+  @Rejects('ImprobableLoad', 'TareNeedsMass', 'TareTooHeavy', 'NothingThere', 'PiecesAreWhole', 'MethodDoesNotFit', 'NotHappenedYet')
+  @Rejects('MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'NoSuchPlace', 'DeniedByProtocol', 'DeniedByBarrier')
+  @Rejects('NoSuchLot', 'LotIsEmpty', 'LotsDoNotMix', 'AlreadyOffered', 'LotIsPacked', 'HeldInTrust')
+  takeIn(@Command(TakeInLoad) command: TakeInLoad, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tares')
+  @ForRoles('keeper', 'steward')
+  @Describes('Record the empty weight of a container or vehicle', 'It replaces an earlier one of the same name.')
+  @Rejects('TareNeedsMass', 'NothingThere', 'PiecesAreWhole')
+  recordTare(@Command(RecordTare) command: RecordTare, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tares/:tare/removal')
+  @ForRoles('keeper', 'steward')
+  @Describes('Take a container or vehicle off the list of tares', 'Loads that were weighed with it do not change.')
+  @Rejects('NoSuchTare')
+  removeTare(@Command(RemoveTare) command: RemoveTare, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('tares')
+  @ForRoles('member')
+  @Describes('Empty weights of containers and vehicles')
+  @Answers(tareRow, 'page')
+  async tares(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
+    const { position, tables } = await this.views.read(yardView, at);
+    return answer(position, tables.tare.list(paging({ after: cursor, limit })));
+  }
+
+  @Post('open-matters')
+  @ForRoles('member')
+  @Describes('Record that material moved although its entry was refused', 'It changes no quantity.')
+  @Rejects('NotInTheCatalogue', 'NotHappenedYet')
+  openMatter(@Command(OpenMatter) command: OpenMatter, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('open-matters/:matter/resolution')
+  @ForRoles('keeper', 'steward')
+  @Describes('Resolve an open matter', 'Put the books right first, then say here what was done.')
+  @Rejects('NoSuchMatter', 'MatterResolvedAlready')
+  resolveMatter(@Command(ResolveMatter) command: ResolveMatter, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('open-matters')
+  @ForRoles('member')
+  @Describes('Refused entries whose material moved anyway', 'Oldest first.')
+  @Answers(matterRow, 'page')
+  async matters(@Reading() at: Reading, @Listing(MatterListing) { cursor, limit, state = 'open' }: MatterListing) {
+    const { position, tables } = await this.views.read(yardView, at);
+    return answer(position, tables.matter.list({ where: { state }, ...paging({ after: cursor, limit }) }));
+  }
+}

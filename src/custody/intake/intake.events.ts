@@ -1,0 +1,48 @@
+// What the yard records besides lots: how a load was weighed, what vehicles weigh empty, and where the books and the yard disagree.
+import type { PartyId } from '../../community/index.ts';
+import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import { membersAnd, type LotId } from '../lots/lot.events.ts';
+
+export type LoadTakenIn = Event<'LoadTakenIn', {
+  readonly lot: LotId;
+  readonly owner: PartyId;
+  readonly custodian: PartyId;
+  readonly into?: LotId;
+  /** What the scale showed, if a tare was taken off. */
+  readonly gross?: Quantity;
+  readonly tare?: Quantity;
+  /** The keeper vouched for the amount, however improbable. */
+  readonly confirmed?: true;
+}>;
+
+export type TareEvent =
+  | Event<'TareRecorded', { readonly tare: string; readonly name: string; readonly mass: Quantity }>
+  | Event<'TareRemoved', { readonly tare: string }>;
+
+export const ENTRY_KINDS = ['intake', 'offer', 'acceptance'] as const;
+export type EntryKind = (typeof ENTRY_KINDS)[number];
+
+type MatterOpened = Event<'MatterOpened', {
+  readonly matter: string;
+  readonly kind: EntryKind;
+  readonly material: string;
+  readonly quantity: Quantity;
+  readonly lot?: LotId;
+  readonly party?: PartyId;
+  readonly refusal: string;
+  readonly occurredAt?: Instant;
+}>;
+
+export type MatterEvent = MatterOpened | Event<'MatterResolved', { readonly matter: string; readonly resolution: string }>;
+
+export type IntakeEvent = LoadTakenIn | TareEvent | MatterEvent;
+
+const members = () => membersAnd();
+
+export const intakeEvents = describeEvents<IntakeEvent>({
+  LoadTakenIn: { wire: 'custody.load-taken-in.v1', visibility: ({ owner, custodian }) => membersAnd(owner, custodian) },
+  TareRecorded: { wire: 'custody.tare-recorded.v1', visibility: members },
+  TareRemoved: { wire: 'custody.tare-removed.v1', visibility: members },
+  MatterOpened: { wire: 'custody.matter-opened.v1', visibility: members },
+  MatterResolved: { wire: 'custody.matter-resolved.v1', visibility: members },
+});

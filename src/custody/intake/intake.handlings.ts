@@ -1,0 +1,35 @@
+// The streams that the yard's commands read and write.
+import { material, materialStream } from '../../community/index.ts';
+import { handles, type Handling } from '../../runtime/index.ts';
+import { loadIntake } from '../lots/intake.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { lotFold } from '../lots/lot.ts';
+import { placeFold, placeStream } from '../movements/place.ts';
+import { usualLoad } from './improbable.ts';
+import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
+import { loadsStream, takingIn } from './load.ts';
+import { matters, matterStream } from './matter.ts';
+import { tares, TARES_STREAM } from './tares.ts';
+import { yardView } from './yard.view.ts';
+
+export const intakeHandlings: readonly Handling[] = [
+  handles(takingIn, [TakeInLoad], {
+    // Loads for the same heap queue on one stream instead of racing for it.
+    stream: ({ into }, act) => loadsStream(into ?? act.newId()),
+    async context(command, load, act) {
+      const { into, place, quantity: { unit } } = command;
+      const usual = await load.closedSet(yardView, load.positionAt(act.now), (tables) => usualLoad(tables, command.material, unit));
+      return {
+        ...loadIntake(command, load, act),
+        usual,
+        lots: (into === undefined ? [act.newId()] : [act.newId(), into]).map((lot) => load(lotFold, lotStream(lot))),
+        place: place === undefined ? placeFold.initial : load(placeFold, placeStream(place)),
+      };
+    },
+  }),
+  handles(tares, [RecordTare, RemoveTare], { stream: () => TARES_STREAM }),
+  handles(matters, [OpenMatter, ResolveMatter], {
+    stream: (command, act) => matterStream('matter' in command ? command.matter : act.newId()),
+    context: (command, load) => ({ material: 'material' in command ? load(material, materialStream(command.material)) : material.initial }),
+  }),
+];

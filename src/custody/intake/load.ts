@@ -1,0 +1,59 @@
+// Taking in a load. It always becomes a lot of its own first, so that it can be traced and corrected after it has gone into a heap.
+import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '../../kernel/index.ts';
+import { registration, type IntakeContext } from '../lots/intake.ts';
+import type { AnyLotEvent, Lot } from '../lots/lot.ts';
+import { assertFree } from '../movements/in-hand.ts';
+import { measured, Movement, occurred } from '../movements/movement.ts';
+import { at, type Place } from '../movements/place.ts';
+import { improbable } from './improbable.ts';
+import type { TakeInLoad } from './intake.commands.ts';
+import type { LoadTakenIn } from './intake.events.ts';
+import { intakeRejections as rejections } from './rejections.ts';
+
+export const loadsStream = (heap: string): string => `loads-${heap}`;
+
+interface LoadContext extends IntakeContext {
+  /** The new lot, and the heap if there is one. */
+  readonly lots: readonly Lot[];
+  readonly place: Place;
+  readonly usual: Quantity | undefined;
+}
+
+const USUAL_METHOD = { mass: 'weighed', count: 'counted', volume: 'estimated' } as const;
+
+function weigh(command: TakeInLoad): { readonly net: Quantity; readonly gross?: Quantity; readonly tare?: Quantity } {
+  const gross = measured(command.quantity);
+  if (!command.tare || !isPositive(command.tare)) return { net: gross };
+  if ([gross, command.tare].some(({ unit }) => dimensionOf(unit) !== 'mass')) throw rejections.TareNeedsMass();
+  const tare = measured(command.tare);
+  const net = subtract(gross, tare);
+  if (!isPositive(net)) throw rejections.TareTooHeavy({ tare });
+  return { net, gross, tare };
+}
+
+export const takingIn = decider<LoadTakenIn | AnyLotEvent, null>()({
+  name: 'load',
+  initial: null,
+  evolve: () => null,
+  decide: {
+    TakeInLoad(command: TakeInLoad, _, context: LoadContext) {
+      const { material, owner, custodian, provenance, into, ticket, occurredAt, confirmed } = command;
+      const { net, ...weighing } = weigh(command);
+      const lot = context.newId();
+      const movement = new Movement(context, context.lots, occurredAt);
+      const heap = into === undefined ? undefined : movement.lot(into);
+      const { location, place } = heap && command.place === undefined ? heap : at(context.place);
+      const { method = USUAL_METHOD[dimensionOf(net.unit)], model = heap?.model ?? 'segregated' } = command;
+      const load = { lot, material, quantity: net, method, model, provenance, location, ...defined({ place, ticket }) };
+      movement.add(registration({ ...load, ...occurred(occurredAt, context.now) }, context));
+      if (heap) {
+        movement.merge(lot, heap.lot);
+        assertFree(heap);
+      }
+      const exceeded = improbable(net, context.usual);
+      if (exceeded && !confirmed) return refuse(rejections.ImprobableLoad({ net, ...exceeded }));
+      const data = { lot, owner, custodian, ...weighing, ...defined({ into }), ...(confirmed ? { confirmed } : {}) };
+      return accept<LoadTakenIn | AnyLotEvent>({ type: 'LoadTakenIn', data }, ...movement.events);
+    },
+  },
+});

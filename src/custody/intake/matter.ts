@@ -1,0 +1,33 @@
+// An open matter: material has moved, but its entry was refused. It changes no quantity, and stays until somebody says what was done.
+import { communityRejections } from '../../community/index.ts';
+import { accept, decider, defined, quantity, refuse, type Act } from '../../kernel/index.ts';
+import type { Material } from '../lots/material.ts';
+import { occurred } from '../movements/movement.ts';
+import type { OpenMatter, ResolveMatter } from './intake.commands.ts';
+import type { MatterEvent } from './intake.events.ts';
+import { intakeRejections as rejections } from './rejections.ts';
+
+export const matterStream = (matter: string): string => `open-matter-${matter}`;
+
+type Matter = 'absent' | 'open' | 'resolved';
+
+export const matters = decider<MatterEvent, Matter>()({
+  name: 'open-matter',
+  initial: 'absent',
+  evolve: (_, { type }) => (type === 'MatterOpened' ? 'open' : 'resolved'),
+  decide: {
+    /** The lot and the party are recorded as stated: a wrong one may be the very reason for the refusal. */
+    OpenMatter(command: OpenMatter, _, act: Act & { readonly material: Material }) {
+      const { kind, material, quantity: { amount, unit }, lot, party, refusal, occurredAt } = command;
+      if (act.material.status === 'absent') return refuse(communityRejections.NotInTheCatalogue({ materials: [material] }));
+      const entry = { kind, material, quantity: quantity(amount, unit), ...defined({ lot, party }), ...occurred(occurredAt, act.now) };
+      return accept({ type: 'MatterOpened', data: { matter: act.newId(), ...entry, refusal } });
+    },
+
+    ResolveMatter({ matter, resolution }: ResolveMatter, state: Matter) {
+      if (state === 'absent') return refuse(rejections.NoSuchMatter());
+      if (state === 'resolved') return refuse(rejections.MatterResolvedAlready());
+      return accept({ type: 'MatterResolved', data: { matter, resolution } });
+    },
+  },
+});

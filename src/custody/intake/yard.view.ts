@@ -1,0 +1,77 @@
+// The yard: the latest loads of each material, what each keeper chose last, tares and open matters.
+import { inBaseUnit, instantOf, type Unit } from '../../kernel/index.ts';
+import { temporal, view, type ReaderOf } from '../../runtime/index.ts';
+import type { LotEvent } from '../lots/lot.events.ts';
+import type { IntakeEvent } from './intake.events.ts';
+
+const tables = {
+  /** By `loadsKey`: the latest amounts, in the base unit. */
+  loads: temporal({ amounts: 'json' }),
+  /** By person, the latest first. */
+  habit: temporal({ place: 'text?', sources: 'json', heaps: 'json' }),
+  tare: temporal({ name: 'text', amount: 'text', unit: 'text' }),
+  matter: temporal(
+    {
+      kind: 'text',
+      material: 'text',
+      amount: 'text',
+      unit: 'text',
+      lot: 'text?',
+      party: 'text?',
+      refusal: 'text',
+      occurredAt: 'instant',
+      openedBy: 'text',
+      state: 'text',
+      resolution: 'text?',
+      resolvedBy: 'text?',
+    },
+    [['state']],
+  ),
+} as const;
+
+export type YardTables = ReaderOf<typeof tables>;
+export type MatterRow = NonNullable<ReturnType<YardTables['matter']['get']>>;
+
+export const loadsKey = (material: string, unit: Unit): string => `${material} ${inBaseUnit({ amount: '0', unit }).unit}`;
+
+const REMEMBERED = 15;
+
+const withLatest = (latest: string, earlier: unknown): string[] => [...new Set([latest, ...(earlier as string[])])].slice(0, REMEMBERED);
+
+export const yardView = view<LotEvent | IntakeEvent>()({
+  name: 'yard',
+  version: 1,
+  tables,
+  project: {
+    LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor }, { loads, habit }) {
+      if (cause !== undefined) return;
+      const [key, { amount }] = [loadsKey(material, quantity.unit), inBaseUnit(quantity)];
+      const earlier = loads.current(key)?.amounts as string[] | undefined;
+      if (earlier) loads.change(key, { amounts: [amount, ...earlier].slice(0, REMEMBERED) });
+      else loads.open(key, { amounts: [amount] });
+      const before = habit.current(actor);
+      if (before) habit.change(actor, { place: place ?? before.place, sources: withLatest(provenance, before.sources) });
+      else habit.open(actor, { place, sources: [provenance], heaps: [] });
+    },
+
+    LoadTakenIn({ data: { into }, actor }, { habit }) {
+      if (into === undefined) return;
+      const before = habit.current(actor);
+      if (before) habit.change(actor, { heaps: withLatest(into, before.heaps) });
+      else habit.open(actor, { place: null, sources: [], heaps: [into] });
+    },
+
+    TareRecorded: ({ data: { tare, name, mass } }, rows) => rows.tare.open(tare, { name, ...mass }),
+    TareRemoved: ({ data: { tare } }, rows) => rows.tare.close(tare),
+
+    MatterOpened({ data, actor, time }, rows) {
+      const { matter, kind, material, quantity, lot = null, party = null, refusal, occurredAt = instantOf(time) } = data;
+      const entry = { kind, material, ...quantity, lot, party, refusal, occurredAt };
+      rows.matter.open(matter, { ...entry, openedBy: actor, state: 'open', resolution: null, resolvedBy: null });
+    },
+
+    MatterResolved({ data: { matter, resolution }, actor }, rows) {
+      rows.matter.change(matter, { state: 'resolved', resolution, resolvedBy: actor });
+    },
+  },
+});
