@@ -31,6 +31,7 @@ export * from './limits/yield.process.ts';
 export * from './limits/yield.ts';
 export * from './lots/trust.process.ts';
 export * from './lots/trust.ts';
+export type { CorrectionEvent } from './corrections/correction.events.ts';
 export * from './columns.schemas.ts';
 export * from './lots/lot.ts';
 export * from './movements/movement.events.ts';

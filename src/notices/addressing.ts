@@ -91,13 +91,8 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
       const community = communityShown(tables.community);
       return community && { persons, facts: { title: community.name, path: MY_PAGE, ...(facts['until'] === undefined ? {} : { at: facts['until'] }) } };
     }
-    case 'sunset': {
-      const protocol = tables.governance.protocol.get(subject);
-      if (!protocol?.until || protocol.until <= now) return undefined;
-      // Clauses bind parties, too.
-      const represents = (person: string): boolean => (protocol.clauses as readonly unknown[]).length > 0 && tables.community.representative.list({ where: { person }, limit: 100 }).rows.some(({ until }) => until > now);
-      return { facts: { title: protocol.title, at: protocol.until, path: `/protocols/${subject}` }, concerns: (person) => isMember(tables, person) || represents(person) };
-    }
+    case 'sunset':
+      return onSunset(subject, tables, now);
     case 'delegate-gone': {
       const [community, without] = [communityShown(tables.community), leftWithout(tables.delegations, subject, Number(facts['endedAt']))];
       return community && without.size > 0 ? { facts: { title: community.name, path: '/delegations' }, concerns: (person) => without.has(person) && isMember(tables, person) } : undefined;
@@ -111,10 +106,20 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
     }
     case 'offer-lapses':
       return onOffer(subject, tables, now);
+    case 'correction':
+      return onCorrection(owed, tables, now);
     case 'token':
     case 'confirmation':
       return { persons, facts: { title: communityShown(tables.community)?.name ?? '', path: MY_PAGE, at: since } };
   }
+}
+
+function onSunset(subject: string, tables: NoticeTables, now: Instant): Addressed | undefined {
+  const protocol = tables.governance.protocol.get(subject);
+  if (!protocol?.until || protocol.until <= now) return undefined;
+  // Clauses bind parties, too.
+  const represents = (person: string): boolean => (protocol.clauses as readonly unknown[]).length > 0 && tables.community.representative.list({ where: { person }, limit: 100 }).rows.some(({ until }) => until > now);
+  return { facts: { title: protocol.title, at: protocol.until, path: `/protocols/${subject}` }, concerns: (person) => isMember(tables, person) || represents(person) };
 }
 
 type ProposalRow = NonNullable<ReturnType<GovernanceTables['proposal']['get']>>;
@@ -160,16 +165,23 @@ function onProposal(
   return { persons, facts: { title: row.title, path: `/proposals/${row.key}${path}`, ...(when === null ? {} : { at: when }) } };
 }
 
-/** Who may take it over: the member itself, who represents the party, or the community's keepers. */
+/** Who handles a party's material: the community's keepers, a party's representatives, or the member. */
+function actingFor(party: string, community: CommunityTables, now: Instant): readonly string[] {
+  if (communityShown(community)?.community === party) return [...community.role.scan({ role: 'keeper' })].map(({ person }) => person);
+  if (!community.party.get(party)) return [party];
+  return [...community.representative.scan({ party })]
+    .filter(({ scope, until }) => (scope as readonly string[]).includes('transfers') && until > now)
+    .map(({ person }) => person);
+}
+
 function onOffer(transfer: string, { custody, community }: NoticeTables, now: Instant): Addressed | undefined {
   const row = custody.transfer.get(transfer);
   if (row?.state !== 'offered' || !row.expiresAt || row.expiresAt <= now) return undefined;
-  const { to } = row;
-  const persons =
-    communityShown(community)?.community === to
-      ? community.role.list({ where: { role: 'keeper' }, limit: 500 }).rows.map(({ person }) => person)
-      : community.party.get(to)
-        ? community.representative.list({ where: { party: to }, limit: 500 }).rows.filter(({ scope, until }) => (scope as readonly string[]).includes('transfers') && until > now).map(({ person }) => person)
-        : [to];
-  return { persons, facts: { title: row.material, at: row.expiresAt, path: `/transfers/${transfer}` } };
+  return { persons: actingFor(row.to, community, now), facts: { title: row.material, at: row.expiresAt, path: `/transfers/${transfer}` } };
+}
+
+function onCorrection({ subject, facts = {} }: NoticeOwed, { custody, community }: NoticeTables, now: Instant): Addressed {
+  const { material = '', parties = '' } = facts;
+  const persons = [...new Set(parties.split(',').flatMap((party) => actingFor(party, community, now)))];
+  return { persons, facts: { title: custody.material.get(material)?.name ?? material, path: `/corrections/${subject}` } };
 }

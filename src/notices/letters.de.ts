@@ -34,6 +34,10 @@ export const GERMAN: Phrases = {
     'term-ends': ({ title, at }) => [`Ihre Amtszeit endet bald: ${office(title)}`, `Ihre Amtszeit als ${office(title)} endet am ${at}, wenn keine Abstimmung sie verlängert.`],
     sunset: ({ title, at }) => [`Ein Protokoll endet bald: ${title}`, `„${title}“ gilt nur noch bis ${at}, wenn keine Abstimmung es erneuert.`],
     'delegate-gone': ({ title }) => [`Niemand stimmt mehr für Sie ab: ${title}`, `Die Person, der Sie Ihre Stimme übertragen hatten, gehört ${title} nicht mehr an, und die Übertragung ist beendet. In Abstimmungen, die von jetzt an beginnen, stimmt sie nicht mehr für Sie ab: Übertragen Sie Ihre Stimme neu, oder stimmen Sie selbst ab.`],
+    correction: ({ title }) => [
+      `Eine Menge wurde korrigiert: ${title}`,
+      `Ein Eintrag zu einem Posten ${title} wurde korrigiert. Das betrifft Sie oder einen von Ihnen vertretenen Partner.`,
+    ],
     'offer-lapses': ({ title, at }) => [`Ein Angebot an Sie verfällt bald: ${title}`, `Ein Posten ${title} wurde Ihnen oder einem von Ihnen vertretenen Partner angeboten. Das Angebot verfällt am ${at}.`],
     session: ({ title, at }) => [`Sitzung: ${title}`, `Der Rat tagt am ${at}: „${title}“.`],
     'session-off': ({ title, at }) => [`Abgesagt: ${title}`, `Die Sitzung „${title}“ am ${at} ist abgesagt.`],

@@ -96,6 +96,10 @@ export const PORTUGUESE: Phrases = {
       `A sua delegação de voto terminou: ${title}`,
       `A pessoa em quem delegou o voto já não é membro de ${title}. Nas próximas votações, vote diretamente ou delegue noutra pessoa.`,
     ],
+    correction: ({ title }) => [
+      `Uma quantidade foi corrigida: ${title}`,
+      `Foi corrigido um registo de um lote de ${title} que lhe diz respeito, ou a uma entidade que representa.`,
+    ],
     'offer-lapses': ({ title, at }) => [
       `Uma oferta está prestes a caducar: ${title}`,
       `Há uma oferta de um lote de ${title} para si ou para uma entidade que representa. É válida até ${at}.`,

@@ -55,6 +55,10 @@ const ENGLISH: Phrases = {
     'term-ends': ({ title, at }) => [`Your term ends soon: ${title}`, `Your term as ${title} ends on ${at}, unless a vote renews it.`],
     sunset: ({ title, at }) => [`A protocol ends soon: ${title}`, `“${title}” expires on ${at}, unless a vote renews it.`],
     'delegate-gone': ({ title }) => [`Your delegate has left: ${title}`, `Your delegate is no longer a member of ${title}, so your delegation has ended. For future votes, choose a new delegate or vote yourself.`],
+    correction: ({ title }) => [
+      `An amount was corrected: ${title}`,
+      `The books were corrected for a lot of ${title} that you, or a party you represent, have held or own.`,
+    ],
     'offer-lapses': ({ title, at }) => [`An offer to you lapses soon: ${title}`, `A lot of ${title} was offered to you, or to a party you represent. The offer lapses on ${at}.`],
     session: ({ title, at }) => [`Session: ${title}`, `The council meets on ${at}: “${title}”.`],
     'session-off': ({ title, at }) => [`Called off: ${title}`, `The session “${title}” on ${at} has been called off.`],

@@ -1,7 +1,7 @@
 // What people are owed to be told, and when. It is settled by having been told, or by becoming pointless: a vote that is over is not announced. What reaches
 // nobody leaves nothing in the log, unless something's validity hangs on it.
 import type { CharterEvent, ContactEvent, MembershipEvent, PartyEvent, PersonEvent } from '../community/index.ts';
-import type { LotEvent } from '../custody/index.ts';
+import type { CorrectionEvent, LotEvent } from '../custody/index.ts';
 import type { DisputeEvent, MarkEvent, ObjectionEvent, ProposalEvent, SessionEvent, UndertakingsEvent } from '../governance/index.ts';
 import { instantOf, msOf, type Instant } from '../kernel/index.ts';
 import { process, type Owed } from '../runtime/index.ts';
@@ -50,10 +50,10 @@ const confirmation = ({ data: { person } }: { readonly data: { readonly person: 
 const relinked = ({ data: { person } }: { readonly data: { readonly person: string } }): string => noticeKey('relinking', person);
 
 export const telling = process<
-  CharterEvent | ContactEvent | DisputeEvent | LotEvent | MarkEvent | MembershipEvent | NoticeEvent | ObjectionEvent | PartyEvent | PersonEvent | ProposalEvent | SessionEvent | UndertakingsEvent
+  CharterEvent | ContactEvent | CorrectionEvent | DisputeEvent | LotEvent | MarkEvent | MembershipEvent | NoticeEvent | ObjectionEvent | PartyEvent | PersonEvent | ProposalEvent | SessionEvent | UndertakingsEvent
 >()({
   name: 'telling',
-  version: 4,
+  version: 5,
   opens: {
     ContactEntered: (event) => owed(event, 'confirmation', event.data.person, { persons: [event.data.person], facts: { contact: event.data.contact } }),
     TokenMinted: (event) => (event.data.told ? owed(event, 'token', event.data.tokenId, { persons: [event.data.person] }) : undefined),
@@ -108,6 +108,10 @@ export const telling = process<
       return next === undefined && delegations.some(({ to }) => to === person) ? owed(event, 'delegate-gone', person, { facts: { endedAt: String(endedAt) } }) : undefined;
     },
     CustodyOffered: (event) => (event.data.expiresAt === undefined ? undefined : owed(event, 'offer-lapses', event.data.transfer, {}, before(event, event.data.expiresAt, 1))),
+    CorrectionMade(event) {
+      const { correction, material, told } = event.data;
+      return told.length === 0 ? undefined : owed(event, 'correction', correction, { facts: { material, parties: told.join() } });
+    },
     SessionConvened(event) {
       const { session, kind, title, beginsAt: at, endsAt: until } = event.data;
       return owed(event, kind === 'emergency' ? 'emergency' : 'session', session, { facts: { title, at, until } });

@@ -15,6 +15,7 @@ export const contactStream = (person: PersonId): string => `contact-${person}`;
 export const BINDING_NOTICES = ['hearing', 'arbiter', 'suspension', 'judge', 'relinking', 'striking', 'trustee', 'emergency', 'on-paper', 'objection'] as const;
 export const OPTIONAL_NOTICES = [
   'vote-opens', 'vote-closes', 'result', 'inadmissible', 'freeze', 'veto', 'rebase', 'ruling', 'refusal', 'appointment', 'term-ends', 'sunset', 'delegate-gone', 'offer-lapses', 'token', 'session', 'session-off',
+  'correction',
 ] as const;
 export type OptionalNotice = (typeof OPTIONAL_NOTICES)[number];
 

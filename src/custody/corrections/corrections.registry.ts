@@ -1,4 +1,9 @@
 // What worker threads need for correcting entries.
 import type { Registered } from '../registered.ts';
+import { correctionEvents } from './correction.events.ts';
+import { correctionsView } from './corrections.view.ts';
+import { revisingYields } from './shares.ts';
 
-export const correctionsRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const correctionsRegistry: Registered = {
+  events: [correctionEvents], views: [correctionsView], processes: [revisingYields], inquiries: [],
+};

@@ -1,6 +1,8 @@
 // What happens on a party's account, and how it stands: what it has taken of what it may take so much of, and what is overdue from it.
 import { attemptsCounted, clauseKey, type Closure, type PartyId, type Taking } from '../../community/index.ts';
-import { defineRejections, describeEvents, msOf, msOfDuration, type Event, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import {
+  add, defineRejections, describeEvents, isNegative, msOf, msOfDuration, type Event, type Fold, type Instant, type Quantity, type Recorded,
+} from '../../kernel/index.ts';
 import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 
 export const accountStream = (of: PartyId): string => `account-${of}`;
@@ -17,6 +19,8 @@ export type AccountEvent =
   | Event<'TakingReserved', Drawing & { readonly material: string; readonly mass: Quantity; readonly until: Instant; readonly owned?: true }>
   /** `at`: when the party took it over. Absent: it did not, and nothing is taken. */
   | Event<'TakingSettled', Drawing & { readonly at?: Instant }>
+  /** The lot's amount was wrong when it was taken over. */
+  | Event<'TakingCorrected', Drawing & { readonly change: Quantity }>
   /** Clauses by which the party has had the lot for too long; none: not any more. */
   | Event<'OverdueNoted', { readonly party: PartyId; readonly lot: LotId; readonly clauses: readonly ClauseInForce[] }>
   /** The party was refused what it may not have. `counted`: how the clauses in force count that; what none of them can count any more is forgotten. */
@@ -27,6 +31,7 @@ const concerned = ({ party: of }: { readonly party: PartyId }) => ['community' a
 export const accountEvents = describeEvents<AccountEvent>({
   TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: concerned },
   TakingSettled: { wire: 'custody.taking-settled.v1', visibility: concerned },
+  TakingCorrected: { wire: 'custody.taking-corrected.v1', visibility: concerned, touches: ({ party }) => [accountStream(party)] },
   AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: concerned },
   OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: concerned },
 });
@@ -99,7 +104,18 @@ function overdueAfter({ clauses, parts }: Overdue, { lot, clauses: now }: Extrac
   };
 }
 
+/** No correction makes a taking count for less than nothing. */
+export function correctedMass(mass: Quantity, change: Quantity): Quantity {
+  const corrected = add(mass, change);
+  return isNegative(corrected) ? { ...mass, amount: '0' } : corrected;
+}
+
 function evolve(state: Account, event: Recorded<AccountEvent>): Account {
+  if (event.type === 'TakingCorrected') {
+    const { transfer, change } = event.data;
+    const takings = state.takings.map((one) => (one.transfer === transfer ? { ...one, mass: correctedMass(one.mass, change) } : one));
+    return { ...state, takings };
+  }
   if (event.type === 'AttemptNoted') {
     const { at, counted } = event.data;
     const attempts = [...state.attempts, at].toSorted();

@@ -3,7 +3,7 @@
 import { clauseKey } from '../../community/index.ts';
 import { instantOf, type Instant } from '../../kernel/index.ts';
 import { facts, temporal, view, type RowsOf } from '../../runtime/index.ts';
-import type { AccountEvent } from './account.events.ts';
+import { correctedMass, type AccountEvent } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
 import { yields, type YieldEvent, type Yields } from './yield.ts';
 
@@ -59,7 +59,7 @@ function owe(rows: Rows, { party, protocol, clause }: Duty, due: Instant | undef
 
 export const accounts = view<AccountEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 1,
+  version: 2,
   tables,
   project: {
     TakingReserved: ({ data: { transfer, party, lot, material, mass, owned = false } }, rows) => rows.taking.open(`${party} ${transfer}`, { party, lot, material, amount: mass.amount, owned, at: null }),
@@ -67,6 +67,11 @@ export const accounts = view<AccountEvent | ReportEvent | YieldEvent>()({
       const key = `${party} ${transfer}`;
       if (at === undefined) rows.taking.close(key);
       else rows.taking.change(key, { at });
+    },
+    TakingCorrected({ data: { party, transfer, change } }, rows) {
+      const key = `${party} ${transfer}`;
+      const before = rows.taking.current(key);
+      if (before) rows.taking.change(key, { amount: correctedMass({ amount: before.amount, unit: 'KGM' }, change).amount });
     },
     YieldEntered(event, rows) {
       const key = clauseKey(event.data.protocol, event.data.clause);

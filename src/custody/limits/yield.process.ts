@@ -4,18 +4,19 @@ import { owes, process } from '../../runtime/index.ts';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';
-import { dayOf, type YieldEvent } from './yield.ts';
+import { dayOf, type YieldEvent, type YieldsRevised } from './yield.ts';
 
 const entered = (data: EnterYield) => ({ key: `${data.protocol} ${data.clause} ${data.source}`, data });
 
-export const enteringYields = process<LotEvent | GrandfatheringEvent | YieldEvent>()({
+export const enteringYields = process<LotEvent | GrandfatheringEvent | YieldEvent | YieldsRevised>()({
   name: 'entering-yields',
-  version: 1,
+  version: 2,
   opens: {
     LotRegistered: ({ data: { lot, quantity, sharedOut = [] }, time }) => {
       const mass = massOf(quantity);
       return mass ? sharedOut.map((clause) => entered({ ...clause, mass, day: dayOf(instantOf(time)), source: lot })) : [];
     },
+    YieldsRevised: ({ data }) => data.yields.map(entered),
     Grandfathered: ({ data: { protocol, stock = [] }, position }) => stock.map((one) => entered({ protocol, ...one, source: `stock ${position}` })),
   },
   discharges: { YieldEntered: ({ data: { protocol, clause, source } }) => `${protocol} ${clause} ${source}` },

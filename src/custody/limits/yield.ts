@@ -24,7 +24,13 @@ export type YieldEvent = Event<
   }
 >;
 
-export const yieldEvents = describeEvents<YieldEvent>({ YieldEntered: { wire: 'custody.yield-entered.v1', visibility: 'community' } });
+/** What a correction, booked at this position, adds to the registers or takes off them. */
+export type YieldsRevised = Event<'YieldsRevised', { readonly booking: number; readonly yields: readonly YieldEvent['data'][] }>;
+
+export const yieldEvents = describeEvents<YieldEvent | YieldsRevised>({
+  YieldEntered: { wire: 'custody.yield-entered.v1', visibility: 'community' },
+  YieldsRevised: { wire: 'custody.yields-revised.v1', visibility: 'community' },
+});
 
 export interface Yields {
   readonly since: number;

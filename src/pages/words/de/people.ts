@@ -277,11 +277,12 @@ export const joining: Words['joining'] = {
       ['Abstimmungen', ['vote-opens', 'vote-closes', 'result', 'sunset', 'delegate-gone']],
       ['Sitzungen', ['session', 'session-off']],
       ['Ihre eigenen Anträge', ['freeze', 'inadmissible', 'veto', 'rebase', 'ruling']],
-      ['Sie selbst', ['appointment', 'term-ends', 'offer-lapses', 'refusal', 'token']],
+      ['Sie selbst', ['appointment', 'term-ends', 'offer-lapses', 'correction', 'refusal', 'token']],
     ],
     of: {
       'vote-opens': 'Eine Abstimmung beginnt', 'vote-closes': 'Eine Abstimmung endet bald, und Sie haben nicht abgestimmt', result: 'Wie eine Abstimmung ausging', sunset: 'Ein Protokoll endet bald', 'delegate-gone': 'Niemand stimmt mehr für Sie ab',
       session: 'Der Rat tagt', 'session-off': 'Eine Sitzung fällt aus', freeze: 'Der Text steht fest', inadmissible: 'Die Verwaltung hält ihn für unzulässig', veto: 'Wächter stoppen ihn', rebase: 'Er braucht einen neuen Text',
+      correction: 'Eine Menge Ihres Materials wird korrigiert',
       ruling: 'Ein Streit darüber ist beendet', appointment: 'Sie bekommen ein Amt', 'term-ends': 'Ihre Amtszeit endet bald', 'offer-lapses': 'Ein Angebot an Sie verfällt bald', refusal: 'Ihre Bewerbung ist abgelehnt', token: 'Jemand hat ein Token in Ihrem Namen erstellt',
     },
     save: 'Speichern',

@@ -285,11 +285,12 @@ export const joining = {
       ['Votes', ['vote-opens', 'vote-closes', 'result', 'sunset', 'delegate-gone']],
       ['Sessions', ['session', 'session-off']],
       ['Your own proposals', ['freeze', 'inadmissible', 'veto', 'rebase', 'ruling']],
-      ['Yourself', ['appointment', 'term-ends', 'offer-lapses', 'refusal', 'token']],
+      ['Yourself', ['appointment', 'term-ends', 'offer-lapses', 'correction', 'refusal', 'token']],
     ] as readonly (readonly [string, readonly OptionalNotice[]])[],
     of: {
       'vote-opens': 'A vote opens', 'vote-closes': 'A vote closes soon, and you have not voted', result: 'How a vote went', sunset: 'A protocol ends soon', 'delegate-gone': 'Nobody votes for you any more',
       session: 'The council meets', 'session-off': 'A session is called off', freeze: 'Its text is fixed', inadmissible: 'A steward finds it inadmissible', veto: 'Guardians stop it', rebase: 'It needs a new text',
+      correction: 'An amount of your material is corrected',
       ruling: 'A dispute about it is settled', appointment: 'You get a role', 'term-ends': 'Your term ends soon', 'offer-lapses': 'An offer to you lapses soon', refusal: 'Your application is refused', token: 'Somebody made a token in your name',
     } as Readonly<Record<OptionalNotice, string>>,
     save: 'Save',

@@ -1,0 +1,79 @@
+// What follows when an entry changes by some amount: bookings, quotas, and the acts that would then be impossible.
+import { add, defined, isNegative, massOf, negated, subtract, type Instant, type Quantity } from '../../kernel/index.ts';
+import type { AccountEvent } from '../limits/account.events.ts';
+import type { LotId } from '../lots/lot.events.ts';
+import type { HeldLot } from '../lots/lot.ts';
+import type { Booking, Cause } from '../movements/movement.events.ts';
+import { correctedChanges, type Entry, type Step, type Trail } from './history.ts';
+
+export const sizeOf = (change: Quantity): Quantity => (isNegative(change) ? negated(change) : change);
+
+/** A count or a weighing on arrival found a difference: from then on, the lot's amount no longer depends on earlier entries. */
+export const isMeasurement = (step: Step): step is Entry =>
+  step.kind === 'booked' && (step.partOf?.kind === 'count' || step.partOf?.kind === 'transfer');
+
+const lossIn = (difference: Quantity): Quantity => (isNegative(difference) ? difference : { ...difference, amount: '0' });
+
+/** If the lot was measured since, it keeps its amount, and the correction changes what was lost or found then. */
+export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
+  const correcting = ({ lot, position }: Entry) => ({ corrects: position, ...(lot === trail.end ? {} : { load: lot }) });
+  const own = { ...correcting(trail.entry), cause: trail.entry.cause, change };
+  const measurement = trail.since.find(isMeasurement);
+  if (!measurement) return [own];
+  const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
+  const lost = subtract(lossIn(subtract(difference, change)), lossIn(difference));
+  const offsets = [{ cause: 'lost', change: lost }, { cause: 'found', change: negated(add(change, lost)) }] as const;
+  const others = offsets.filter((one) => one.change.amount !== '0').map((one) => ({ ...correcting(measurement), ...one }));
+  // Additions go first, so that the lot is never below zero.
+  return isNegative(change) ? [...others, own] : [own, ...others];
+}
+
+/** Handovers that passed the wrong amount on, once for each account that they counted against. */
+export function takingsOn({ since }: Trail) {
+  const measuredAt = since.find(isMeasurement)?.position ?? Infinity;
+  return since
+    .filter((step) => step.kind === 'handed-over')
+    .filter(({ position }) => position < measuredAt)
+    .flatMap(({ lot, transfer, accounts }) => accounts.map((party) => ({ party, lot, transfer })));
+}
+
+export function correctedTakings(trail: Trail, change: Quantity): AccountEvent[] {
+  const mass = massOf(change);
+  return mass ? takingsOn(trail).map((taking) => ({ type: 'TakingCorrected', data: { ...taking, change: mass } })) : [];
+}
+
+/** Acts that took material out of the lot since the entry, and have not been struck out. */
+export function outflows(trail: Trail): Step[] {
+  const changes = correctedChanges(trail);
+  return trail.since.flatMap((step) => {
+    const change = changes.get(step.position);
+    return change && isNegative(change) ? [{ ...step, change }] : [];
+  });
+}
+
+/** undefined if the correction can be made. */
+export function stepsInTheWay(trail: Trail, lot: HeldLot, change: Quantity): readonly Step[] | undefined {
+  const latest = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
+  if (lot.offer) return latest('offered');
+  if (lot.container !== undefined) return latest('packed');
+  return !trail.since.some(isMeasurement) && isNegative(add(lot.quantity, change)) ? outflows(trail) : undefined;
+}
+
+/** An act, as a refusal names it. */
+export interface ActInTheWay {
+  readonly act: Exclude<Step['kind'], Entry['kind']> | Cause;
+  readonly position: number;
+  readonly at: Instant;
+  readonly by: string;
+  /** Where it can be undone: for a split, the part. */
+  readonly lot: LotId;
+  readonly quantity?: Quantity;
+  readonly partOf?: Booking['partOf'];
+}
+
+export function actOf(step: Step): ActInTheWay {
+  const { position, at, by, lot } = step;
+  const signed = { position, at, by, lot };
+  if ('cause' in step) return { ...signed, act: step.cause, quantity: sizeOf(step.change), ...defined({ partOf: step.partOf }) };
+  return { ...signed, act: step.kind, ...(step.kind === 'split' ? { lot: step.part, quantity: sizeOf(step.change) } : {}) };
+}

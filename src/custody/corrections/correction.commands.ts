@@ -1,0 +1,37 @@
+// Commands on corrections.
+import { IsInt, IsUUID, Min } from 'class-validator';
+import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { StatedQuantity } from '../lots/lot.commands.ts';
+
+export class CorrectEntry {
+  @IsUUID()
+  readonly lot!: string;
+
+  @Doc('The log position of the entry. By default, the lot’s intake.')
+  @Optional()
+  @IsInt()
+  @Min(1)
+  readonly entry?: number;
+
+  @Doc('What the entry should have said. Leave it out to strike the entry out.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly quantity?: StatedQuantity;
+
+  @Doc('What was wrong. Required for striking out.')
+  @Optional()
+  @IsText(500)
+  readonly reason?: string;
+}
+
+class OnCorrection {
+  @Doc('The correction’s id.')
+  @IsUUID()
+  readonly correction!: string;
+}
+
+export class ConfirmCorrection extends OnCorrection {}
+
+export class DropCorrection extends OnCorrection {}
+
+export class AcknowledgeCorrection extends OnCorrection {}

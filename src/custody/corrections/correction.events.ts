@@ -1,0 +1,69 @@
+// Corrections on record. The quantities themselves change by the bookings that follow `CorrectionMade` in the same append.
+import type { PartyId } from '../../community/index.ts';
+import { describeEvents, type Event, type Fold, type Quantity } from '../../kernel/index.ts';
+import type { AccountEvent } from '../limits/account.events.ts';
+import { membersAnd, type LotId } from '../lots/lot.events.ts';
+import type { AnyLotEvent } from '../lots/lot.ts';
+import type { Cause } from '../movements/movement.events.ts';
+
+export const correctionStream = (correction: string): string => `correction-${correction}`;
+
+/** Why one person cannot make a correction alone. */
+export const GROUNDS_FOR_A_SECOND = ['large', 'relied-on', 'not-the-author'] as const;
+export type GroundForASecond = (typeof GROUNDS_FOR_A_SECOND)[number];
+
+export interface CorrectionTerms {
+  readonly correction: string;
+  readonly lot: LotId;
+  /** Position of the entry. */
+  readonly entry: number;
+  readonly cause: Cause;
+  readonly material: string;
+  /** When the entry was made. */
+  readonly custodian: PartyId;
+  readonly was: Quantity;
+  /** Zero strikes the entry out. */
+  readonly quantity: Quantity;
+  readonly reason?: string;
+  readonly proposedBy: string;
+}
+
+export type CorrectionEvent =
+  | Event<'CorrectionProposed', CorrectionTerms & { readonly because: GroundForASecond }>
+  /** `bookedOn`: the lot that has the material now. `told`: the other parties whose books it changes. */
+  | Event<'CorrectionMade', CorrectionTerms & { readonly bookedOn: LotId; readonly told: readonly PartyId[] }>
+  | Event<'CorrectionDropped', Pick<CorrectionTerms, 'correction' | 'custodian'>>
+  | Event<'CorrectionAcknowledged', { readonly correction: string; readonly party: PartyId }>;
+
+export const correctionEvents = describeEvents<CorrectionEvent>({
+  CorrectionProposed: { wire: 'custody.correction-proposed.v1', visibility: ({ custodian }) => membersAnd(custodian) },
+  CorrectionMade: { wire: 'custody.correction-made.v1', visibility: ({ custodian, told }) => membersAnd(custodian, ...told) },
+  CorrectionDropped: { wire: 'custody.correction-dropped.v1', visibility: ({ custodian }) => membersAnd(custodian) },
+  CorrectionAcknowledged: { wire: 'custody.correction-acknowledged.v1', visibility: ({ party }) => membersAnd(party) },
+});
+
+export type Correction =
+  | { readonly status: 'absent' | 'dropped' }
+  | { readonly status: 'waiting'; readonly terms: CorrectionTerms }
+  | { readonly status: 'made'; readonly unreadBy: readonly PartyId[] };
+
+export const correctionFold: Fold<CorrectionEvent | AnyLotEvent | AccountEvent, Correction> = {
+  name: 'correction',
+  initial: { status: 'absent' },
+  evolve(state, { type, data }) {
+    switch (type) {
+      case 'CorrectionProposed': {
+        const { because: _, ...terms } = data;
+        return { status: 'waiting', terms };
+      }
+      case 'CorrectionMade':
+        return { status: 'made', unreadBy: data.told };
+      case 'CorrectionDropped':
+        return { status: 'dropped' };
+      case 'CorrectionAcknowledged':
+        return state.status === 'made' ? { ...state, unreadBy: state.unreadBy.filter((party) => party !== data.party) } : state;
+      default:
+        return state;
+    }
+  },
+};

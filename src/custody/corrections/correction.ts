@@ -1,0 +1,151 @@
+// Correcting an entry. Its author does so alone while it is a small matter and nothing rests on it. Otherwise a second person confirms.
+import { holdsRole, isLargeDifference, isMember, type PartyId } from '../../community/index.ts';
+import {
+  accept, compare, decider, defined, isNegative, isPositive, quantity as plain, refuse, subtract, type Act, type Quantity,
+} from '../../kernel/index.ts';
+import { denial, deniedByLimits, type Denied } from '../enforcement/denial.ts';
+import type { AccountEvent } from '../limits/account.events.ts';
+import { actsFor, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
+import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
+import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { assertFree } from '../movements/in-hand.ts';
+import { Movement } from '../movements/movement.ts';
+import { custodyRejections } from '../rejections.ts';
+import { actOf, bookingsFor, correctedTakings, isMeasurement, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
+import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
+import { correctionFold, type Correction, type CorrectionEvent, type CorrectionTerms, type GroundForASecond } from './correction.events.ts';
+import { correctedChanges, type Step, type Trail } from './history.ts';
+import { correctionRejections as rejections } from './rejections.ts';
+
+/** `membership` is the proposer's. `lot`, `owner` and `custodian` are where the material is now. */
+export interface CorrectionContext extends IntakeContext {
+  readonly trail: Trail;
+  readonly lot: HeldLot;
+  /** Who held the lot when the entry was made. */
+  readonly heldBy: Holder;
+  /** Who can confirm. */
+  readonly seconds: readonly string[];
+}
+
+type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
+
+/** A refusal names the latest acts only. */
+const MOST_NAMED = 20;
+
+const amountOf = (trail: Trail): Quantity => sizeOf(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
+const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
+
+function groundForASecond({ was, quantity }: CorrectionTerms, { trail, charter, actor }: CorrectionContext): GroundForASecond | undefined {
+  const { entry, since } = trail;
+  // Measured from the first amount too, so that many small corrections cannot add up to a large one.
+  if ([was, sizeOf(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from)))) return 'large';
+  if (outflows(trail).length > 0 || since.some(changesHands) || since.some(isMeasurement)) return 'relied-on';
+  const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
+  return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';
+}
+
+/** A holder who took the lot under a quota may have more within that quota. For anybody else, more is like an intake. */
+function deniedMore(quantity: Quantity, context: CorrectionContext): Denied | undefined {
+  const { lot, trail, charter, now, custodian: holder, owner, reckoning: { takings } } = context;
+  const isUnderQuota = takingsOn(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
+  if (!isUnderQuota) return deniedIntake(lot, context);
+  const gets = owner.id === holder.id ? 'ownership-and-custody' : 'custody';
+  const asked = { act: 'acceptance', material: lot.material, madeOf: lot.madeOf, quantity, holder, gets, takings } as const;
+  return deniedByLimits(charter, now, isOutside(holder) ? { ...asked, leaves: {} } : asked);
+}
+
+function assertPossible(change: Quantity, context: CorrectionContext): void {
+  const { trail, lot, membership, heldBy } = context;
+  const steps = stepsInTheWay(trail, lot, change);
+  if (steps) {
+    const visible = steps.filter(({ custodian }) => isMember(membership) || custodian === heldBy.id);
+    throw rejections.CorrectionBlocked({ acts: visible.slice(-MOST_NAMED).map(actOf) });
+  }
+  assertFree(lot);
+  const denied = isPositive(change) && !trail.since.some(isMeasurement) ? deniedMore(change, context) : undefined;
+  if (denied) throw denial(denied);
+}
+
+/** Later holders, and an owner or holder whose books somebody else corrects. */
+function partiesToTell({ proposedBy }: CorrectionTerms, context: CorrectionContext): PartyId[] {
+  const { trail, owner, custodian, membership } = context;
+  const proposer = { act: { ...context, actor: proposedBy }, membership };
+  const others = [owner, custodian].filter((party) => party.kind !== 'community' && !actsFor(party, proposer, 'transfers'));
+  return [...new Set([...trail.since.filter(changesHands).map((step) => step.custodian), ...others.map(({ id }) => id)])];
+}
+
+function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[] {
+  const { trail, lot } = context;
+  const { correction: id, was, quantity, reason } = terms;
+  const change = isNegative(trail.entry.change) ? subtract(was, quantity) : subtract(quantity, was);
+  assertPossible(change, context);
+  const movement = new Movement(context, [lot]);
+  for (const booking of bookingsFor(trail, change)) {
+    movement.book(lot.lot, { ...booking, ...defined({ reason }), partOf: { kind: 'correction', id } });
+  }
+  const made = { ...terms, bookedOn: lot.lot, told: partiesToTell(terms, context) };
+  return [{ type: 'CorrectionMade', data: made }, ...movement.events, ...correctedTakings(trail, change)];
+}
+
+function termsOf({ lot, quantity: stated, reason }: CorrectEntry, { trail, newId, actor }: CorrectionContext): CorrectionTerms {
+  const { position: entry, cause, material, custodian, partOf, corrects } = trail.entry;
+  if (cause === 'made' || partOf || corrects !== undefined) throw rejections.NoEntryToCorrect();
+  const was = amountOf(trail);
+  const quantity = stated ? plain(stated.amount, stated.unit) : { ...was, amount: '0' };
+  if (compare(quantity, was) === 0) throw rejections.EntrySaysSoAlready();
+  if (!isPositive(quantity) && reason === undefined) throw rejections.StrikingOutNeedsReason();
+  return { correction: newId(), lot, entry, cause, material, custodian, was, quantity, ...defined({ reason }), proposedBy: actor };
+}
+
+/** @throws Rejection NoSuchCorrection, CorrectionSettled */
+export function waitingTerms(state: Correction): CorrectionTerms {
+  if (state.status === 'waiting') return state.terms;
+  throw state.status === 'absent' ? rejections.NoSuchCorrection() : rejections.CorrectionSettled();
+}
+
+export const correcting = decider<Events, Correction>()({
+  ...correctionFold,
+  decide: {
+    CorrectEntry(command: CorrectEntry, _, context: CorrectionContext) {
+      const { membership, heldBy, seconds } = context;
+      const may = holdsRole(membership, 'keeper') || actsFor(heldBy, { act: context, membership }, 'transfers');
+      if (!may) return refuse(rejections.MayNotCorrect());
+      if (!isInNameOf(context, heldBy)) return refuse(custodyRejections.InAnotherName());
+      const terms = termsOf(command, context);
+      // Worked out even if it has to wait: nobody is asked to confirm what cannot be done.
+      const events = carriedOut(terms, context);
+      const because = groundForASecond(terms, context);
+      const isOnlyOfficer = seconds.length === 0 && holdsRole(membership, 'steward');
+      if (because === undefined || isOnlyOfficer) return accept(...events);
+      return accept<Events>({ type: 'CorrectionProposed', data: { ...terms, because } });
+    },
+
+    ConfirmCorrection(_: ConfirmCorrection, state, context: CorrectionContext) {
+      const terms = waitingTerms(state);
+      if (!context.seconds.includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
+      if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
+      if (compare(amountOf(context.trail), terms.was) !== 0) return refuse(rejections.CorrectionOvertaken());
+      return accept(...carriedOut(terms, context));
+    },
+
+    DropCorrection(_: DropCorrection, state, context: CorrectionContext) {
+      const { correction, custodian, proposedBy } = waitingTerms(state);
+      if (![proposedBy, ...context.seconds].includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
+      if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
+      return accept<Events>({ type: 'CorrectionDropped', data: { correction, custodian } });
+    },
+  },
+});
+
+export const acknowledging = decider<CorrectionEvent, Correction>()({
+  ...correctionFold,
+  decide: {
+    /** `parties`: those that the actor acts for. */
+    AcknowledgeCorrection({ correction }: AcknowledgeCorrection, state, { parties }: Act & { readonly parties: readonly PartyId[] }) {
+      if (state.status === 'absent') return refuse(rejections.NoSuchCorrection());
+      const unread = state.status === 'made' ? state.unreadBy.filter((party) => parties.includes(party)) : [];
+      if (unread.length === 0) return refuse(rejections.NoCorrectionToAcknowledge());
+      return accept(...unread.map((party): CorrectionEvent => ({ type: 'CorrectionAcknowledged', data: { correction, party } })));
+    },
+  },
+});

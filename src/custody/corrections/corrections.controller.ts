@@ -1,0 +1,100 @@
+// Routes of corrections.
+import { Controller, Get, Post } from '@nestjs/common';
+import { IsIn, IsUUID } from 'class-validator';
+import type { Viewer } from '../../community/index.ts';
+import {
+  Acting, answer, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, notFound, Paging, PathId, Reading, Rejects, Viewing, Views,
+} from '../../http/index.ts';
+import { defined } from '../../kernel/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
+import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
+import { CORRECTION_STATES, correctionById, correctionsWhere, entriesOn, type CorrectionState } from './corrections.queries.ts';
+import { correctionRow, entryRow } from './corrections.schemas.ts';
+import { correctionsView } from './corrections.view.ts';
+
+class CorrectionListing extends Paging {
+  @Doc('Only corrections with this status.')
+  @Optional()
+  @IsIn(CORRECTION_STATES)
+  readonly state?: CorrectionState;
+
+  @Doc('Only corrections of entries on the lot with this id.')
+  @Optional()
+  @IsUUID()
+  readonly lot?: string;
+}
+
+const IMPOSSIBLE = ['CorrectionBlocked', 'HeldInTrust', 'DeniedByProtocol', 'DeniedByBarrier'];
+const NOT_YOURS_TO_ANSWER = ['NoSuchCorrection', 'CorrectionSettled', 'MayNotSecondCorrection', 'InAnotherName'];
+
+@Controller()
+export class CorrectionsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Post('lots/:lot/corrections')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct or strike out an intake, a write-off or a find',
+    'For keepers, and anyone acting for the party that held the lot then. It takes effect at once if you made the entry, nothing rests on it '
+      + 'and the change is within the charter’s `largeDifference`. Otherwise it waits for a second keeper: see the correction’s `state`.',
+  )
+  @Rejects('NoSuchLot', 'NoEntryToCorrect', 'MayNotCorrect', 'InAnotherName', 'EntrySaysSoAlready', 'StrikingOutNeedsReason')
+  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', ...IMPOSSIBLE)
+  correct(@Command(CorrectEntry) command: CorrectEntry, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('corrections/:correction/confirmation')
+  @ForLinkedPersons()
+  @Describes('Confirm a correction', 'For a keeper other than its proposer or, if there is none, a steward.')
+  @Rejects(...NOT_YOURS_TO_ANSWER, 'CorrectionOvertaken', ...IMPOSSIBLE)
+  confirm(@Command(ConfirmCorrection) command: ConfirmCorrection, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('corrections/:correction/refusal')
+  @ForLinkedPersons()
+  @Describes('Decline or withdraw a correction', 'For anyone who could confirm it, and for its proposer.')
+  @Rejects(...NOT_YOURS_TO_ANSWER)
+  drop(@Command(DropCorrection) command: DropCorrection, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('corrections/:correction/acknowledgement')
+  @ForLinkedPersons()
+  @Describes('Mark a correction as read', 'For the parties that were notified of it.')
+  @Rejects('NoSuchCorrection', 'NoCorrectionToAcknowledge')
+  acknowledge(@Command(AcknowledgeCorrection) command: AcknowledgeCorrection, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('lots/:lot/entries')
+  @ForLinkedPersons()
+  @Describes('A lot’s entries that can be corrected', 'Its intake, write-offs and finds, and the loads that went into it. Newest first.')
+  @Answers(entryRow, 'page')
+  async entries(@PathId('lot') lot: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(correctionsView, at);
+    return answer(position, entriesOn(tables, viewer, lot, { after: cursor, limit }));
+  }
+
+  @Get('corrections')
+  @ForLinkedPersons()
+  @Describes('Corrections', 'Newest first. Members see them all. Others see those that concern them.')
+  @Answers(correctionRow, 'page')
+  async list(@Reading() at: Reading, @Listing(CorrectionListing) { cursor, limit, state, lot }: CorrectionListing, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(correctionsView, at);
+    return answer(position, correctionsWhere(tables, viewer, defined({ state, lot }), { after: cursor, limit }));
+  }
+
+  @Get('corrections/:correction')
+  @ForLinkedPersons()
+  @Describes('One correction')
+  @Answers(correctionRow)
+  async one(@PathId('correction', 'The correction’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(correctionsView, at);
+    return answer(position, correctionById(tables, viewer, id) ?? notFound('correction', id));
+  }
+}

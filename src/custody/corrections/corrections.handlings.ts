@@ -1,0 +1,44 @@
+// What corrections are decided with.
+import { charter, CHARTER_STREAM, loadSeconds, viewerOf } from '../../community/index.ts';
+import type { Act } from '../../kernel/index.ts';
+import { handles, type Handling, type Load } from '../../runtime/index.ts';
+import { accountFold, accountStream } from '../limits/account.events.ts';
+import { loadHolder } from '../lots/holder.ts';
+import { loadIntake } from '../lots/intake.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { lotFold } from '../lots/lot.ts';
+import { custodyRejections } from '../rejections.ts';
+import { takingsOn } from './consequences.ts';
+import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
+import { correctionStream } from './correction.events.ts';
+import { acknowledging, correcting, waitingTerms, type CorrectionContext } from './correction.ts';
+import { loadTrail } from './history.ts';
+import { correctionRejections } from './rejections.ts';
+import { ReviseYields, revising } from './shares.ts';
+
+function loadCorrection(of: CorrectEntry & { readonly proposedBy?: string }, load: Load, act: Act): Omit<CorrectionContext, keyof Act> {
+  const { proposedBy = act.actor } = of;
+  const trail = loadTrail(of.lot, of.entry, load);
+  const lot = load(lotFold, lotStream(trail?.end ?? of.lot));
+  if (lot.status === 'absent') throw custodyRejections.NoSuchLot();
+  if (!trail) throw correctionRejections.NoEntryToCorrect();
+  // The append touches these accounts, so it has to be guarded on them.
+  for (const { party } of takingsOn(trail)) load(accountFold, accountStream(party));
+  const intake = loadIntake(lot, load, { ...act, actor: proposedBy });
+  return { ...intake, trail, lot, heldBy: loadHolder(trail.entry.custodian, intake.charter, load), seconds: loadSeconds(proposedBy, load) };
+}
+
+export const correctionHandlings: readonly Handling[] = [
+  handles(correcting, [CorrectEntry, ConfirmCorrection, DropCorrection], {
+    stream: (command, act) => correctionStream('correction' in command ? command.correction : act.newId()),
+    context: (command, load, act, state) => loadCorrection('correction' in command ? waitingTerms(state) : command, load, act),
+  }),
+  handles(acknowledging, [AcknowledgeCorrection], {
+    stream: ({ correction }) => correctionStream(correction),
+    context: (_, load, { actor, now }) => ({ parties: [actor, ...viewerOf(actor, load, now).parties] }),
+  }),
+  handles(revising, [ReviseYields], {
+    stream: ({ booking }) => `revision-${booking}`,
+    context: ({ lot, entry }, load) => ({ charter: load(charter, CHARTER_STREAM), trail: loadTrail(lot, entry, load) }),
+  }),
+];

@@ -1,0 +1,42 @@
+// Entries and corrections as the API describes them.
+import { rowOf } from '../../http/index.ts';
+import { UNITS } from '../../kernel/index.ts';
+import { CAUSES } from '../movements/movement.events.ts';
+import { GROUNDS_FOR_A_SECOND } from './correction.events.ts';
+import { CORRECTION_STATES } from './corrections.queries.ts';
+import { correctionsView } from './corrections.view.ts';
+
+const quantity = { type: 'object', properties: { amount: { type: 'string' }, unit: { enum: UNITS } }, required: ['amount', 'unit'] };
+
+const about = {
+  lot: 'Id of the lot that the entry was made on.',
+  entry: 'The log position of the entry.',
+  cause: { enum: CAUSES, description: 'What the entry records.' },
+  custodian: 'Id of the party that held the lot when the entry was made.',
+};
+
+export const entryRow = rowOf(correctionsView.tables.entry, {
+  ...about,
+  key: 'A unique key for this row.',
+  listedOn: 'Id of the heap that the load went into, or else of the entry’s own lot.',
+  amount: 'The amount after all corrections. Zero if the entry is struck out.',
+  unit: { enum: UNITS },
+  by: 'Id of the person who made the entry.',
+  at: 'When the entry was made.',
+});
+
+export const correctionRow = rowOf(correctionsView.tables.correction, {
+  ...about,
+  key: { format: 'uuid', description: 'The correction’s id.' },
+  was: { ...quantity, description: 'What the entry said before.' },
+  quantity: { ...quantity, description: 'What it should say. Zero strikes it out.' },
+  reason: 'What was wrong, if stated.',
+  state: { enum: CORRECTION_STATES, description: 'The status of the correction.' },
+  because: { enum: [...GROUNDS_FOR_A_SECOND, null], description: 'Why it needed a second person; null if it did not.' },
+  bookedOn: 'Id of the lot that had the material when the correction was made; null until then.',
+  told: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of the holders and owners who were notified.' },
+  proposedBy: 'Id of the person who entered the correction.',
+  proposedAt: 'When it was entered.',
+  settledBy: 'Id of the person who made, confirmed or dropped it; null while it waits.',
+  settledAt: 'When it was made or dropped; null while it waits.',
+});

@@ -1,0 +1,5 @@
+// Corrections, as pages use them.
+export type { ActInTheWay } from './consequences.ts';
+export * from './correction.commands.ts';
+export * from './corrections.queries.ts';
+export { correctionsView } from './corrections.view.ts';

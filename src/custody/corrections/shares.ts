@@ -1,0 +1,67 @@
+// Shares follow every corrected booking, a run's included: what a clause shares out changes on the day the wrong amount was counted.
+import type { Charter } from '../../community/index.ts';
+import { accept, decider, defined, instantOf, massOf, type Act, type Quantity } from '../../kernel/index.ts';
+import { owes, process } from '../../runtime/index.ts';
+import { dayOf, sharingsOf, type Sharing, type YieldsRevised } from '../limits/yield.ts';
+import type { QuantityBooked } from '../movements/movement.events.ts';
+import type { Trail } from './history.ts';
+
+/** No route takes it. */
+export class ReviseYields {
+  /** Position of the correcting booking. */
+  readonly booking!: number;
+  readonly bookedAt!: string;
+  readonly lot!: string;
+  /** Absent for the lot's registration. */
+  readonly entry?: number;
+  readonly mass!: Quantity;
+}
+
+/** An entry was counted when it came in, or with the community's stock when the clause came into force, or not at all. */
+function dayCounted({ entry, since }: Trail, sharing: Sharing, community: string): string | undefined {
+  const { protocol, clause, from } = sharing;
+  const isListed = entry.sharedOut?.some((one) => one.protocol === protocol && one.clause === clause.id && one.since === sharing.since);
+  if (isListed) return dayOf(entry.at);
+  return [entry, ...since].findLast(({ at }) => at < from)?.owner === community ? dayOf(from) : undefined;
+}
+
+interface Context extends Act {
+  readonly charter: Charter;
+  readonly trail: Trail | undefined;
+}
+
+function revisedYields({ booking, bookedAt, mass }: ReviseYields, { charter, trail }: Context): YieldsRevised['data']['yields'] {
+  if (!trail || charter.status === 'absent') return [];
+  return sharingsOf(charter, trail.entry.material).flatMap((sharing) => {
+    const { protocol, clause, since, from } = sharing;
+    // A clause that is newer than the correction began with the right amount.
+    const day = from <= bookedAt ? dayCounted(trail, sharing, charter.community) : undefined;
+    return day === undefined ? [] : [{ protocol, clause: clause.id, since, day, mass, source: `booking ${booking}` }];
+  });
+}
+
+export const revising = decider<YieldsRevised, null>()({
+  name: 'yield-revision',
+  initial: null,
+  evolve: (state) => state,
+  decide: {
+    ReviseYields: (command: ReviseYields, _, context: Context) =>
+      accept<YieldsRevised>({ type: 'YieldsRevised', data: { booking: command.booking, yields: revisedYields(command, context) } }),
+  },
+});
+
+export const revisingYields = process<QuantityBooked | YieldsRevised>()({
+  name: 'revising-yields',
+  version: 1,
+  opens: {
+    QuantityBooked({ data: { lot, load = lot, cause, change, corrects }, position, time }) {
+      const mass = massOf(change);
+      if (corrects === undefined || !mass) return undefined;
+      const entry = cause === 'made' ? undefined : corrects;
+      const data: ReviseYields = { booking: position, bookedAt: instantOf(time), lot: load, ...defined({ entry }), mass };
+      return { key: String(position), data };
+    },
+  },
+  discharges: { YieldsRevised: ({ data }) => String(data.booking) },
+  run: ({ data }) => owes<ReviseYields>('ReviseYields', data as ReviseYields),
+});
