@@ -1,6 +1,7 @@
 // The API's descriptions of the rows that both custody's routes and `/my-page` return.
 import { UNITS } from '../kernel/index.ts';
 import { BECAUSE } from './enforcement/grandfathering.ts';
+import { DIFFERENCE_STATES } from './handovers/difference.ts';
 import { CUSTODY_MODELS, METHODS, OVERDUE, PASSES } from './lots/lot.events.ts';
 import { REQUEST_STATES, TRANSFER_STATES } from './material-custody.queries.ts';
 
@@ -50,6 +51,24 @@ export const TRANSFER_COLUMNS = {
   expiresAt: 'When the offer expires; null if it has no deadline.',
   settledBy: 'Who accepted, declined or otherwise ended the offer; null while it is open.',
   settledAt: 'When the offer was accepted or ended; null while it is open.',
+  amount: 'The amount offered, as a decimal. All amounts of a transfer have the same unit.',
+  unit: { enum: UNITS },
+  arrived: 'The amount that arrived, including any refused part; null unless the offer was accepted.',
+  accepted: 'The amount that changed hands; null unless the offer was accepted.',
+  refused: 'The amount of the refused part, if any.',
+  refusedLot: 'Id of the lot that the refused part became, if any.',
+  reason: 'What the receiver said was wrong with the load, if anything.',
+  evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the receiver’s photos, if any.' },
+  place: 'Id of the place where the load was received, if one was named.',
+  sentAt: 'When the load left, if the offer stated it.',
+  arrivedAt: 'When the load arrived, if the acceptance stated it.',
+  difference: {
+    enum: [...DIFFERENCE_STATES, null],
+    description: 'The status of the difference between the amounts offered and arrived, if any. An `open` one waits for the giver’s answer.',
+  },
+  explanation: 'The giver’s answer to the difference, if any.',
+  explainedBy: 'Id of the person who gave that answer.',
+  explainedAt: 'When that answer was given.',
 };
 
 export const REQUEST_COLUMNS = {
@@ -57,8 +76,11 @@ export const REQUEST_COLUMNS = {
   key: { format: 'uuid', description: 'The request’s id.' },
   state: { enum: REQUEST_STATES, description: 'The status of the request.' },
   party: 'Id of the party making the request.',
-  holder: 'Id of the lot’s custodian, who has to answer. It follows the lot while the request is open.',
-  purpose: 'What the party wants the lot for.',
+  lot: 'Id of the lot requested; null if the request is for an amount of a material.',
+  amount: 'The amount requested, as a decimal; null if the request is for a lot.',
+  unit: { enum: [...UNITS, null] },
+  holder: 'Id of the party that has to answer: the lot’s custodian, or else the community. It follows the lot while the request is open.',
+  purpose: 'What the party wants the material for.',
   transfer: 'Id of the offer made in response, if any.',
   requestedBy: 'Id of the person who made the request.',
   requestedAt: 'When the request was made.',

@@ -1,17 +1,17 @@
 // How custody's commands meet their deciders: the stream that each is decided on, and what it is decided with.
-import { charter, CHARTER_STREAM, clauseKey, communityView, inForceAs, isInForce, materialStream, memberStream, membership, type Charter } from '../community/index.ts';
+import { charter, CHARTER_STREAM, clauseKey, communityView, inForceAs, isInForce, materialStream, memberStream, membership } from '../community/index.ts';
 import { handles, inTurns, type Handling, type Load } from '../runtime/index.ts';
 import type { Act } from '../kernel/index.ts';
 import { NoteAttempt, ReserveTaking, SettleTaking } from './limits/account.commands.ts';
 import { accountStream } from './limits/account.events.ts';
-import { account, loadReckoning, UNRECKONED } from './limits/account.ts';
+import { account, loadReckoning } from './limits/account.ts';
 import { closuresIn, deniedByLimits } from './enforcement/denial.ts';
 import { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './enforcement/grandfathering.commands.ts';
 import { findingsIn, reviewing, reviewStream, type Findings } from './enforcement/grandfathering.ts';
 import { loadHolder } from './lots/holder.ts';
 import { intake, loadIntake } from './lots/intake.ts';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, LapseOffer, OfferCustody, RegisterLot, WithdrawOffer } from './lots/lot.commands.ts';
-import { lotStream, type Passes } from './lots/lot.events.ts';
+import { lotStream } from './lots/lot.events.ts';
 import { lotFold, type Lot } from './lots/lot.ts';
 import { hadSince } from './lots.queries.ts';
 import { materialCustody } from './material-custody.view.ts';
@@ -20,51 +20,17 @@ import { cataloguing } from './lots/material.ts';
 import { DueReport, FileReport, JudgeReport, OweReport } from './limits/report.commands.ts';
 import { reportingClause, reports, reportsStream } from './limits/report.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './lots/request.commands.ts';
-import { requestFold, requestStream, type Request } from './lots/request.events.ts';
+import { requestStream } from './lots/request.events.ts';
+import { loadRequest } from './lots/request.context.ts';
 import { request } from './lots/request.ts';
 import { JudgeStay, NoteOverdue } from './limits/stay.commands.ts';
 import { staying } from './limits/stay.ts';
 import { EnterYield } from './limits/yield.commands.ts';
 import { yields, yieldStream } from './limits/yield.ts';
+import { givenTo, loadAcceptance, loadOffer, loadStanding } from './lots/transfer.context.ts';
 import { answering, confirming, lapsing, offering } from './lots/transfer.ts';
 import { GiveUpOwnership, KeepTrust, ListHoldings } from './lots/trust.commands.ts';
 import { holdingsOf, holdingsStream, listing, trust } from './lots/trust.ts';
-
-/** The rules and the actor's standing: with every movement, so that the append is guarded on the charter. */
-const ground = (load: Load, { actor }: Act) => ({
-  charter: load(charter, CHARTER_STREAM),
-  membership: load(membership, memberStream(actor)),
-});
-
-/** What is offered, or to be. */
-interface Offered {
-  readonly to?: string | undefined;
-  readonly transfer?: string | undefined;
-  readonly passes?: Passes | undefined;
-  readonly purpose?: string | undefined;
-}
-
-/** To whom or for what the community gives a lot away; undefined where it does not. */
-const givenTo = (lot: Lot, { to, passes, purpose }: Offered, self: Charter): string | undefined =>
-  lot.status === 'held' && self.status !== 'absent' && lot.owner === self.community && passes === 'ownership-and-custody' && to !== self.community ? (purpose ?? to) : undefined;
-
-function endsOf(lot: Lot, offered: Offered, load: Load, act: Act) {
-  const on = ground(load, act);
-  const holder = (id: string | undefined) => (id === undefined ? ({ kind: 'unknown', id: '' } as const) : loadHolder(id, on.charter, load));
-  const { custodian, owner } = lot.status === 'held' ? lot : {};
-  const ends = { custodian: holder(custodian), owner: holder(owner), recipient: holder(offered.to) };
-  if (lot.status === 'absent') return { ...on, ...ends, reckonings: {} };
-  const of = { charter: on.charter, material: lot.material, now: act.now, transfer: offered.transfer };
-  const others = [ends.custodian, ends.owner].map((end) => [end.id, loadReckoning(end, of, load)] as const);
-  const own = loadReckoning(ends.recipient, { ...of, allotTo: givenTo(lot, offered, on.charter) }, load);
-  return { ...on, ...ends, reckonings: Object.fromEntries([...others, [ends.recipient.id, own]]) };
-}
-
-function askedFor(of: { readonly party?: string; readonly lot?: string }, load: Load, act: Act) {
-  const lot: Lot = of.lot === undefined ? lotFold.initial : load(lotFold, lotStream(of.lot));
-  const { recipient, reckonings, ...on } = endsOf(lot, { to: of.party }, load, act);
-  return { ...on, party: recipient, lot, reckoning: reckonings[recipient.id] ?? UNRECKONED };
-}
 
 /** What stood against a text when it came into force; nothing any more where another one has taken its place. */
 async function findingsOf({ protocol, charterRevision, enactedAt, after }: ReviewEnactment, load: Load, { now }: Act): Promise<Findings> {
@@ -84,19 +50,11 @@ export const custodyHandlings: readonly Handling[] = [
   handles(intake, [RegisterLot], { stream: (_, act) => lotStream(act.newId()), context: loadIntake }),
   handles(offering, [OfferCustody], {
     stream: ({ lot }) => lotStream(lot),
-    context: (command, load, act, lot: Lot) => ({
-      ...endsOf(lot, command, load, act),
-      request: command.request === undefined ? undefined : load(requestFold, requestStream(command.request)),
-    }),
+    context: (command, load, act, lot: Lot) => loadOffer(lot, command, load, act),
   }),
   handles(answering, [AcceptOffer, DeclineOffer, WithdrawOffer], {
     stream: ({ lot }) => lotStream(lot),
-    context: ({ transfer }, load, act, lot: Lot) => {
-      const { offer: open, forbidden = undefined } = lot.status === 'held' ? lot : {};
-      const offer = forbidden?.transfer === transfer ? forbidden : open;
-      const seconds = (offer?.confirmedBy ?? []).map((person) => ({ person, standing: load(membership, memberStream(person)) }));
-      return { ...endsOf(lot, offer ?? {}, load, act), seconds };
-    },
+    context: (command, load, act, lot: Lot) => loadAcceptance(lot, command, load, act),
   }),
   handles(confirming, [ConfirmTransfer], {
     stream: ({ lot }) => lotStream(lot),
@@ -105,7 +63,7 @@ export const custodyHandlings: readonly Handling[] = [
   handles(lapsing, [LapseOffer, LapseForbiddenOffer], { stream: ({ lot }) => lotStream(lot) }),
   handles(request, [RequestMaterial, DeclineRequest, WithdrawRequest, LapseForbiddenRequest], {
     stream: (command, act) => requestStream('request' in command ? command.request : act.newId()),
-    context: (command, load, act, state: Request) => askedFor('request' in command ? (state.status === 'absent' ? {} : state) : command, load, act),
+    context: loadRequest,
   }),
   handles(staying, [JudgeStay], { stream: ({ lot }) => lotStream(lot), context: (_, load) => ({ charter: load(charter, CHARTER_STREAM) }) }),
   handles(account, [ReserveTaking, SettleTaking, NoteOverdue, NoteAttempt], {
@@ -115,11 +73,12 @@ export const custodyHandlings: readonly Handling[] = [
       const lot = 'lot' in command ? load(lotFold, lotStream(command.lot)) : lotFold.initial;
       if (!('transfer' in command) || lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
       const self = load(charter, CHARTER_STREAM);
-      const { material, quantity, offer } = lot;
+      const { material, madeOf, offer } = lot;
+      const { quantity = lot.quantity }: ReserveTaking = command;
       const holder = loadHolder(offer.to, self, load);
       const allotTo = givenTo(lot, offer, self);
       const { takings, allotted } = loadReckoning(holder, { charter: self, material, now, transfer: command.transfer, allotTo }, load);
-      const asked = { act: 'acceptance', material, quantity, holder, gets: offer.passes, takings, allotted } as const;
+      const asked = { act: 'acceptance', material, madeOf, quantity, holder, gets: offer.passes, takings, allotted } as const;
       const owned = allotTo === command.party ? { owned: true as const } : {};
       return { lot, ...owned, denied: deniedByLimits(self, now, asked) };
     },
@@ -138,7 +97,7 @@ export const custodyHandlings: readonly Handling[] = [
   handles(reports, [FileReport, OweReport, DueReport, JudgeReport], {
     stream: ({ party }) => reportsStream(party),
     context: async ({ party, protocol, clause }, load, act, state) => {
-      const on = ground(load, act);
+      const on = loadStanding(load, act);
       const asked = reportingClause(on.charter, { party, protocol, clause });
       const owed = state[clauseKey(protocol, clause)];
       const holds = async (position: number): Promise<boolean> =>

@@ -58,6 +58,14 @@ export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: st
   return row && maySee(viewer, ofTransfer(row)) ? row : undefined;
 }
 
+/** Transfers whose difference waits for the giver's answer, oldest first. */
+export function openDifferences(tables: CustodyTables, viewer: Viewer, { from, ...page }: PageOf & Pick<TransferFilter, 'from'>): Page<TransferRow> {
+  return visiblePage(viewer, ofTransfer, (later) => {
+    const { rows, ...rest } = tables.unexplained.list({ ...(from === undefined ? {} : { where: { from } }), ...paging(page, later) });
+    return { ...rest, rows: rows.flatMap(({ key }) => tables.transfer.get(key) ?? []) };
+  });
+}
+
 export const REQUEST_STATES = ['open', 'offered', 'met', 'declined', 'withdrawn', 'lapsed'] as const;
 export type RequestState = (typeof REQUEST_STATES)[number];
 

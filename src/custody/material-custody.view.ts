@@ -1,7 +1,8 @@
 // Material custody: who owns, who holds what, where; the offers on their way and the requests that wait.
 import { instantOf, type Recorded } from '../kernel/index.ts';
-import { facts, temporal, view, type RowsOf } from '../runtime/index.ts';
+import { facts, temporal, view, type Row, type RowsOf } from '../runtime/index.ts';
 import type { GrandfatheringEvent } from './enforcement/grandfathering.ts';
+import type { DifferenceEvent } from './handovers/difference.ts';
 import type { LotEvent } from './lots/lot.events.ts';
 import type { MaterialEvent } from './lots/material.ts';
 import type { RequestEvent } from './lots/request.events.ts';
@@ -54,14 +55,37 @@ const tables = {
       confirmedBy: 'json',
       /** The protocol that it lapsed by. */
       because: 'json?',
+      /** What was offered. The other amounts have the same unit. */
+      amount: 'text',
+      unit: 'text',
+      arrived: 'text?',
+      accepted: 'text?',
+      refused: 'text?',
+      refusedLot: 'text?',
+      reason: 'text?',
+      evidence: 'json?',
+      place: 'text?',
+      /** When the load left and arrived, if that was written down later. */
+      sentAt: 'instant?',
+      arrivedAt: 'instant?',
+      /** tolerated; or open, then agreed or disputed */
+      difference: 'text?',
+      explanation: 'text?',
+      explainedBy: 'text?',
+      explainedAt: 'instant?',
     },
     [['lot'], ['to', 'state'], ['from', 'state']],
   ),
+  /** Transfers whose difference waits for the giver's answer. */
+  unexplained: temporal({ from: 'text' }, [['from']]),
   request: temporal(
     {
       party: 'text',
-      lot: 'text',
+      /** A request names a lot or an amount. */
+      lot: 'text?',
       material: 'text',
+      amount: 'text?',
+      unit: 'text?',
       /** The lot's custodian, who has to answer; moves with custody while the request is open. */
       holder: 'text',
       purpose: 'text',
@@ -82,6 +106,7 @@ export const LINKS = ['taken-in', 'found', 'made', 'split-off', 'handed-over', '
 export type Linked = (typeof LINKS)[number];
 
 type Rows = RowsOf<typeof tables>;
+type Transfer = Row<typeof tables.transfer.columns>;
 type Settled = Recorded<Extract<LotEvent, { type: 'OfferAccepted' | 'OfferDeclined' | 'OfferWithdrawn' | 'OfferLapsed' }>>;
 type Entrusted = Recorded<Extract<LotEvent, { type: 'CustodyEntrusted' | 'CustodyReturned' }>>;
 type Answered = Recorded<Extract<RequestEvent, { type: 'RequestDeclined' | 'RequestWithdrawn' | 'RequestLapsed' }>>;
@@ -102,9 +127,9 @@ function passed(rows: Rows, event: Entrusted, to: { readonly custodian: string; 
   for (const id of waiting(rows, lot)) rows.request.change(id, { holder: to.custodian });
 }
 
-function settle(event: Settled, rows: Rows, state: 'accepted' | 'declined' | 'withdrawn' | 'lapsed'): void {
+function settle(event: Settled, rows: Rows, state: 'accepted' | 'declined' | 'withdrawn' | 'lapsed', more: Partial<Transfer> = {}): void {
   const { transfer, request } = event.data;
-  rows.transfer.change(transfer, { state, settledBy: event.actor, settledAt: instantOf(event.time) });
+  rows.transfer.change(transfer, { ...more, state, settledBy: event.actor, settledAt: instantOf(event.time) });
   if (request !== undefined) rows.request.change(request, state === 'accepted' ? { state: 'met' } : { state: 'open', transfer: null });
 }
 
@@ -113,15 +138,31 @@ function letGo(event: Settled, rows: Rows, state: 'declined' | 'withdrawn' | 'la
   changeLot(rows, event.data.lot, { transfer: null, offeredTo: null });
 }
 
+const stopWaiting = (rows: Rows, lot: string, request: string): void =>
+  changeLot(rows, lot, { requests: waiting(rows, lot).filter((id) => id !== request) });
+
 function answer(event: Answered, rows: Rows, state: 'declined' | 'withdrawn' | 'lapsed'): void {
   const { request, lot } = event.data;
   rows.request.change(request, { state });
-  changeLot(rows, lot, { requests: waiting(rows, lot).filter((id) => id !== request) });
+  if (lot !== undefined) stopWaiting(rows, lot, request);
 }
 
-export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent>()({
+const UNSETTLED = {
+  settledBy: null, settledAt: null, because: null, arrived: null, accepted: null, refused: null, refusedLot: null, reason: null, evidence: null,
+  place: null, arrivedAt: null, difference: null, explanation: null, explainedBy: null, explainedAt: null,
+};
+
+/** By now the lot contains exactly what is accepted. */
+function received({ data }: Extract<LotEvent, { type: 'OfferAccepted' }>, rows: Rows): Partial<Transfer> {
+  const { amount: accepted } = lotIn(rows, data.lot);
+  const { arrived, refused, ...remarks } = data.arrival ?? {};
+  const amounts = { accepted, arrived: arrived?.amount ?? accepted, refused: refused?.amount ?? null };
+  return { ...amounts, ...remarks, place: data.place ?? null, arrivedAt: data.occurredAt ?? null };
+}
+
+export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent | DifferenceEvent>()({
   name: 'material-custody',
-  version: 7,
+  version: 8,
   tables,
   project: {
     MaterialRegistered({ data }, rows) {
@@ -153,7 +194,9 @@ export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | Move
     CustodyOffered({ data, actor, time }, rows) {
       const { lot, material, transfer, from, owner, to, passes, request = null, expiresAt = null } = data;
       const offered = { lot, material, from, owner, to, passes, request, state: 'offered', offeredBy: actor, expiresAt };
-      rows.transfer.open(transfer, { ...offered, offeredAt: instantOf(time), settledBy: null, settledAt: null, confirmedBy: [], because: null });
+      const { amount, unit } = lotIn(rows, lot);
+      const when = { offeredAt: instantOf(time), sentAt: data.occurredAt ?? null };
+      rows.transfer.open(transfer, { ...offered, ...when, amount, unit, confirmedBy: [], ...UNSETTLED });
       changeLot(rows, lot, { transfer, offeredTo: to });
       if (request !== null) rows.request.change(request, { state: 'offered', transfer });
     },
@@ -168,7 +211,11 @@ export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | Move
       const { offeredBy = null, confirmedBy = [] } = rows.transfer.current(transfer) ?? {};
       const owned = passes === 'ownership-and-custody' && to !== owner ? { owner: to, formerOwner: owner } : { owner };
       rows.link.add({ ...link(event, 'handed-over', { lot, custodian: to, from, ...owned }), offeredBy, confirmedBy, transfer });
-      settle(event, rows, 'accepted');
+      settle(event, rows, 'accepted', received(event, rows));
+      if (event.data.arrival?.difference === 'open') rows.unexplained.open(transfer, { from });
+      // A request for a lot can be met with a part of it.
+      const requested = request && rows.request.current(request)?.lot;
+      if (request && requested && requested !== lot) stopWaiting(rows, requested, request);
       const requests = waiting(rows, lot).filter((id) => id !== request);
       changeLot(rows, lot, {
         custodian: to,
@@ -183,6 +230,11 @@ export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | Move
         requests,
       });
       for (const id of requests) rows.request.change(id, { holder: to });
+    },
+    DifferenceExplained({ data: { transfer, agrees, explanation }, actor, time }, rows) {
+      const difference = agrees ? 'agreed' : 'disputed';
+      rows.transfer.change(transfer, { difference, explanation, explainedBy: actor, explainedAt: instantOf(time) });
+      rows.unexplained.close(transfer);
     },
     OfferDeclined: (event, rows) => letGo(event, rows, 'declined'),
     OfferWithdrawn: (event, rows) => letGo(event, rows, 'withdrawn'),
@@ -207,10 +259,10 @@ export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | Move
     },
 
     MaterialRequested({ data, actor, time }, rows) {
-      const { request, party, lot, material, holder, purpose } = data;
+      const { request, party, lot = null, material, quantity, holder, purpose } = data;
       const asked = { party, lot, material, holder, purpose, state: 'open', transfer: null, requestedBy: actor };
-      rows.request.open(request, { ...asked, requestedAt: instantOf(time), because: null });
-      changeLot(rows, lot, { requests: [...waiting(rows, lot), request] });
+      rows.request.open(request, { ...asked, amount: null, unit: null, ...quantity, requestedAt: instantOf(time), because: null });
+      if (lot !== null) changeLot(rows, lot, { requests: [...waiting(rows, lot), request] });
     },
     RequestDeclined: (event, rows) => answer(event, rows, 'declined'),
     RequestWithdrawn: (event, rows) => answer(event, rows, 'withdrawn'),

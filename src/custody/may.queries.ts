@@ -68,9 +68,14 @@ function mayConfirm(asking: Asking, offer: TransferRow): May {
   return missingSeconds(asking, offer).some((role) => roles.includes(role)) ? { may: true } : not('MayNotConfirm');
 }
 
+/** The parties that the viewer can make requests for. */
+export function asksFor(asking: Pick<Asking, 'viewer' | 'people'>): string[] {
+  const { viewer: { parties, person = '' }, people } = asking;
+  return parties.filter((party) => people.representative.get(representativeKey(party, person)) && actsAs(asking, party, 'requests'));
+}
+
 function mayAsk(asking: Asking, { custodian, offeredTo, amount }: LotRow, requests: readonly RequestRow[]): LotMay['ask'] {
-  const { viewer, people } = asking;
-  const appointed = viewer.parties.filter((party) => people.representative.get(representativeKey(party, viewer.person ?? '')) && actsAs(asking, party, 'requests'));
+  const appointed = asksFor(asking);
   if (appointed.length === 0) return not('MayNotRequest');
   if (amount === '0') return not('LotIsEmpty');
   const others = appointed.filter((party) => party !== custodian);
@@ -96,10 +101,13 @@ export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotM
   const offer = row.transfer === null ? undefined : transfer.get(row.transfer);
   const holds = actsAs(asking, row.custodian, 'transfers');
   const receives = offer !== undefined && actsAs(asking, offer.to, 'transfers');
+  const packed = row.container === null ? undefined : not('LotIsPacked');
   return {
     offer: mayOffer(asking, row),
-    answer: receives ? { may: true, as: offer.to, missing: missingSeconds(asking, offer, asking.viewer.person) } : not(offer ? 'NotTheRecipient' : 'NoSuchOffer'),
-    withdraw: offer && holds ? { may: true, as: row.custodian } : not(offer ? 'NotTheCustodian' : 'NoSuchOffer'),
+    answer: receives
+      ? packed ?? { may: true, as: offer.to, missing: missingSeconds(asking, offer, asking.viewer.person) }
+      : not(offer ? 'NotTheRecipient' : 'NoSuchOffer'),
+    withdraw: offer && holds ? packed ?? { may: true, as: row.custodian } : not(offer ? 'NotTheCustodian' : 'NoSuchOffer'),
     confirm: offer ? mayConfirm(asking, offer) : not('NoSuchOffer'),
     ask: mayAsk(asking, row, [...request.scan({ lot: id })]),
     reply: holds ? { may: true, as: row.custodian } : not('NotTheCustodian'),

@@ -29,7 +29,8 @@ type Passes = 'custody' | 'ownership-and-custody';
 interface Refused {
   /** Id of the refused command. */
   readonly attempt: AttemptId;
-  readonly lot: string;
+  /** Absent if the request was for an amount of a material. */
+  readonly lot?: string;
   readonly material: string;
   readonly quantity: Quantity;
   /** Every clause that denied it. */
@@ -63,6 +64,7 @@ export type AttemptEvent =
   | Event<
       'OfferDenied',
       Refused & {
+        readonly lot: string;
         readonly from: string;
         /** The person who offered. */
         readonly actor: string;

@@ -25,7 +25,7 @@ const refused = {
 
 const tables = {
   /** By AttemptId. */
-  attempt: temporal({ ...refused, kind: 'text', act: 'text', party: 'text', transfer: 'text?' }, [['party'], ['lot'], ['party', 'lot']]),
+  attempt: temporal({ ...refused, lot: 'text?', kind: 'text', act: 'text', party: 'text', transfer: 'text?' }, [['party'], ['lot'], ['party', 'lot']]),
   /** How many of a party's attempts there have been so far, by PartyId; `under`: by protocol and by barrier, each as often as it denied one. What lies between two moments is the difference. */
   attempts: temporal({ all: 'integer', under: 'json' }),
   /** By AttemptId. */
@@ -68,12 +68,12 @@ export const corroborationKey = (sabotage: string, by: string): string => `${sab
 
 export const defenceLog = view<AttemptEvent | EvidenceEvent | SabotageEvent>()({
   name: 'defence-log',
-  version: 4,
+  version: 5,
   tables,
   project: {
     SiphonAttempted({ data, time }, rows) {
-      const { attempt, quantity, passes = null, transfer = null, barriers = [], counts: _counts, ...rest } = data;
-      rows.attempt.open(attempt, { ...rest, ...quantity, passes, transfer, barriers, at: instantOf(time) });
+      const { attempt, lot = null, quantity, passes = null, transfer = null, barriers = [], counts: _counts, ...rest } = data;
+      rows.attempt.open(attempt, { ...rest, ...quantity, lot, passes, transfer, barriers, at: instantOf(time) });
       countAttempt(rows, data);
     },
     OfferDenied({ data, time }, rows) {

@@ -60,7 +60,7 @@ const previewAnswer = objectOf<Preview>({
       position: { type: 'integer', minimum: 1, description: 'The act’s position in the log.' },
       at: { ...instant, description: 'When it happened.' },
       act: { type: 'string', enum: PREVIEWED, description: 'The kind of act.' },
-      lot: id,
+      lot: { ...id, type: ['string', 'null'], description: 'The lot’s id; null for a request for an amount of a material.' },
       material: text,
       parties: { ...list(id), description: 'Ids of the parties that would not have received the lot.' },
       clauses: { ...list(text), description: 'Ids of the clauses that would have refused it.' },

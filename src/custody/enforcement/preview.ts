@@ -40,7 +40,7 @@ export interface PreviewCase {
   readonly position: number;
   readonly at: Instant;
   readonly act: Previewed;
-  readonly lot: string;
+  readonly lot: string | null;
   readonly material: string;
   /** PartyIds of who would not have got it. */
   readonly parties: readonly string[];
@@ -211,8 +211,9 @@ class Ground {
     }
   }
 
-  private lot({ lot, material }: { readonly lot: string; readonly material: string }): Pick<Asked, 'material' | 'quantity'> {
-    const quantity = this.quantities.get(lot);
+  private lot(of: { readonly lot?: string; readonly material: string; readonly quantity?: Quantity }): Pick<Asked, 'material' | 'quantity'> {
+    const { lot, material } = of;
+    const quantity = lot === undefined ? of.quantity : this.quantities.get(lot);
     return quantity ? { material, quantity } : { material };
   }
 
@@ -294,7 +295,7 @@ export const preview: Inquiry<PreviewAsked, Preview> = {
         if (act === 'acceptance') for (const one of asked) if (!evaluate(bindings, movement(one, at)).allowed) ground.takes(one, at);
         continue;
       }
-      const { lot, material } = moves.data;
+      const { lot = null, material } = moves.data;
       refuse({ position: event.position, at, act, lot, material, ...by });
     }
     for (const [lot, held] of ground.stays) judgeStay(lot, held, last.position, until === undefined ? last.time : msOf(until));

@@ -22,7 +22,7 @@ const refusal = objectOf<Explained & { readonly name: string; readonly rule: str
   position: { ...position, description: 'The refusal’s position in the log.' },
   at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
   party: { ...id, description: 'Id of the party that was refused the lot.' },
-  lot: id,
+  lot: { ...id, type: ['string', 'null'], description: 'The lot’s id; null for a request for an amount of a material.' },
   material: text,
   passes: {
     type: ['string', 'null'],

@@ -12,7 +12,7 @@ export interface RefusalOnRecord {
   readonly at: Instant;
   /** PartyId of who was kept from getting the lot. */
   readonly party: string;
-  readonly lot: string;
+  readonly lot: string | null;
   readonly material: string;
   /** null for a request, which does not say. */
   readonly passes: Passes | null;

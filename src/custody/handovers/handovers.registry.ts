@@ -1,4 +1,5 @@
 // What worker threads need for handing over loads.
 import type { Registered } from '../registered.ts';
+import { differenceEvents } from './difference.ts';
 
-export const handoversRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const handoversRegistry: Registered = { events: [differenceEvents], views: [], processes: [], inquiries: [] };

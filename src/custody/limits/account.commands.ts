@@ -1,4 +1,6 @@
 // What the service does with accounts, before and after something is taken over; no route takes these.
+import type { Quantity } from '../../kernel/index.ts';
+
 class OnTaking {
   /** PartyId of who takes it over. */
   readonly party!: string;
@@ -6,7 +8,10 @@ class OnTaking {
   readonly transfer!: string;
 }
 
-export class ReserveTaking extends OnTaking {}
+export class ReserveTaking extends OnTaking {
+  /** What is being accepted; the whole lot by default. */
+  readonly quantity?: Quantity;
+}
 
 export class SettleTaking extends OnTaking {}
 

@@ -5,7 +5,7 @@ import {
   clauseKey, clausesOn, isKnown, party, partyStream, quotasOn,
   type Allotted, type Charter, type Closure, type Former, type PartyId, type Quota, type Taking, type Takings,
 } from '../../community/index.ts';
-import { accept, after, decider, massOf, refuse, SYSTEM_ACTOR, type Act, type Decision, type Instant } from '../../kernel/index.ts';
+import { accept, after, compare, decider, massOf, refuse, SYSTEM_ACTOR, type Act, type Decision, type Instant, type Quantity } from '../../kernel/index.ts';
 import type { Load } from '../../runtime/index.ts';
 import type { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
 import { accountFold, accountRejections, accountStream, type Account, type AccountEvent, type Drawn } from './account.events.ts';
@@ -33,12 +33,17 @@ export interface ReservingContext {
 export const account = decider<AccountEvent, Account>()({
   ...accountFold,
   decide: {
-    ReserveTaking({ party: by, transfer }: ReserveTaking, { takings }, { lot, denied, owned, actor, now }: ReservingContext & Act): Decision<AccountEvent> {
+    ReserveTaking({ party: by, transfer, quantity }: ReserveTaking, { takings }, { lot, denied, owned, actor, now }: ReservingContext & Act): Decision<AccountEvent> {
       if (actor !== SYSTEM_ACTOR || lot.status === 'absent' || lot.offer?.transfer !== transfer || ![lot.offer.to, lot.offer.purpose].includes(by)) return refuse(accountRejections.NothingToReserve());
-      if (takings.some((one) => one.transfer === transfer)) return refuse(accountRejections.NothingToReserve());
-      const mass = massOf(lot.quantity);
+      const mass = massOf(quantity ?? lot.quantity);
+      const earlier = takings.find((one) => one.transfer === transfer);
+      if (earlier && mass && compare(earlier.mass, mass) === 0) return refuse(accountRejections.NothingToReserve());
       if (denied || !mass) return refuse(accountRejections.TakingNotReserved());
-      return accept({ type: 'TakingReserved', data: { party: by, lot: lot.lot, transfer, material: lot.material, mass, until: after(now, HELD_FOR), ...(owned ? { owned } : {}) } });
+      const drawing = { party: by, lot: lot.lot, transfer };
+      // An earlier try at accepting may have left a reservation for another amount.
+      const released: AccountEvent[] = earlier ? [{ type: 'TakingSettled', data: drawing }] : [];
+      const reservation = { ...drawing, material: lot.material, mass, until: after(now, HELD_FOR), ...(owned ? { owned } : {}) };
+      return accept<AccountEvent>(...released, { type: 'TakingReserved', data: reservation });
     },
 
     /** Taken over: so it counts from then on. Not taken over in time: it never was. */
@@ -75,11 +80,11 @@ export interface Reckoning {
   readonly reports: readonly ClauseInForce[];
   /** What it would take of a share. Absent: no clause shares it out. */
   readonly allotted?: Allotted;
-  /** Accounts on which this transfer is reserved: it is not among what was taken. */
-  readonly reserved: readonly string[];
+  /** The mass reserved for this transfer, by account: it is not among what was taken. */
+  readonly reserved: ReadonlyMap<string, Quantity>;
 }
 
-export const UNRECKONED: Reckoning = { takings: {}, overdue: [], attempts: [], reports: [], reserved: [] };
+export const UNRECKONED: Reckoning = { takings: {}, overdue: [], attempts: [], reports: [], reserved: new Map() };
 
 /** Of what a former affiliate has taken, what counts still with the party that it belonged to. */
 export const takenUntil = <T extends Pick<Taking, 'at'>>(takings: readonly T[], { until }: Former): readonly T[] => takings.filter(({ at }) => at === undefined || at <= until);
@@ -119,12 +124,12 @@ export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
     const known = load(party, partyStream(id));
     return isKnown(known) ? known.affiliates : [];
   };
-  const reserved = new Set<string>();
+  const reserved = new Map<string, Quantity>();
   const takenBy = (id: string): readonly Drawn[] => {
     const { takings } = load(account, accountStream(id));
-    const others = takings.filter((one) => one.transfer !== transfer);
-    if (others.length < takings.length) reserved.add(id);
-    return others;
+    const own = takings.find((one) => one.transfer === transfer);
+    if (own) reserved.set(id, own.mass);
+    return takings.filter((one) => one !== own);
   };
   const before = (id: PartyId): readonly Drawn[] => {
     const known = load(party, partyStream(id));
@@ -137,7 +142,7 @@ export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
   const shares = sharings.map((one) => [keyOfSharing(one), allotment(one, load(yields, yieldStream({ protocol: one.protocol, clause: one.clause.id })), takenBy(allotTo ?? ''), now)] as const);
   const allotted = allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
   const attempts = isOutside(to) && countsAttempts(charter, material) ? load(account, accountStream(to.id)).attempts : [];
-  return { takings, attempts, ...overdueFrom(to, of, load), ...allotted, reserved: [...reserved] };
+  return { takings, attempts, ...overdueFrom(to, of, load), ...allotted, reserved };
 }
 
 /** The same quotas, as if nothing had been taken. */

@@ -1,6 +1,6 @@
 // Commands on lots: intake, offers, and what becomes of offers.
 import 'reflect-metadata';
-import { IsIn, IsUUID, Matches } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '../../kernel/index.ts';
 import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
@@ -88,9 +88,19 @@ export class OfferCustody {
   @Optional()
   @IsInstant()
   readonly expiresAt?: string;
+
+  @Doc('How much to offer; the whole lot by default. A part becomes a new lot, which the `CustodyOffered` event names.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly quantity?: StatedQuantity;
+
+  @Doc('When the load left, if it is being recorded later.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
 }
 
-class OnOffer {
+export class OnOffer {
   @IsUUID()
   readonly lot!: string;
 
@@ -103,6 +113,39 @@ export class AcceptOffer extends OnOffer {
   @Optional()
   @IsText(200)
   readonly location?: string;
+
+  @Doc('Id of the lot’s new place, whose name is used instead of `location`. Outside parties can name only their own places.')
+  @Optional()
+  @IsUUID()
+  readonly place?: string;
+
+  @Doc('How much arrived, including any refused part. Defaults to the amount offered, and can be at most twice that.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly arrived?: StatedQuantity;
+
+  @Doc('How much of what arrived is refused. It stays with the giver as a new lot.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly refused?: StatedQuantity;
+
+  @Doc('What was wrong with the load. Required if a part is refused.')
+  @Optional()
+  @IsText(1000)
+  readonly reason?: string;
+
+  @Doc('SHA-256 hashes of photos uploaded with `POST /evidence`.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(10)
+  @ArrayUnique()
+  @Matches(/^[0-9a-f]{64}$/, { each: true })
+  readonly evidence?: readonly string[];
+
+  @Doc('When the load arrived, if it is being recorded later.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
 }
 
 /** By a second person, where a clause asks for one. */

@@ -109,20 +109,28 @@ export class LotController {
   @Post(':lot/offers')
   @ForLinkedPersons()
   @Describes(
-    'Offer a lot',
+    'Offer a lot, or part of it',
     'You must act for the holder to offer custody, and also for the owner to offer ownership. '
       + 'An offer that a protocol denies is refused and recorded.',
   )
   @Rejects('NoSuchLot', 'NotTheCustodian', 'NotTheOwner', 'InAnotherName', 'HeldInTrust', 'AlreadyOffered', 'OfferedToItsHolder', 'CannotHold')
   @Rejects('NoSuchRequest', 'RequestIsForAnother', 'RequestSettled', 'OfferEndsInThePast', 'DeniedByProtocol', 'DeniedByBarrier')
+  @Rejects('LotIsEmpty', 'LotIsPacked', 'NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NotHappenedYet')
+  @Rejects('RequestBeingAnswered', 'NotTheRequestedMaterial', 'OnlyKeepersAnswer')
   offer(@Command(OfferCustody) command: OfferCustody, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
   @Post(':lot/offers/:transfer/acceptance')
   @ForLinkedPersons()
-  @Describes('Accept an offer', 'For the recipient. If a protocol now in force denies the transfer, it is recorded as a refused request.')
+  @Describes(
+    'Accept an offer',
+    'For the recipient. A difference from the amount offered is booked on the giver’s side. Above 2%, or by any number of pieces, it waits for '
+      + 'the giver’s answer. If a protocol now in force denies the transfer, it is recorded as a refused request.',
+  )
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName', 'OfferExpired', 'CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved')
+  @Rejects('NothingAccepted', 'FarMoreThanOffered', 'RefusedMoreThanOffered', 'RefusedPartNeedsReason', 'PiecesAreWhole', 'UnitsDoNotAgree')
+  @Rejects('LotIsPacked', 'NoSuchPlace', 'EvidenceNotFiled', 'NotHappenedYet')
   accept(@Command(AcceptOffer) command: AcceptOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -149,7 +157,7 @@ export class LotController {
   @Post(':lot/offers/:transfer/refusal')
   @ForLinkedPersons()
   @Describes('Decline an offer', 'For the recipient.')
-  @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName')
+  @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName', 'LotIsPacked')
   decline(@Command(DeclineOffer) command: DeclineOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -157,7 +165,7 @@ export class LotController {
   @Post(':lot/offers/:transfer/withdrawal')
   @ForLinkedPersons()
   @Describes('Withdraw an offer', 'For the lot’s holder.')
-  @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheCustodian', 'InAnotherName')
+  @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheCustodian', 'InAnotherName', 'LotIsPacked')
   withdraw(@Command(WithdrawOffer) command: WithdrawOffer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -64,6 +64,35 @@ export interface Because {
   readonly clauses: readonly string[];
 }
 
+/** What the receiver found, in the unit of the offer. The events just before the acceptance have booked it. */
+export interface Arrival {
+  /** Includes the refused part. */
+  readonly arrived: Quantity;
+  readonly refused?: Quantity;
+  /** The lot that the refused part has become. It stays with the giver. */
+  readonly refusedLot?: LotId;
+  readonly reason?: string;
+  readonly evidence?: readonly string[];
+  /** Between what was offered and what arrived. An open one waits for the giver's answer. */
+  readonly difference?: 'tolerated' | 'open';
+}
+
+interface Accepted extends TransferEnds {
+  /** Where the lot is from now on; absent if it stays where it was. */
+  readonly location?: string;
+  readonly place?: string;
+  readonly occurredAt?: Instant;
+  readonly arrival?: Arrival;
+  /** Accounts on which it counts against a quota or a share. */
+  readonly reserved?: readonly string[];
+  /** The giver had the lot for too long. */
+  readonly overdue?: true;
+  /** When the recipient will have had it for too long, by the clauses in force. */
+  readonly leaveBy?: Instant;
+  /** Clauses that ask the recipient for a report from now on. */
+  readonly reports?: readonly ClauseInForce[];
+}
+
 export type LotEvent =
   | Event<
       'LotRegistered',
@@ -92,15 +121,10 @@ export type LotEvent =
         readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[];
       }
     >
-  | Event<'CustodyOffered', TransferEnds & { readonly expiresAt?: Instant }>
+  | Event<'CustodyOffered', TransferEnds & { readonly expiresAt?: Instant; readonly occurredAt?: Instant }>
   /** `by`: a second person, who neither offered it nor takes it over. */
   | Event<'TransferConfirmed', TransferEnds & { readonly by: string }>
-  /**
-   * `location`: where the lot is from now on; absent: where it was. `reserved`: on whose accounts it was, since they may have so much and no more. `overdue`: who had the lot had it for
-   * too long. `leaveBy`: when that is so of the recipient, by the clauses in force. `reports`: those that ask the recipient for a
-   * report from now on.
-   */
-  | Event<'OfferAccepted', TransferEnds & { readonly location?: string; readonly place?: string; readonly reserved?: readonly string[]; readonly overdue?: true; readonly leaveBy?: Instant; readonly reports?: readonly ClauseInForce[] }>
+  | Event<'OfferAccepted', Accepted>
   /** `clauses`: those by which the lot is overdue with its custodian. Without any it may stay, until `leaveBy` if something forbids it then. `overdue`: it was before, by clauses that were in force then. */
   | Event<
       'StayJudged',

@@ -1,14 +1,28 @@
 // Commands on requests for material.
-import { IsUUID } from 'class-validator';
-import { Doc, IsText } from '../../validation/index.ts';
+import { IsUUID, Matches, ValidateIf } from 'class-validator';
+import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { StatedQuantity } from './lot.commands.ts';
+import { MATERIAL_CODE } from './material.commands.ts';
 
 export class RequestMaterial {
   @Doc('Id of the party making the request.')
   @IsUUID()
   readonly party!: string;
 
+  @Doc('Id of the lot wanted. Required unless `material` is given.')
+  @ValidateIf(({ lot, material }: RequestMaterial) => lot !== undefined || material === undefined)
   @IsUUID()
-  readonly lot!: string;
+  readonly lot?: string;
+
+  @Doc('Code of the material wanted, to let a keeper choose the lot.')
+  @Optional()
+  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  readonly material?: string;
+
+  @Doc('How much of the material is wanted. Required with `material`.')
+  @ValidateIf(({ quantity, material }: RequestMaterial) => quantity !== undefined || material !== undefined)
+  @Nested(() => StatedQuantity)
+  readonly quantity?: StatedQuantity;
 
   @Doc('What the party wants it for.')
   @IsText(1000)

@@ -1,4 +1,4 @@
-// Routes of requests: asking for a lot that others hold.
+// Routes of requests: asking for a lot, or for an amount of a material.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import type { Viewer } from '../../community/index.ts';
@@ -64,15 +64,19 @@ export class RequestController {
 
   @Post()
   @ForLinkedPersons()
-  @Describes('Request a lot', 'For representatives of a registered party. A request that a protocol denies is refused and recorded.')
+  @Describes(
+    'Request a lot, or an amount of a material',
+    'For representatives of a registered party. A request that a protocol denies is refused and recorded.',
+  )
   @Rejects('MayNotRequest', 'InAnotherName', 'NoSuchLot', 'HeldAlready', 'DeniedByProtocol', 'DeniedByBarrier')
+  @Rejects('LotIsEmpty', 'AskForLotOrMaterial', 'NotInTheCatalogue', 'NothingThere', 'PiecesAreWhole')
   ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 
   @Post(':request/refusal')
   @ForLinkedPersons()
-  @Describes('Decline a request', 'For the lot’s holder. To grant a request instead, make an offer that names it.')
+  @Describes('Decline a request', 'For the lot’s holder, or a keeper if no lot is named. To grant it, make an offer that names it.')
   @Rejects('NoSuchRequest', 'NotTheCustodian', 'InAnotherName', 'RequestSettled', 'RequestBeingAnswered')
   decline(@Command(DeclineRequest) command: DeclineRequest, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,6 +1,6 @@
-// A party's request for a lot: events, and the fold that knows whether it still waits.
+// A party's request for a lot, or for an amount of a material: events, and the fold that knows whether it still waits.
 import type { PartyId } from '../../community/index.ts';
-import { describeEvents, type Audience, type Event, type Fold, type Recorded } from '../../kernel/index.ts';
+import { defined, describeEvents, type Audience, type Event, type Fold, type Quantity, type Recorded } from '../../kernel/index.ts';
 import type { LotId, RequestId, Because } from './lot.events.ts';
 
 export const requestStream = (request: RequestId): string => `request-${request}`;
@@ -8,16 +8,21 @@ export const requestStream = (request: RequestId): string => `request-${request}
 interface Asked {
   readonly request: RequestId;
   readonly party: PartyId;
-  readonly lot: LotId;
+  /** Absent if the request is for an amount of a material. */
+  readonly lot?: LotId;
 }
 
 interface Concerning extends Asked {
-  /** Who holds the lot, and so has to answer. */
+  /** Who has to answer: the lot's custodian, or else the community. */
   readonly holder: PartyId;
 }
 
+/** A lot that the request does not name is on offer for it. What becomes of the offer is in that lot's stream. */
+export type RequestAnswered = Event<'RequestAnswered', Concerning & { readonly lot: LotId }>;
+
 export type RequestEvent =
-  | Event<'MaterialRequested', Concerning & { readonly material: string; readonly purpose: string }>
+  | Event<'MaterialRequested', Concerning & { readonly material: string; readonly quantity?: Quantity; readonly purpose: string }>
+  | RequestAnswered
   | Event<'RequestDeclined', Concerning>
   | Event<'RequestWithdrawn', Concerning>
   /** A protocol came into force that it stands against. */
@@ -30,15 +35,22 @@ export const requestEvents = describeEvents<RequestEvent>({
     wire: 'custody.material-requested.v1',
     visibility: concerned,
   },
+  RequestAnswered: { wire: 'custody.request-answered.v1', visibility: concerned, touches: ({ request }) => [requestStream(request)] },
   RequestDeclined: { wire: 'custody.request-declined.v1', visibility: concerned },
   RequestWithdrawn: { wire: 'custody.request-withdrawn.v1', visibility: concerned },
   RequestLapsed: { wire: 'custody.request-lapsed.v1', visibility: concerned },
 });
 
+interface Made extends Asked {
+  readonly material: string;
+  /** The last lot offered for it, other than the one it names. */
+  readonly answeredWith?: LotId;
+}
+
 export type Request =
   | { readonly status: 'absent' }
-  | (Asked & { readonly status: 'open' })
-  | (Asked & { readonly status: 'declined' | 'withdrawn' | 'lapsed' });
+  | (Made & { readonly status: 'open' })
+  | (Made & { readonly status: 'declined' | 'withdrawn' | 'lapsed' });
 
 export const requestFold: Fold<RequestEvent, Request> = {
   name: 'request',
@@ -49,9 +61,11 @@ export const requestFold: Fold<RequestEvent, Request> = {
 export function evolveRequest(state: Request, event: Recorded<RequestEvent>): Request {
   switch (event.type) {
     case 'MaterialRequested': {
-      const { request, party, lot } = event.data;
-      return { status: 'open', request, party, lot };
+      const { request, party, lot, material } = event.data;
+      return { status: 'open', request, party, material, ...defined({ lot }) };
     }
+    case 'RequestAnswered':
+      return state.status === 'open' ? { ...state, answeredWith: event.data.lot } : state;
     case 'RequestDeclined':
       return state.status === 'open' ? { ...state, status: 'declined' } : state;
     case 'RequestWithdrawn':

@@ -1,30 +1,20 @@
-// Requests: a registered party asks for a lot that others hold. What a protocol forbids it to have, it may not even ask for.
-import type { Charter, Membership } from '../../community/index.ts';
-import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Rejection } from '../../kernel/index.ts';
-import type { Reckoning } from '../limits/account.ts';
-import { attemptByRequest, denial, denied, isKeptOut, leaving } from '../enforcement/denial.ts';
-import { actsFor, canHold, isInNameOf, type Holder } from './holder.ts';
+// Requests: a registered party asks for a lot, or for an amount of a material. What a protocol forbids it to have, it may not even ask for.
+import { communityRejections, holdsRole } from '../../community/index.ts';
+import type { AttemptEvent } from '../../defence/index.ts';
+import { accept, decider, defined, refuse, SYSTEM_ACTOR, type Decision, type Quantity, type Rejection } from '../../kernel/index.ts';
+import { handoverRejections } from '../handovers/rejections.ts';
+import { attemptByRequest, countsAttempts, denial, denied, isKeptOut, leaving } from '../enforcement/denial.ts';
+import { actsFor, canHold, isInNameOf, isOutside, type Holder } from './holder.ts';
 import type { LapseForbiddenRequest } from '../enforcement/grandfathering.commands.ts';
-import { isEmpty, type Lot } from './lot.ts';
+import type { LotId } from './lot.events.ts';
+import { isEmpty, type HeldLot, type Lot } from './lot.ts';
+import { measured } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import type { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
-import { requestFold, type Request, type RequestEvent } from './request.events.ts';
-
-export interface RequestContext extends Act {
-  readonly charter: Charter;
-  /** The actor's. */
-  readonly membership: Membership;
-  /** The party that asks, or asked. */
-  readonly party: Holder;
-  /** The lot asked for. */
-  readonly lot: Lot;
-  /** Who holds it, and whose it is. */
-  readonly custodian: Holder;
-  readonly owner: Holder;
-  /** How the party's account bears on it. */
-  readonly reckoning: Reckoning;
-}
+import type { RequestContext } from './request.context.ts';
+import { requestFold, type Request, type RequestAnswered, type RequestEvent } from './request.events.ts';
+import type { OfferContext } from './transfer.context.ts';
 
 /** Registered parties ask, through who is appointed for it; members and the community are offered lots without asking. */
 const mayAsk = (context: RequestContext): boolean =>
@@ -33,38 +23,72 @@ const mayAsk = (context: RequestContext): boolean =>
 type OpenRequest = Extract<Request, { status: 'open' }>;
 
 /** The request as it waits for an answer: neither settled, nor met, nor being answered by an offer. */
-function waiting(request: Request, lot: Lot): OpenRequest | Rejection {
+function waiting(request: Request, lots: readonly Lot[]): OpenRequest | Rejection {
   if (request.status === 'absent') return rejections.NoSuchRequest();
   if (request.status !== 'open') return rejections.RequestSettled();
-  if (lot.status === 'held' && lot.met.includes(request.request)) return rejections.RequestSettled();
-  if (lot.status === 'held' && lot.offer?.request === request.request) return rejections.RequestBeingAnswered();
+  if (lots.some((lot) => lot.status === 'held' && lot.met.includes(request.request))) return rejections.RequestSettled();
+  if (lots.some((lot) => lot.status === 'held' && lot.offer?.request === request.request)) return rejections.RequestBeingAnswered();
   return request;
 }
 
 const waits = (found: OpenRequest | Rejection): found is OpenRequest => 'request' in found;
 
-const concerning = ({ request, party, lot }: OpenRequest, holder: Holder) => ({ request, party, lot, holder: holder.id });
+const concerning = ({ request, party, lot }: OpenRequest, holder: Holder) => ({ request, party, ...defined({ lot }), holder: holder.id });
+
+/** An offer answers only a request of its recipient's that is still waiting, and only with what was requested. */
+export function mayAnswer(lot: HeldLot, { request: named, recipient, membership }: OfferContext): Rejection | undefined {
+  if (!named) return undefined;
+  const { state, lots } = named;
+  if (state.status === 'absent') return rejections.NoSuchRequest();
+  if (state.party !== recipient.id || (state.lot ?? lot.lot) !== lot.lot) return rejections.RequestIsForAnother();
+  if (state.lot === undefined && !holdsRole(membership, 'keeper')) return handoverRejections.OnlyKeepersAnswer();
+  if (state.material !== lot.material) return handoverRejections.NotTheRequestedMaterial({ material: state.material });
+  const found = waiting(state, lots);
+  return waits(found) ? undefined : found;
+}
+
+/** Tells a request which lot is on offer for it, unless it names that lot itself. */
+export function answeredWith(lot: LotId, { request: named, custodian }: OfferContext): RequestAnswered[] {
+  if (named?.state.status !== 'open' || named.state.lot === lot) return [];
+  return [{ type: 'RequestAnswered', data: { ...concerning(named.state, custodian), lot } }];
+}
+
+function askForLot(purpose: string, context: RequestContext): Decision<RequestEvent> {
+  const { lot, party, charter } = context;
+  if (lot.status === 'absent') return refuse(rejections.NoSuchLot());
+  if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
+  if (lot.custodian === party.id) return refuse(rejections.HeldAlready());
+  const { material, madeOf, quantity, custodian: holder } = lot;
+  const asked = { act: 'request', material, madeOf, quantity, holder: party, gets: 'custody', ...context.reckoning } as const;
+  const by = denied(charter, context.now, { ...asked, ...leaving(lot, context, party) });
+  if (by && !isKeptOut(charter, by)) return refuse(denial(by));
+  if (by) return refuse(denial(by, context.commandId), attemptByRequest(lot, party.id, by, context));
+  return accept({ type: 'MaterialRequested', data: { request: context.newId(), party: party.id, lot: lot.lot, material, holder, purpose } });
+}
+
+/** Judged as if the community held such a lot. The answer gives away nothing about the stock. */
+function askForAmount(material: string, quantity: Quantity, purpose: string, context: RequestContext): Decision<RequestEvent> {
+  const { party, charter, custodian, commandId: attempt, actor } = context;
+  if (!context.isCatalogued) return refuse(communityRejections.NotInTheCatalogue({ materials: [material] }));
+  const asked = { act: 'request', material, quantity, holder: party, gets: 'custody', ...context.reckoning } as const;
+  const by = denied(charter, context.now, isOutside(party) ? { ...asked, leaves: {} } : asked);
+  const wanted = { party: party.id, material, quantity };
+  if (!by) return accept({ type: 'MaterialRequested', data: { request: context.newId(), ...wanted, holder: custodian.id, purpose } });
+  if (!isKeptOut(charter, by)) return refuse(denial(by));
+  const counts = countsAttempts(charter, material) ? { counts: true as const } : {};
+  const record: AttemptEvent = { type: 'SiphonAttempted', data: { attempt, ...wanted, ...by, actor, ...counts, kind: 'automatic', act: 'request' } };
+  return refuse(denial(by, attempt), record);
+}
 
 export const request = decider<RequestEvent, Request>()({
   ...requestFold,
   decide: {
-    RequestMaterial(command: RequestMaterial, _: Request, context: RequestContext): Decision<RequestEvent> {
-      const { lot, party, charter } = context;
+    RequestMaterial({ lot, material, quantity, purpose }: RequestMaterial, _: Request, context: RequestContext): Decision<RequestEvent> {
       if (!mayAsk(context)) return refuse(rejections.MayNotRequest());
-      if (!isInNameOf(context, party)) return refuse(rejections.InAnotherName());
-      if (lot.status === 'absent') return refuse(rejections.NoSuchLot());
-      if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
-      if (lot.custodian === party.id) return refuse(rejections.HeldAlready());
-      const asked = { act: 'request', material: lot.material, madeOf: lot.madeOf, quantity: lot.quantity, holder: party, gets: 'custody', ...context.reckoning } as const;
-      const by = denied(charter, context.now, { ...asked, ...leaving(lot, context, party) });
-      if (by && !isKeptOut(charter, by)) return refuse(denial(by));
-      if (by) return refuse(denial(by, context.commandId), attemptByRequest(lot, party.id, by, context));
-      const { purpose } = command;
-      const { material, custodian: holder } = lot;
-      return accept({
-        type: 'MaterialRequested',
-        data: { request: context.newId(), party: party.id, lot: lot.lot, material, holder, purpose },
-      });
+      if (!isInNameOf(context, context.party)) return refuse(rejections.InAnotherName());
+      if (!material && !quantity) return askForLot(purpose, context);
+      if (lot || !material || !quantity) return refuse(handoverRejections.AskForLotOrMaterial());
+      return askForAmount(material, measured(quantity), purpose, context);
     },
 
     DeclineRequest(_: DeclineRequest, state: Request, context: RequestContext): Decision<RequestEvent> {
@@ -72,7 +96,7 @@ export const request = decider<RequestEvent, Request>()({
       const { custodian, membership } = context;
       if (!actsFor(custodian, { act: context, membership }, 'transfers')) return refuse(rejections.NotTheCustodian());
       if (!isInNameOf(context, custodian)) return refuse(rejections.InAnotherName());
-      const found = waiting(state, context.lot);
+      const found = waiting(state, context.lots);
       return waits(found) ? accept({ type: 'RequestDeclined', data: concerning(found, custodian) }) : refuse(found);
     },
 
@@ -80,13 +104,13 @@ export const request = decider<RequestEvent, Request>()({
       if (state.status === 'absent') return refuse(rejections.NoSuchRequest());
       if (!mayAsk(context)) return refuse(rejections.MayNotRequest());
       if (!isInNameOf(context, context.party)) return refuse(rejections.InAnotherName());
-      const found = waiting(state, context.lot);
+      const found = waiting(state, context.lots);
       return waits(found) ? accept({ type: 'RequestWithdrawn', data: concerning(found, context.custodian) }) : refuse(found);
     },
 
     LapseForbiddenRequest({ because }: LapseForbiddenRequest, state: Request, context: RequestContext): Decision<RequestEvent> {
       if (context.actor !== SYSTEM_ACTOR) return refuse(rejections.OnlyTheServiceLapses());
-      const found = waiting(state, context.lot);
+      const found = waiting(state, context.lots);
       return waits(found) ? accept({ type: 'RequestLapsed', data: { ...concerning(found, context.custodian), because } }) : refuse(found);
     },
   },

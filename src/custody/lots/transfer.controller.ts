@@ -5,13 +5,13 @@ import type { Viewer } from '../../community/index.ts';
 import {
   Answers, Describes, ForLinkedPersons, Listing, Names, Paging, PathId, Reading, Viewing, Views, namesOf, notFound, rowOf, withTotal,
 } from '../../http/index.ts';
-import { transferById, transferCount, transfers, TRANSFER_STATES, type TransferState } from '../material-custody.queries.ts';
+import { openDifferences, transferById, transferCount, transfers, TRANSFER_STATES, type TransferState } from '../material-custody.queries.ts';
 import { materialCustody } from '../material-custody.view.ts';
 import { Doc, Optional } from '../../validation/index.ts';
 import { TRANSFER_COLUMNS } from '../columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
-const NAMED = ['from', 'to', 'owner', 'offeredBy', 'settledBy'] as const;
+const NAMED = ['from', 'to', 'owner', 'offeredBy', 'settledBy', 'explainedBy'] as const;
 const transferRow = rowOf(shapes.transfer, TRANSFER_COLUMNS, { names: namesOf(NAMED) });
 
 class TransferListing extends Paging {
@@ -36,6 +36,13 @@ class TransferListing extends Paging {
   readonly state?: TransferState;
 }
 
+class DifferenceListing extends Paging {
+  @Doc('Only loads given by the party with this id.')
+  @Optional()
+  @IsUUID()
+  readonly from?: string;
+}
+
 @Controller('transfers')
 export class TransferController {
   constructor(
@@ -51,6 +58,15 @@ export class TransferController {
     const { position, tables } = await this.views.read(materialCustody, at);
     const page = transfers(tables, viewer, { ...filter, after: cursor });
     return this.names.answerPage(position, viewer, NAMED, withTotal(page, cursor, () => transferCount(tables, viewer, filter)));
+  }
+
+  @Get('unexplained')
+  @ForLinkedPersons()
+  @Describes('Transfers with a difference that the giver has yet to answer for', 'Oldest first. Members see them all. Others see their own.')
+  @Answers(transferRow, 'page')
+  async unexplained(@Reading() at: Reading, @Listing(DifferenceListing) { cursor, ...filter }: DifferenceListing, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(materialCustody, at);
+    return this.names.answerPage(position, viewer, NAMED, openDifferences(tables, viewer, { ...filter, after: cursor }));
   }
 
   @Get(':transfer')

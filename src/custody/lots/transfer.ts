@@ -1,40 +1,26 @@
 // Transfers: a lot is offered, and taken over, declined, taken back or left to lapse. Custody of right passes by nothing else.
-import { isMember, leaveBy, type Charter, type Membership } from '../../community/index.ts';
-import { accept, acceptAfter, decider, instantOf, msOf, owes, refuse, SYSTEM_ACTOR, type Act, type Decision, type Rejection } from '../../kernel/index.ts';
+import { isMember, leaveBy, type Membership } from '../../community/index.ts';
+import { evidenceRejections } from '../../defence/index.ts';
+import {
+  accept, acceptAfter, compare, decider, defined, instantOf, msOf, owes, refuse, SYSTEM_ACTOR, type Act, type Decision, type Fold, type Rejection,
+} from '../../kernel/index.ts';
+import { bookArrival } from '../handovers/arrival.ts';
 import type { ReserveTaking } from '../limits/account.commands.ts';
 import { accountRejections } from '../limits/account.events.ts';
-import { UNRECKONED, untaken, type Reckoning } from '../limits/account.ts';
+import { UNRECKONED, untaken } from '../limits/account.ts';
 import { attemptByAcceptance, denial, denied, deniedOffer, isKeptOut, leaving, type Asked } from '../enforcement/denial.ts';
 import { actsFor, canHold, isInNameOf, isOutside, takesBack, type Actor, type Holder } from './holder.ts';
 import type { LapseForbiddenOffer } from '../enforcement/grandfathering.commands.ts';
 import type { AcceptOffer, ConfirmTransfer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
-import type { LotEvent, Passes } from './lot.events.ts';
-import { isEmpty, lotFold, type HeldLot, type Lot, type OfferEnds, type OpenOffer } from './lot.ts';
+import type { Arrival, LotEvent, Passes } from './lot.events.ts';
+import { isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot, type OfferEnds, type OpenOffer } from './lot.ts';
+import { measured, Movement, occurred } from '../movements/movement.ts';
+import { at } from '../movements/place.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
-import type { Request } from './request.events.ts';
-
-export interface TransferContext extends Act {
-  readonly charter: Charter;
-  /** The actor's. */
-  readonly membership: Membership;
-  readonly custodian: Holder;
-  readonly owner: Holder;
-  /** To whom the lot is, or is to be, offered. */
-  readonly recipient: Holder;
-  /** How the account of each of them bears on it, by PartyId. */
-  readonly reckonings: Readonly<Record<string, Reckoning>>;
-}
-
-export interface AnswerContext extends TransferContext {
-  /** Who has confirmed the open offer, as they stand now. */
-  readonly seconds: readonly { readonly person: string; readonly standing: Membership }[];
-}
-
-export interface OfferContext extends TransferContext {
-  /** The request that the offer names. */
-  readonly request?: Request | undefined;
-}
+import type { RequestAnswered } from './request.events.ts';
+import { answeredWith, mayAnswer } from './request.ts';
+import { partId, type AcceptanceTerms, type AnswerContext, type OfferContext, type OfferTerms, type TransferContext } from './transfer.context.ts';
 
 /**
  * Custody is offered by who holds, ownership by who owns; who passes both acts for both. Where holder and owner differ and nobody
@@ -45,14 +31,6 @@ function mayOffer(passes: Passes, { custodian, owner }: TransferContext, actor: 
   if (passes === 'ownership-and-custody' && !actsFor(owner, actor, 'transfers')) return rejections.NotTheOwner();
   const concerned = passes === 'custody' ? [custodian] : [custodian, owner];
   return isInNameOf(actor.act, ...concerned) ? undefined : rejections.InAnotherName();
-}
-
-/** An offer answers only a request that waits, for this lot, by who gets it. */
-function mayAnswer(lot: HeldLot, to: string, request: Request | undefined): Rejection | undefined {
-  if (request === undefined) return undefined;
-  if (request.status === 'absent') return rejections.NoSuchRequest();
-  if (request.lot !== lot.lot || request.party !== to) return rejections.RequestIsForAnother();
-  return request.status === 'open' && !lot.met.includes(request.request) ? undefined : rejections.RequestSettled();
 }
 
 /** An offer's ends, as its events tell them. */
@@ -95,81 +73,161 @@ function passingOn({ material, madeOf, quantity }: HeldLot, passes: Passes, { cu
   return passes === 'custody' ? [had(custodian, 'custody')] : [had(custodian, 'custody'), had(owner, 'ownership')];
 }
 
-export const offering = decider<LotEvent, Lot>()({
-  ...lotFold,
+function unfitToOffer(lot: HeldLot, { to, passes }: OfferTerms, context: OfferContext): Rejection | undefined {
+  const { recipient, membership } = context;
+  const forbidden = mayOffer(passes, context, { act: context, membership });
+  if (forbidden) return forbidden;
+  if (isEmpty(lot)) return movementRejections.LotIsEmpty({ lot: lot.lot });
+  if (lot.trust && !lot.trust.ended) return rejections.HeldInTrust({ for: lot.trust.for });
+  if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
+  if (to === lot.custodian) return rejections.OfferedToItsHolder();
+  if (!canHold(recipient) && !takesBack(recipient, lot)) return rejections.CannotHold({ party: to });
+  return mayAnswer(lot, context);
+}
+
+/** Offers a lot, packed or not, or splits off a part and offers that. An act that offers many lots gives each transfer its own id. */
+export function decideOffer(lot: Lot, terms: OfferTerms, context: OfferContext, transfer = context.newId()): Decision<AnyLotEvent> {
+  if (lot.status === 'absent') return refuse(rejections.NoSuchLot());
+  const unfit = unfitToOffer(lot, terms, context);
+  if (unfit) return refuse(unfit);
+  const { to, passes, request, purpose } = terms;
+  const { charter, now } = context;
+  const expiresAt = terms.expiresAt === undefined ? undefined : instantOf(msOf(terms.expiresAt));
+  if (expiresAt !== undefined && expiresAt <= now) return refuse(rejections.OfferEndsInThePast({ expiresAt }));
+
+  const movement = new Movement(context, [lot], terms.occurredAt);
+  const part = terms.quantity && compare(terms.quantity, lot.quantity) !== 0 ? measured(terms.quantity) : undefined;
+  if (part) movement.split(lot.lot, partId(context, lot.lot), part);
+  const offered = part ? movement.lot(partId(context, lot.lot)) : lot;
+
+  const by = denied(charter, now, { ...receiving(offered, passes, context), act: 'offer' }, ...passingOn(offered, passes, context));
+  // Nothing is split then, so the record names the lot that the part was to come from.
+  if (by) return refuse(denial(by, context.commandId), deniedOffer({ ...lot, quantity: offered.quantity }, terms, by, context));
+  const ends = endsOf(offered, { transfer, from: lot.custodian, owner: lot.owner, to, passes, ...defined({ request, purpose }) });
+  const data = { ...ends, ...defined({ expiresAt }), ...occurred(terms.occurredAt, now) };
+  return accept<AnyLotEvent>(...movement.events, { type: 'CustodyOffered', data });
+}
+
+/** What protocols are asked about the recipient. */
+function receiving(lot: HeldLot, gets: Passes, context: TransferContext): Omit<Asked, 'act'> {
+  const { material, madeOf, quantity } = lot;
+  const { recipient: holder, reckonings } = context;
+  const { takings, overdue, attempts, allotted } = reckonings[holder.id] ?? UNRECKONED;
+  return { material, madeOf, quantity, holder, gets, takings, overdue, attempts, allotted, ...leaving(lot, context, holder) };
+}
+
+function mayReceive(context: TransferContext): Rejection | undefined {
+  const { recipient, membership } = context;
+  if (!actsFor(recipient, { act: context, membership }, 'transfers')) return rejections.NotTheRecipient();
+  return isInNameOf(context, recipient) ? undefined : rejections.InAnotherName();
+}
+
+function unfitToAccept({ lot, offer }: Open, { recipient, now, place, unfiled }: AnswerContext): Rejection | undefined {
+  if (!canHold(recipient) && !takesBack(recipient, lot)) return rejections.CannotHold({ party: recipient.id });
+  if (offer.expiresAt !== undefined && now >= offer.expiresAt) return rejections.OfferExpired({ expiresAt: offer.expiresAt });
+  if (lot.custodian !== offer.from || lot.owner !== offer.owner) return rejections.CustodyHasMoved();
+  if (place?.status === 'registered' && isOutside(recipient) && place.party !== recipient.id) return movementRejections.NoSuchPlace();
+  return unfiled.length > 0 ? evidenceRejections.EvidenceNotFiled({ missing: unfiled }) : undefined;
+}
+
+/** When more arrives than was offered and only custody passes, the owner acquires the surplus. */
+function owningMore({ lot, offer }: Open, arrival: Arrival | undefined, { owner }: TransferContext): Asked[] {
+  if (!arrival || offer.passes !== 'custody' || compare(arrival.arrived, lot.quantity) <= 0) return [];
+  return [{ act: 'offer', material: lot.material, madeOf: lot.madeOf, holder: owner, gets: 'ownership' }];
+}
+
+/** The accounts that an acceptance counts on, and the first of them that does not have this very amount reserved yet. */
+function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, reckonings }: TransferContext) {
+  const { allotted, reserved } = reckonings[recipient.id] ?? UNRECKONED;
+  const isWithinQuota = denied(charter, now, { ...asked, takings: {} }) !== undefined;
+  const accounts = [...new Set([...reserved.keys(), ...(isWithinQuota ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])])];
+  const missing = accounts.find((account) => {
+    const mass = reserved.get(account);
+    return !mass || compare(mass, lot.quantity) !== 0;
+  });
+  return { reserved: accounts.length === 0 ? undefined : accounts, missing };
+}
+
+/** Where the lot is from now on, and what clauses ask of its new holder. */
+function newStay(lot: HeldLot, { location, occurredAt }: AcceptanceTerms, { charter, now, recipient, reckonings, place }: AnswerContext) {
+  const { reports } = reckonings[recipient.id] ?? UNRECKONED;
+  return {
+    ...(place ? at(place) : defined({ location })),
+    ...occurred(occurredAt, now),
+    ...defined({
+      overdue: lot.overdue && (true as const),
+      leaveBy: leaveBy(charter, { material: lot.material, party: recipient.id, since: now }, now),
+      reports: reports.length === 0 ? undefined : reports,
+    }),
+  };
+}
+
+/** Accepts what has arrived of a lot, packed or not. The protocols now in force judge it, whatever was in force when it was offered. */
+export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: AnswerContext): Decision<AnyLotEvent> {
+  const { transfer } = terms;
+  const found = openOffer(state, transfer);
+  const tried = isOpen(found) ? found : forbiddenOffer(state, transfer);
+  if (!tried) return refuse(found as Rejection);
+  const unfit = mayReceive(context) ?? unfitToAccept(tried, context);
+  if (unfit) return refuse(unfit);
+  const { offer, lot: { lot: id } } = tried;
+  const { charter, membership, now } = context;
+
+  const movement = new Movement(context, [tried.lot], terms.occurredAt);
+  const arrival = isOpen(found) ? bookArrival(movement, { lot: id, transfer, refusedLot: partId(context, id) }, terms) : undefined;
+  const lot = movement.lot(id);
+
+  const seconds = context.seconds.flatMap(({ person, standing }) => (person === context.actor ? [] : [standing]));
+  const asked: Asked = { ...receiving(lot, offer.passes, context), act: 'acceptance', taker: membership, seconds };
+  const by = denied(charter, now, asked);
+  if (by && !isKeptOut(charter, by)) return refuse(denial(by));
+  if (by) return refuse(denial(by, context.commandId), attemptByAcceptance(lot, offer, by, context));
+  if (!isOpen(found)) return refuse(found);
+  const onward = denied(charter, now, ...passingOn(lot, offer.passes, context), ...owningMore(found, arrival, context));
+  if (onward) return refuse(denial(onward));
+
+  const { reserved, missing } = reservations(lot, asked, context);
+  const data = { ...endsOf(lot, offer), ...newStay(lot, terms, context), ...defined({ reserved, arrival }) };
+  const events: AnyLotEvent[] = [...movement.events, { type: 'OfferAccepted', data }];
+  if (missing === undefined) return accept(...events);
+  const reserves = owes<ReserveTaking>('ReserveTaking', { party: missing, lot: id, transfer, quantity: lot.quantity });
+  return acceptAfter({ command: reserves, orElse: accountRejections.TakingNotReserved() }, ...events);
+}
+
+/** A packed lot is offered and answered only with its container. Somebody who has no say in the step is told that instead. */
+function refusedIfPacked(lot: Lot, forbidden?: Rejection): Decision<never> | undefined {
+  if (lot.status === 'absent' || lot.container === undefined) return undefined;
+  return refuse(forbidden ?? movementRejections.LotIsPacked({ lot: lot.lot, container: lot.container }));
+}
+
+export const offering = decider<AnyLotEvent | RequestAnswered, Lot>()({
+  // The fold ignores events that it does not know.
+  ...(lotFold as Fold<AnyLotEvent | RequestAnswered, Lot>),
   decide: {
-    OfferCustody(command: OfferCustody, lot: Lot, context: OfferContext): Decision<LotEvent> {
-      if (lot.status === 'absent') return refuse(rejections.NoSuchLot());
-      const { to, passes } = command;
-      const { recipient, charter, membership } = context;
-      const forbidden = mayOffer(passes, context, { act: context, membership });
-      if (forbidden) return refuse(forbidden);
-      if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
-      if (lot.container !== undefined) return refuse(movementRejections.LotIsPacked({ lot: lot.lot, container: lot.container }));
-      if (lot.trust && !lot.trust.ended) return refuse(rejections.HeldInTrust({ for: lot.trust.for }));
-      if (lot.offer) return refuse(rejections.AlreadyOffered({ transfer: lot.offer.transfer }));
-      if (to === lot.custodian) return refuse(rejections.OfferedToItsHolder());
-      if (!canHold(recipient) && !takesBack(recipient, lot)) return refuse(rejections.CannotHold({ party: to }));
-      const mismatch = mayAnswer(lot, to, context.request);
-      if (mismatch) return refuse(mismatch);
-      const expiresAt = command.expiresAt === undefined ? undefined : instantOf(msOf(command.expiresAt));
-      if (expiresAt !== undefined && expiresAt <= context.now) return refuse(rejections.OfferEndsInThePast({ expiresAt }));
-      const { takings, overdue, attempts, allotted } = context.reckonings[to] ?? UNRECKONED;
-      const lotAsked = { material: lot.material, madeOf: lot.madeOf, quantity: lot.quantity, takings, overdue, attempts, allotted };
-      const by = denied(charter, context.now, { ...lotAsked, act: 'offer', holder: recipient, gets: passes, ...leaving(lot, context, recipient) }, ...passingOn(lot, passes, context));
-      if (by) return refuse(denial(by, context.commandId), deniedOffer(lot, command, by, context));
-      const { request, purpose } = command;
-      const ends = { transfer: context.newId(), from: lot.custodian, owner: lot.owner, to, passes };
-      const offer = { ...ends, ...(request === undefined ? {} : { request }), ...(purpose === undefined ? {} : { purpose }) };
-      return accept({ type: 'CustodyOffered', data: { ...endsOf(lot, offer), ...(expiresAt === undefined ? {} : { expiresAt }) } });
+    OfferCustody(command: OfferCustody, lot: Lot, context: OfferContext): Decision<AnyLotEvent | RequestAnswered> {
+      const forbidden = mayOffer(command.passes, context, { act: context, membership: context.membership });
+      const decision = refusedIfPacked(lot, forbidden) ?? decideOffer(lot, command, context);
+      if (!decision.accepted) return decision;
+      const answers = decision.events.flatMap((event) => (event.type === 'CustodyOffered' ? answeredWith(event.data.lot, context) : []));
+      return { ...decision, events: [...decision.events, ...answers] };
     },
   },
 });
 
-export const answering = decider<LotEvent, Lot>()({
+export const answering = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
-    /** Judged by the protocols in force at this place of the log, whatever was in force when it was offered. */
-    AcceptOffer(command: AcceptOffer, state: Lot, context: AnswerContext): Decision<LotEvent> {
-      const found = openOffer(state, command.transfer);
-      const tried = isOpen(found) ? found : forbiddenOffer(state, command.transfer);
-      if (!tried) return refuse(found as Rejection);
-      const { lot, offer } = tried;
-      const { recipient, charter, membership, now } = context;
-      if (!actsFor(recipient, { act: context, membership }, 'transfers')) return refuse(rejections.NotTheRecipient());
-      if (!isInNameOf(context, recipient)) return refuse(rejections.InAnotherName());
-      if (!canHold(recipient) && !takesBack(recipient, lot)) return refuse(rejections.CannotHold({ party: recipient.id }));
-      if (offer.expiresAt !== undefined && now >= offer.expiresAt) return refuse(rejections.OfferExpired({ expiresAt: offer.expiresAt }));
-      if (lot.custodian !== offer.from || lot.owner !== offer.owner) return refuse(rejections.CustodyHasMoved());
-      const seconds = context.seconds.flatMap(({ person, standing }) => (person === context.actor ? [] : [standing]));
-      const { takings, overdue, attempts, reports, allotted, reserved } = context.reckonings[recipient.id] ?? UNRECKONED;
-      const { material, madeOf, quantity } = lot;
-      const passes = { act: 'acceptance', material, madeOf, quantity, holder: recipient, gets: offer.passes, taker: membership, seconds, takings, overdue, attempts, allotted, ...leaving(lot, context, recipient) } as const;
-      const by = denied(charter, now, passes);
-      if (by && !isKeptOut(charter, by)) return refuse(denial(by));
-      if (by) return refuse(denial(by, context.commandId), attemptByAcceptance(lot, offer, by, context));
-      if (tried !== found) return refuse(found as Rejection);
-      const onward = denied(charter, now, ...passingOn(lot, offer.passes, context));
-      if (onward) return refuse(denial(onward));
-      const { location } = command;
-      const until = leaveBy(charter, { material, party: recipient.id, since: now }, now);
-      const told = { ...(location === undefined ? {} : { location }), ...(lot.overdue ? { overdue: true as const } : {}), ...(until === undefined ? {} : { leaveBy: until }), ...(reports.length === 0 ? {} : { reports }) };
-      const isWithinQuota = denied(charter, now, { ...passes, takings: {} }) !== undefined;
-      const accountsOf = new Set([...reserved, ...(isWithinQuota ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]);
-      const accepted: LotEvent = { type: 'OfferAccepted', data: { ...endsOf(lot, offer), ...told, ...(accountsOf.size === 0 ? {} : { reserved: [...accountsOf] }) } };
-      const missing = [...accountsOf].find((party) => !reserved.includes(party));
-      if (missing === undefined) return accept(accepted);
-      const reserves = owes<ReserveTaking>('ReserveTaking', { party: missing, lot: lot.lot, transfer: offer.transfer });
-      return acceptAfter({ command: reserves, orElse: accountRejections.TakingNotReserved() }, accepted);
+    AcceptOffer(command: AcceptOffer, state: Lot, context: AnswerContext): Decision<AnyLotEvent> {
+      const packed = isOpen(openOffer(state, command.transfer)) ? refusedIfPacked(state, mayReceive(context)) : undefined;
+      return packed ?? decideAcceptance(state, command, context);
     },
 
     DeclineOffer(command: DeclineOffer, state: Lot, context: TransferContext): Decision<LotEvent> {
       const found = openOffer(state, command.transfer);
       if (!isOpen(found)) return refuse(found);
-      const { recipient, membership } = context;
-      if (!actsFor(recipient, { act: context, membership }, 'transfers')) return refuse(rejections.NotTheRecipient());
-      if (!isInNameOf(context, recipient)) return refuse(rejections.InAnotherName());
-      return accept({ type: 'OfferDeclined', data: endsOf(found.lot, found.offer) });
+      const forbidden = mayReceive(context);
+      if (forbidden) return refuse(forbidden);
+      return refusedIfPacked(state) ?? accept({ type: 'OfferDeclined', data: endsOf(found.lot, found.offer) });
     },
 
     WithdrawOffer(command: WithdrawOffer, state: Lot, context: TransferContext): Decision<LotEvent> {
@@ -177,7 +235,7 @@ export const answering = decider<LotEvent, Lot>()({
       if (!isOpen(found)) return refuse(found);
       const forbidden = mayOffer('custody', context, { act: context, membership: context.membership });
       if (forbidden) return refuse(forbidden);
-      return accept({ type: 'OfferWithdrawn', data: endsOf(found.lot, found.offer) });
+      return refusedIfPacked(state) ?? accept({ type: 'OfferWithdrawn', data: endsOf(found.lot, found.offer) });
     },
   },
 });

@@ -60,7 +60,7 @@ export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly s
     <>
       <h1><Phrase of={defence.staysHere(stuff)} /></h1>
       <p class="big">{isMine ? defence.youAsked(what, party, row.act === 'acceptance') : defence.partyAsked(what, party, row.act === 'acceptance')} {defence.keptByVote}</p>
-      <p class="soft">{say.moment(row.at)}{visit.viewer.member && <> · <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a></>} · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf(party)}</a></p>
+      <p class="soft">{say.moment(row.at)}{visit.viewer.member && row.lot !== null && <> · <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a></>} · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf(party)}</a></p>
       <div class={isMine ? 'two' : 'lead'}>
         <div>{rules.map((rule) => <Rule visit={visit} rule={rule} />)}</div>
         {isMine && <div><Instead visit={visit} instead={instead} /></div>}

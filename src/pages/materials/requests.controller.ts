@@ -57,8 +57,8 @@ export class RequestPages {
     const back = mayTakeBack({ viewer, people, governance, now }, request);
     const seen = {
       visit, tables, governance, request,
-      lot: lotById(tables, viewer, request.lot),
-      acts: await actsOf(visit, tables, governance, request.lot),
+      lot: request.lot === null ? undefined : lotById(tables, viewer, request.lot),
+      acts: request.lot === null ? undefined : await actsOf(visit, tables, governance, request.lot),
       takesBack: !isPast && back.may ? back.as : undefined,
       refusal: explainedRefusal(visit, governance, mandates),
       since: instantOf(timeOfPosition(this.log)(request.since)),

@@ -5,8 +5,9 @@ import type { Visit } from '../visit.ts';
 import { stuffOf, what, whoIs } from './naming.ts';
 
 /** `4.3 tonnes of glass cullet`; of a lot that the reader may not see, its material alone. */
-export function whatWasAsked(visit: Visit, tables: CustodyTables, { lot, material }: Pick<RequestRow, 'lot' | 'material'>): string {
-  const row = lotById(tables, visit.viewer, lot);
+export function whatWasAsked(visit: Visit, tables: CustodyTables, { lot, material, amount, unit }: RequestRow): string {
+  if (amount !== null && unit !== null) return what(visit, tables, { material, amount, unit });
+  const row = lot === null ? undefined : lotById(tables, visit.viewer, lot);
   return row ? what(visit, tables, row) : stuffOf(visit, tables, material);
 }
 

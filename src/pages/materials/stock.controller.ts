@@ -10,6 +10,7 @@ import type { Visit } from '../visit.ts';
 import { custodyLinks, custodyWaiting } from './capabilities.ts';
 import { CataloguePage, type CatalogueSeen } from './catalogue.page.tsx';
 import { whom, what } from './naming.ts';
+import { whatWasAsked } from './requests.ts';
 import { addressOf, askedIn, isNarrowed, stockOf } from './stock.ts';
 import { StockPage } from './stock.page.tsx';
 import type { Waiting } from './waiting.tsx';
@@ -31,7 +32,7 @@ async function waitingFor(visit: Visit, tables: CustodyTables): Promise<Waiting[
   };
   return [
     ...parties.flatMap((party) => offersTo(tables, party, MOST)).map(({ lot, to }) => ({ text: waits.offer(lotOf(lot), whom(visit, to)), href: `/lots/${lot}`, act: waits.answer })),
-    ...parties.flatMap((party) => requestsTo(tables, party, MOST)).map(({ key, party, lot }) => ({ text: waits.request(visit.name(party), lotOf(lot)), href: `/requests/${key}`, act: waits.answer })),
+    ...parties.flatMap((party) => requestsTo(tables, party, MOST)).map((row) => ({ text: waits.request(visit.name(row.party), whatWasAsked(visit, tables, row)), href: `/requests/${row.key}`, act: waits.answer })),
     ...seconds.map(({ lot }) => ({ text: waits.second(lotOf(lot)), href: `/lots/${lot}`, act: waits.confirm })),
     ...await custodyWaiting(visit),
   ];

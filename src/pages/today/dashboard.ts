@@ -8,6 +8,7 @@ import { waitingFor, type MyPageTables } from '../../my-page/index.ts';
 import type { ReaderOf } from '../../runtime/index.ts';
 import { ruleNamed, type RuleNamed } from '../kit/rules.ts';
 import { what } from '../materials/naming.ts';
+import { whatWasAsked } from '../materials/requests.ts';
 import type { Visit } from '../visit.ts';
 import { clocksIn, pathOf, type Runs } from '../../my-page/index.ts';
 import { gateOf, type Gate } from './gate.ts';
@@ -84,9 +85,11 @@ function lastVisit({ viewer, say, now }: Visit, { acts }: DashboardTables): Inst
 }
 
 /** `302 kg of timber`. */
-export function lotNamed(visit: Visit, custody: CustodyTables, lot: string): string {
-  const row = custody.lot.get(lot) ?? custody.emptied.get(lot);
-  return row ? what(visit, custody, row) : '';
+export function lotNamed(visit: Visit, custody: CustodyTables, lotOrRequest: string): string {
+  const row = custody.lot.get(lotOrRequest) ?? custody.emptied.get(lotOrRequest);
+  if (row) return what(visit, custody, row);
+  const request = custody.request.get(lotOrRequest);
+  return request ? whatWasAsked(visit, custody, request) : '';
 }
 
 /** `isWall`: nothing that is one reader's own, and no stock. */

@@ -26,7 +26,7 @@ export interface Wait {
 
 type Entry = Omit<Wait, 'kind' | 'act'>;
 
-/** Names things for the reader. `lots`: what is in a lot, with its amount. */
+/** Names things for the reader. `lots`: what is in a lot, or in a request that names none, with its amount. */
 interface Teller extends Pick<Visit, 'words' | 'viewer'> {
   readonly name: (id: string) => string;
   readonly lots: (lot: string) => string;
@@ -49,7 +49,7 @@ const TOLD: Told = {
   keys: ({ words }, rows) => rows.map(({ proposal, title, until }) => ({ to: `/proposals/${proposal}`, title: words.today.waits.keys.title(title), until })),
   suspensions: ({ words, name }, rows) => rows.map(({ person, state, until }) => ({ to: `/members/${person}/suspension`, title: words.today.waits.suspensions.title(name(person), state === 'moved'), until })),
   sabotage: ({ words, name }, rows) => rows.map(({ sabotage, facility, corroborations, needed }) => ({ to: `/sabotage/${sabotage}`, title: words.today.waits.sabotage.title(name(facility), needed - corroborations) })),
-  requests: ({ words, name, lots }, rows) => rows.map(({ key, party, lot }) => ({ to: `/requests/${key}`, title: words.today.waits.requests.title(name(party), lots(lot)) })),
+  requests: ({ words, name, lots }, rows) => rows.map(({ key, party, lot }) => ({ to: `/requests/${key}`, title: words.today.waits.requests.title(name(party), lots(lot ?? key)) })),
   overdue: ({ words, name, lots }, rows) => rows.map(({ key, custodian }) => ({ to: `/lots/${key}`, title: words.today.waits.overdue.title(lots(key), name(custodian)) })),
   reports: ({ words, name, viewer }, rows) => rows.map(({ party, due }) => ({ to: '/reports/due', title: words.today.waits.reports.title(party === viewer.person ? undefined : name(party)), until: due })),
   batches: ({ words }, rows) => rows.map(({ proposal, station, batch }) => ({ to: `/proposals/${proposal}/batches`, title: words.today.waits.batches.title(batch, station) })),

@@ -1,0 +1,55 @@
+// What arrives is rarely what was offered. The giver's books are put right first, so that exactly what is accepted changes hands.
+import { compare, convert, defined, dimensionOf, isNegative, isPositive, negated, subtract, times, type Quantity } from '../../kernel/index.ts';
+import type { Arrival, LotId, TransferId } from '../lots/lot.events.ts';
+import { measured, type Movement } from '../movements/movement.ts';
+import { handoverRejections as rejections } from './rejections.ts';
+
+/** No two scales agree, and loads dry out on the way. */
+const TOLERANCE_PERCENT = 2;
+
+/** Pieces are counted, so they have to match. */
+export const tolerancePercent = ({ unit }: Quantity): number => (dimensionOf(unit) === 'count' ? 0 : TOLERANCE_PERCENT);
+
+function differenceBetween(offered: Quantity, arrived: Quantity): Arrival['difference'] {
+  const change = subtract(arrived, offered);
+  const size = isNegative(change) ? negated(change) : change;
+  if (!isPositive(size)) return undefined;
+  return compare(times(size, 100), times(offered, tolerancePercent(offered))) > 0 ? 'open' : 'tolerated';
+}
+
+/** What the receiver says about a load. */
+export interface StatedArrival {
+  readonly arrived?: Quantity;
+  readonly refused?: Quantity;
+  readonly reason?: string;
+  readonly evidence?: readonly string[];
+}
+
+/** In the unit of the offer. @throws Rejection where the amounts cannot be right */
+export function weighedIn(offered: Quantity, stated: StatedArrival): Pick<Arrival, 'arrived' | 'refused' | 'difference'> {
+  const read = (amount?: Quantity) => (amount && isPositive(amount) ? convert(measured(amount), offered.unit) : undefined);
+  const [arrived, refused] = [stated.arrived ? read(stated.arrived) : offered, read(stated.refused)];
+  if (!arrived || (refused && compare(refused, arrived) >= 0)) throw rejections.NothingAccepted();
+  if (compare(arrived, times(offered, 2)) > 0) throw rejections.FarMoreThanOffered({ offered });
+  if (refused && compare(refused, offered) > 0) throw rejections.RefusedMoreThanOffered({ offered });
+  if (refused && stated.reason === undefined) throw rejections.RefusedPartNeedsReason();
+  return { arrived, ...defined({ refused, difference: differenceBetween(offered, arrived) }) };
+}
+
+interface Ids {
+  readonly lot: LotId;
+  readonly transfer: TransferId;
+  readonly refusedLot: LotId;
+}
+
+/** Books the difference and splits off the refused part. undefined if the receiver has said nothing about the load. */
+export function bookArrival(movement: Movement, { lot, transfer, refusedLot }: Ids, stated: StatedArrival): Arrival | undefined {
+  const { reason, evidence } = stated;
+  if (!stated.arrived && !stated.refused && !reason && !evidence) return undefined;
+  const offered = movement.lot(lot).quantity;
+  const found = weighedIn(offered, stated);
+  const change = subtract(found.arrived, offered);
+  if (found.difference) movement.book(lot, { cause: isNegative(change) ? 'lost' : 'found', change, partOf: { kind: 'transfer', id: transfer } });
+  if (found.refused) movement.split(lot, refusedLot, found.refused);
+  return { ...found, ...defined({ refusedLot: found.refused && refusedLot, reason, evidence }) };
+}

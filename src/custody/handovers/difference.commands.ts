@@ -1,0 +1,14 @@
+// The giver's answer to a difference.
+import { IsBoolean } from 'class-validator';
+import { Doc, IsText } from '../../validation/index.ts';
+import { OnOffer } from '../lots/lot.commands.ts';
+
+export class ExplainDifference extends OnOffer {
+  @Doc('Whether the giver agrees with the amount that the receiver recorded.')
+  @IsBoolean()
+  readonly agrees!: boolean;
+
+  @Doc('What the giver knows about the difference.')
+  @IsText(1000)
+  readonly explanation!: string;
+}

@@ -1,0 +1,16 @@
+// What an answer to a difference is decided with.
+import { handles } from '../../runtime/index.ts';
+import { loadHolder } from '../lots/holder.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { loadStanding } from '../lots/transfer.context.ts';
+import { ExplainDifference } from './difference.commands.ts';
+import { explaining } from './difference.ts';
+
+export const differenceHandling = handles(explaining, [ExplainDifference], {
+  stream: ({ lot }) => lotStream(lot),
+  context: ({ transfer }, load, act, open) => {
+    const { charter, membership } = loadStanding(load, act);
+    const difference = open.find((one) => one.transfer === transfer);
+    return { membership, giver: difference && loadHolder(difference.from, charter, load) };
+  },
+});

@@ -1,0 +1,52 @@
+// A difference beyond the tolerance waits for the giver's answer. The answer goes on record, and changes no quantity.
+import type { Membership, PartyId } from '../../community/index.ts';
+import { accept, decider, describeEvents, refuse, type Act, type Event } from '../../kernel/index.ts';
+import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
+import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
+import { custodyRejections } from '../rejections.ts';
+import type { ExplainDifference } from './difference.commands.ts';
+import { handoverRejections } from './rejections.ts';
+
+export const DIFFERENCE_STATES = ['tolerated', 'open', 'agreed', 'disputed'] as const;
+export type DifferenceState = (typeof DIFFERENCE_STATES)[number];
+
+interface Difference {
+  readonly lot: LotId;
+  readonly transfer: TransferId;
+  readonly from: PartyId;
+  readonly owner: PartyId;
+  readonly to: PartyId;
+}
+
+export type DifferenceEvent = Event<'DifferenceExplained', Difference & { readonly agrees: boolean; readonly explanation: string }>;
+
+export const differenceEvents = describeEvents<DifferenceEvent>({
+  DifferenceExplained: { wire: 'custody.difference-explained.v1', visibility: ({ from, owner, to }) => membersAnd(from, owner, to) },
+});
+
+interface ExplainingContext extends Act {
+  readonly membership: Membership;
+  readonly giver: Holder | undefined;
+}
+
+/** Folds a lot's stream into the differences that are still open. */
+export const explaining = decider<LotEvent | DifferenceEvent, readonly Difference[]>()({
+  name: 'open-differences',
+  initial: [],
+  evolve(open, event) {
+    if (event.type === 'DifferenceExplained') return open.filter(({ transfer }) => transfer !== event.data.transfer);
+    if (event.type !== 'OfferAccepted' || event.data.arrival?.difference !== 'open') return open;
+    const { lot, transfer, from, owner, to } = event.data;
+    return [...open, { lot, transfer, from, owner, to }];
+  },
+  decide: {
+    ExplainDifference({ transfer, agrees, explanation }: ExplainDifference, open, context: ExplainingContext) {
+      const { giver, membership } = context;
+      const difference = open.find((one) => one.transfer === transfer);
+      if (!difference || !giver) return refuse(handoverRejections.NoOpenDifference());
+      if (!actsFor(giver, { act: context, membership }, 'transfers')) return refuse(handoverRejections.NotTheGiver());
+      if (!isInNameOf(context, giver)) return refuse(custodyRejections.InAnotherName());
+      return accept({ type: 'DifferenceExplained', data: { ...difference, agrees, explanation } });
+    },
+  },
+});

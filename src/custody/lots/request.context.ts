@@ -1,0 +1,50 @@
+// What requests are decided with.
+import { material, materialStream, type Charter, type Membership } from '../../community/index.ts';
+import type { Act } from '../../kernel/index.ts';
+import type { Load } from '../../runtime/index.ts';
+import { loadReckoning, UNRECKONED, type Reckoning } from '../limits/account.ts';
+import type { Holder } from './holder.ts';
+import { lotStream } from './lot.events.ts';
+import { lotFold, type Lot } from './lot.ts';
+import type { RequestMaterial } from './request.commands.ts';
+import type { Request } from './request.events.ts';
+import { loadHolderIfAny, loadLotsOf, loadStanding } from './transfer.context.ts';
+
+export interface RequestContext extends Act {
+  readonly charter: Charter;
+  /** The actor's. */
+  readonly membership: Membership;
+  /** The party that asks, or asked. */
+  readonly party: Holder;
+  /** The lot asked for; absent if the request is for an amount of a material. */
+  readonly lot: Lot;
+  /** Who holds it, and whose it is. A request that names no lot goes to the community. */
+  readonly custodian: Holder;
+  readonly owner: Holder;
+  readonly isCatalogued: boolean;
+  /** Lots that may be on offer for the request. */
+  readonly lots: readonly Lot[];
+  /** How the party's account bears on it. */
+  readonly reckoning: Reckoning;
+}
+
+export function loadRequest(
+  command: RequestMaterial | { readonly request: string }, load: Load, act: Act, state: Request,
+): Omit<RequestContext, keyof Act> {
+  const known = state.status === 'absent' ? {} : state;
+  const asked: Partial<RequestMaterial> = 'request' in command ? known : command;
+  const { charter, membership } = loadStanding(load, act);
+  const holder = (id: string | undefined) => loadHolderIfAny(id, charter, load);
+  const lot = asked.lot === undefined ? lotFold.initial : load(lotFold, lotStream(asked.lot));
+  const community = charter.status === 'absent' ? undefined : charter.community;
+  const source = lot.status === 'held' ? lot : { custodian: community, owner: community, material: asked.material };
+  const [party, code] = [holder(asked.party), source.material];
+  return {
+    charter, membership, party, lot,
+    custodian: holder(source.custodian),
+    owner: holder(source.owner),
+    isCatalogued: code !== undefined && load(material, materialStream(code)).status !== 'absent',
+    lots: loadLotsOf(state, load),
+    reckoning: code === undefined ? UNRECKONED : loadReckoning(party, { charter, material: code, now: act.now }, load),
+  };
+}
