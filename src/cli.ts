@@ -3,6 +3,7 @@ import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { EXIT, failureOf } from './cli/failure.ts';
 import { addBackupCommands } from './cli/backup.command.ts';
 import { addBallotCommands } from './cli/ballot.command.ts';
+import { addCustodyCommand } from './cli/custody.command.ts';
 import { addLogCommands } from './cli/log.command.ts';
 import { addRecountCommand } from './cli/recount.command.ts';
 import { addServiceCommands } from './cli/service.command.ts';
@@ -19,12 +20,13 @@ const program = new Command('biolithic')
   .addHelpText('after', '\nExit codes: 0 done · 1 refused, unexpected, damaged or different · 2 a mistake in the command line or configuration\n            3 the service or the data cannot be reached · 130 stopped by Ctrl-C')
   .exitOverride();
 
-const verify = new Command('verify').description('Check that the log, or the views, are what they should be');
+const verify = new Command('verify').description('Check the log, the views, or the books of material');
 addStartCommand(program);
 addServiceCommands(program);
 addSignInCommand(program);
 addViewCommands(program, verify);
 addLogCommands(program, verify);
+addCustodyCommand(verify);
 addBackupCommands(program);
 addRecountCommand(program);
 addBallotCommands(program);

@@ -1,4 +1,5 @@
 // Lists as spreadsheets open them: one row each, names beside ids, numbers and times as the reader's language writes them, and text that stays text.
+import { ACCOUNTED, INCOMING } from '../custody/ledger/index.ts';
 import { INSTANT, isUuid } from '../kernel/index.ts';
 import type { Visit } from './visit.ts';
 
@@ -14,7 +15,8 @@ const FORMULA = /(^|[,;\t\r\n])(?=[=+\-@\t\r])/g;
 /** A plain decimal, as quantities have it. */
 const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?$/;
 /** Columns that hold amounts: everywhere else figures are codes, whose zeros count. */
-const isAmount = (name: string): boolean => name === 'amount';
+const AMOUNTS = new Set<string>(['amount', 'balance', 'difference', ...INCOMING, ...ACCOUNTED]);
+const isAmount = (name: string): boolean => AMOUNTS.has(name);
 
 const hasDecimalComma = ({ say }: Visit): boolean => say.number(0.5).includes(',');
 

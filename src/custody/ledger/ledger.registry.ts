@@ -1,4 +1,5 @@
 // What worker threads need for tracing and adding up.
 import type { Registered } from '../registered.ts';
+import { ledgerView } from './ledger.view.ts';
 
-export const ledgerRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const ledgerRegistry: Registered = { events: [], views: [ledgerView], processes: [], inquiries: [] };

@@ -1,0 +1,87 @@
+// Checks custody from events alone. After every event, the entries must agree with the lots as commands see them.
+import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
+import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
+import { accountKey, differenceOf, posted, postingsOf, type Account, type Holding } from './equation.ts';
+
+export interface CustodyCheck {
+  /** How many events moved material or passed it on. */
+  readonly events: number;
+  readonly lots: number;
+  readonly accounts: readonly Account[];
+  /** The first fault. The check stops there, because everything after it rests on wrong figures. */
+  readonly fault?: { readonly position: number; readonly problem: string };
+}
+
+interface Books {
+  readonly lots: Map<string, HeldLot>;
+  readonly accounts: Map<string, Account>;
+}
+
+const isLedgerEvent = (event: Recorded): event is Recorded<LedgerEvent> => LEDGER_EVENTS.some((type) => type === event.type);
+const holdingOf = ({ owner, material, quantity }: HeldLot): Holding => ({ owner, material, quantity: inBaseUnit(quantity) });
+const shown = ({ amount, unit }: Quantity): string => `${amount} ${unit}`;
+const described = (lot: Lot): string =>
+  (lot.status === 'held' ? `${shown(lot.quantity)} owned by ${lot.owner} and held by ${lot.custodian}` : 'nothing');
+
+function problemOf(entry: Entry, before: HeldLot | undefined, after: HeldLot): string | undefined {
+  const has = inBaseUnit(after.quantity);
+  const had = before ? inBaseUnit(before.quantity) : amountIn(has.unit);
+  const { change = amountIn(has.unit), formerOwner = entry.owner, formerCustodian = entry.custodian } = entry;
+  if (before && before.owner !== formerOwner) return `is owned by ${before.owner}, but the event names ${formerOwner}`;
+  if (before && before.custodian !== formerCustodian) return `is held by ${before.custodian}, but the event names ${formerCustodian}`;
+  if (had.unit !== change.unit || shown(add(had, change)) !== shown(has)) {
+    return `had ${shown(had)} and changed by ${shown(change)}, but now has ${shown(has)}`;
+  }
+  return isNegative(has) ? `is below zero, at ${shown(has)}` : undefined;
+}
+
+/** Enters an event in the books, and says what is wrong with it, if anything. */
+function enter({ lots, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
+  const changed = new Map<string, Account>();
+  for (const entry of entriesOf(event)) {
+    const before = lots.get(entry.lot);
+    const after = evolveLot(before ?? lotFold.initial, event);
+    if (after.status === 'absent' || after.lot !== entry.lot) return `lot ${entry.lot} was never registered`;
+    const problem = problemOf(entry, before, after);
+    if (problem !== undefined) return `lot ${entry.lot} ${problem}`;
+    lots.set(entry.lot, after);
+    for (const posting of postingsOf(entry, before && holdingOf(before), holdingOf(after))) {
+      const key = accountKey(posting);
+      changed.set(key, posted(changed.get(key) ?? accounts.get(key), posting));
+    }
+  }
+  for (const [key, account] of changed) {
+    accounts.set(key, account);
+    const difference = differenceOf(account);
+    if (difference.amount !== '0') return `the ${account.material} owned by ${account.owner} is out by ${shown(difference)}`;
+  }
+  return undefined;
+}
+
+/**
+ * @param events from the start of the log, in order; other types than `LEDGER_EVENTS` are skipped
+ * @param foldOf folds one lot's own stream. If given, every lot is compared with it at the end, which finds events that missed their lot.
+ */
+export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) => Lot): CustodyCheck {
+  const books: Books = { lots: new Map(), accounts: new Map() };
+  let [count, position] = [0, 0];
+  const result = (problem?: string): CustodyCheck => ({
+    events: count,
+    lots: books.lots.size,
+    accounts: [...books.accounts.values()],
+    ...(problem === undefined ? {} : { fault: { position, problem } }),
+  });
+  for (const event of events) {
+    if (!isLedgerEvent(event)) continue;
+    [count, position] = [count + 1, event.position];
+    const problem = enter(books, event);
+    if (problem !== undefined) return result(problem);
+  }
+  if (!foldOf) return result();
+  for (const [id, lot] of books.lots) {
+    const [inLog, inStream] = [described(lot), described(foldOf(id))];
+    if (inLog !== inStream) return result(`lot ${id} has ${inLog}, but its own stream says ${inStream}`);
+  }
+  return result();
+}

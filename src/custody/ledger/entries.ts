@@ -1,0 +1,72 @@
+// Entries: what each event means for each lot that it concerns. The trace, the accounts and the exports are all read from them.
+import { inBaseUnit, negated, type Quantity, type Unit } from '../../kernel/index.ts';
+import type { AnyLotEvent } from '../lots/lot.ts';
+import { CAUSES } from '../movements/movement.events.ts';
+
+export const ENTRY_KINDS = [
+  ...CAUSES, 'split', 'merged', 'handed-over', 'entrusted', 'returned', 'given-up', 'moved', 'packed', 'unpacked',
+] as const;
+export type EntryKind = (typeof ENTRY_KINDS)[number];
+
+export const LEDGER_EVENTS = [
+  'LotRegistered', 'LotSplit', 'LotMerged', 'QuantityBooked', 'LotMoved', 'LotPacked',
+  'OfferAccepted', 'CustodyEntrusted', 'CustodyReturned', 'OwnershipGivenUp',
+] as const;
+export type LedgerEvent = Extract<AnyLotEvent, { type: (typeof LEDGER_EVENTS)[number] }>;
+
+/** Quantities are in the base unit of their dimension. */
+export interface Entry {
+  readonly lot: string;
+  readonly kind: EntryKind;
+  readonly owner: string;
+  readonly custodian: string;
+  /** Signed. Absent, like `balance`, if the lot's quantity stays the same. */
+  readonly change?: Quantity;
+  /** What the event says is in the lot afterwards. */
+  readonly balance?: Quantity;
+  readonly otherLot?: string;
+  readonly formerOwner?: string;
+  readonly formerCustodian?: string;
+}
+
+export const amountIn = (unit: string, amount = '0'): Quantity => ({ amount, unit: unit as Unit });
+
+const changed = (change: Quantity, balance: Quantity) => ({ change: inBaseUnit(change), balance: inBaseUnit(balance) });
+
+const handsOf = ({ lot, owner, custodian }: Omit<Entry, 'kind'>) => ({ lot, owner, custodian });
+
+/** A split or a merge makes two entries: first for the lot that gives, then for the lot that gets. */
+export function entriesOf({ type, data }: LedgerEvent): readonly Entry[] {
+  const { lot } = data;
+  switch (type) {
+    case 'LotRegistered':
+      return [{ ...handsOf(data), kind: data.cause ?? 'intake', ...changed(data.quantity, data.quantity) }];
+    case 'QuantityBooked':
+      return [{ ...handsOf(data), kind: data.cause, ...changed(data.change, data.left) }];
+    case 'LotSplit':
+      return [
+        { ...handsOf(data), kind: 'split', otherLot: data.part, ...changed(negated(data.quantity), data.left) },
+        { ...handsOf(data), kind: 'split', lot: data.part, otherLot: lot, ...changed(data.quantity, data.quantity) },
+      ];
+    case 'LotMerged':
+      return [
+        { ...handsOf(data), kind: 'merged', otherLot: data.into, ...changed(negated(data.quantity), amountIn(data.quantity.unit)) },
+        { ...handsOf(data), kind: 'merged', lot: data.into, otherLot: lot, ...changed(data.quantity, data.total) },
+      ];
+    case 'LotMoved':
+      return [{ ...handsOf(data), kind: 'moved' }];
+    case 'LotPacked':
+      return [{ ...handsOf(data), kind: data.container === null ? 'unpacked' : 'packed' }];
+    case 'OfferAccepted': {
+      const { owner, to, from, passes } = data;
+      const owned = passes === 'ownership-and-custody' && to !== owner ? { owner: to, formerOwner: owner } : { owner };
+      return [{ lot, kind: 'handed-over', custodian: to, formerCustodian: from, ...owned }];
+    }
+    case 'CustodyEntrusted':
+      return [{ lot, kind: 'entrusted', owner: data.owner, custodian: data.community, formerCustodian: data.person }];
+    case 'CustodyReturned':
+      return [{ lot, kind: 'returned', owner: data.owner, custodian: data.person, formerCustodian: data.community }];
+    case 'OwnershipGivenUp':
+      return [{ lot, kind: 'given-up', owner: data.community, custodian: data.custodian, formerOwner: data.person }];
+  }
+}

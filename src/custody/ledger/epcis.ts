@@ -1,0 +1,112 @@
+// A history as a GS1 EPCIS 2.0 document. A lot is a class of objects, identified by the address on its label.
+import type { Viewer } from '../../community/index.ts';
+import { defined, derivedId, msOf, type Instant } from '../../kernel/index.ts';
+import type { EntryKind } from './entries.ts';
+import { TURN } from './flows.ts';
+import { allPages, entries, seesEntry, type EntryFilter } from './ledger.queries.ts';
+import type { EntryRow, LedgerTables } from './ledger.view.ts';
+import { ledgerRejections } from './rejections.ts';
+
+const MOST_ENTRIES = 20_000;
+
+export interface Publisher {
+  /** The service's public address. */
+  readonly url: string;
+  readonly timeZone: string;
+  readonly now: Instant;
+}
+
+/** The nearest business step in GS1's Core Business Vocabulary. `biolithic:kind` has the exact one. */
+const BUSINESS_STEPS: Readonly<Record<EntryKind, string>> = {
+  intake: 'collecting', found: 'stock_taking', made: 'commissioning', used: 'decommissioning', disposed: 'destroying',
+  lost: 'decommissioning', taken: 'decommissioning', split: 'repackaging', merged: 'repackaging',
+  'handed-over': 'accepting', entrusted: 'accepting', returned: 'accepting', 'given-up': 'accepting',
+  moved: 'storing', packed: 'packing', unpacked: 'unpacking',
+};
+
+const urn = (id: string): string => `urn:uuid:${id}`;
+const isDecrease = ({ amount }: EntryRow): boolean => amount.startsWith('-');
+/** Both entries of a split or merge are one event, whichever lot's history is asked for. */
+const givingLot = (row: EntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
+const sizeOf = ({ amount, balance }: EntryRow): string => (amount === '0' ? balance : amount.replace('-', ''));
+
+function handover({ owner, custodian, formerOwner, formerCustodian }: EntryRow): object {
+  const roles = [
+    ...(formerCustodian === null ? [] : [{ type: 'possessing_party', from: formerCustodian, to: custodian }]),
+    ...(formerOwner === null ? [] : [{ type: 'owning_party', from: formerOwner, to: owner }]),
+  ];
+  return roles.length === 0 ? {} : {
+    sourceList: roles.map(({ type, from }) => ({ type, source: urn(from) })),
+    destinationList: roles.map(({ type, to }) => ({ type, destination: urn(to) })),
+  };
+}
+
+function whatHappened(row: EntryRow, url: string): object {
+  const { lot, kind, unit, otherLot, run, container } = row;
+  // The standard counts pieces by leaving out the unit.
+  const listOf = (id: string) => [{ epcClass: `${url}/lots/${id}`, quantity: Number(sizeOf(row)), ...(unit !== 'H87' && { uom: unit }) }];
+  if (otherLot !== null) {
+    const getting = isDecrease(row) ? otherLot : lot;
+    return { type: 'TransformationEvent', inputQuantityList: listOf(givingLot(row)), outputQuantityList: listOf(getting) };
+  }
+  if (run !== null && row.corrects === null) {
+    const side = isDecrease(row) ? 'inputQuantityList' : 'outputQuantityList';
+    return { type: 'TransformationEvent', transformationID: urn(run), [side]: listOf(lot) };
+  }
+  if (container !== null && (kind === 'packed' || kind === 'unpacked')) {
+    const action = kind === 'packed' ? 'ADD' : 'DELETE';
+    return { type: 'AggregationEvent', action, parentID: urn(container), childQuantityList: listOf(lot) };
+  }
+  if (row.amount === '0') return { type: 'ObjectEvent', action: 'OBSERVE', quantityList: listOf(lot), ...handover(row) };
+  return { type: 'ObjectEvent', action: isDecrease(row) ? 'DELETE' : 'ADD', quantityList: listOf(lot) };
+}
+
+/** What the standard has no field for, and the amount as an exact decimal. */
+function extensions(row: EntryRow): object {
+  const { since: position, kind, material, provenance, ticket, reason, operation, corrects } = row;
+  const parties = { owner: urn(row.owner), custodian: urn(row.custodian) };
+  const fields = { position, kind, material, amount: sizeOf(row), ...parties, provenance, ticket, reason, operation, corrects };
+  return Object.fromEntries(Object.entries(fields).flatMap(([name, value]) => (value === null ? [] : [[`biolithic:${name}`, value]])));
+}
+
+function eventOf(row: EntryRow, url: string, zone: Intl.DateTimeFormat): object {
+  return {
+    ...whatHappened(row, url),
+    eventID: urn(derivedId(givingLot(row), `epcis ${row.since}`)),
+    eventTime: row.at,
+    eventTimeZoneOffset: /[+-]\d\d:\d\d/.exec(zone.format(msOf(row.at)))?.[0] ?? '+00:00',
+    recordTime: row.recordedAt,
+    bizStep: BUSINESS_STEPS[row.kind as EntryKind],
+    ...defined({
+      disposition: row.kind === 'taken' && row.corrects === null ? 'stolen' : undefined,
+      // The two lots of a merge may lie at different places.
+      readPoint: row.place === null || row.kind === 'merged' ? undefined : { id: urn(row.place) },
+    }),
+    ...extensions(row),
+  };
+}
+
+/** Oldest first, including the other inputs and outputs of each run. @throws Rejection HistoryTooLong */
+export function* epcisDocument(tables: LedgerTables, viewer: Viewer, filter: EntryFilter, publisher: Publisher): Generator<void, object> {
+  const own = yield* allPages((page) => entries(tables, viewer, { ...filter, ...page }), MOST_ENTRIES);
+  if (own.length > MOST_ENTRIES) throw ledgerRejections.HistoryTooLong();
+  const byPosition = new Map(own.map((row) => [row.since, row]));
+  for (const run of new Set(own.flatMap((row) => row.run ?? []))) {
+    const lines = [...tables.entry.scan({ run })].filter((row) => seesEntry(viewer, row) && row.since > (filter.afterPosition ?? 0));
+    for (const row of lines) byPosition.set(row.since, row);
+    yield;
+  }
+  const zone = new Intl.DateTimeFormat('en', { timeZone: publisher.timeZone, timeZoneName: 'longOffset' });
+  const eventList: object[] = [];
+  for (const row of [...byPosition.values()].toSorted((a, b) => a.since - b.since)) {
+    eventList.push(eventOf(row, publisher.url, zone));
+    if (eventList.length % TURN === 0) yield;
+  }
+  return {
+    '@context': ['https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld', { biolithic: 'urn:biolithic:epcis:' }],
+    type: 'EPCISDocument',
+    schemaVersion: '2.0',
+    creationDate: publisher.now,
+    epcisBody: { eventList },
+  };
+}

@@ -1,0 +1,8 @@
+// Tracing, adding up and exporting.
+export * from './check.ts';
+export * from './entries.ts';
+export * from './epcis.ts';
+export * from './equation.ts';
+export * from './ledger.queries.ts';
+export * from './ledger.view.ts';
+export * from './trace.ts';

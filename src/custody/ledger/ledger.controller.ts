@@ -1,0 +1,139 @@
+// Routes for tracing, adding up and exporting.
+import { Controller, Get } from '@nestjs/common';
+import { PickType } from '@nestjs/mapped-types';
+import { Type } from 'class-transformer';
+import { IsInt, IsUUID, Matches, Min } from 'class-validator';
+import { communityShown, communityView, type Viewer } from '../../community/index.ts';
+import {
+  Answers, Describes, ForLinkedPersons, inTurns, Listing, LogReader, momentOf, Names, notFound, Paging, PathId, PublicUrl, Reading, Rejects,
+  ServiceClock, timedAnswer, Viewing, Views,
+} from '../../http/index.ts';
+import { Doc, DocsFrom, Optional } from '../../validation/index.ts';
+import { MATERIAL_CODE } from '../lots/material.commands.ts';
+import { epcisDocument } from './epcis.ts';
+import { entries, ledgerAccounts, type EntryFilter } from './ledger.queries.ts';
+import { ACCOUNT, ENTRY, ENTRY_PARTIES, EPCIS, TRACE } from './ledger.schemas.ts';
+import { ledgerView } from './ledger.view.ts';
+import { tracing } from './trace.ts';
+
+class LedgerListing extends Paging {
+  @Doc('Only the material with this code.')
+  @Optional()
+  @Matches(MATERIAL_CODE)
+  readonly material?: string;
+
+  @Doc('Only the accounts of the owner with this id.')
+  @Optional()
+  @IsUUID()
+  readonly owner?: string;
+}
+
+class MovementListing extends Paging {
+  @Doc('Only the material with this code.')
+  @Optional()
+  @Matches(MATERIAL_CODE)
+  readonly material?: string;
+
+  @Doc('Only the entries of the lot with this id.')
+  @Optional()
+  @IsUUID()
+  readonly lot?: string;
+
+  @Doc('Only entries that name the party with this id as an owner or holder.')
+  @Optional()
+  @IsUUID()
+  readonly party?: string;
+
+  @Doc('Only entries after this log position.')
+  @Optional()
+  @Type(() => Number)
+  @IsInt()
+  @Min(0)
+  readonly after?: number;
+}
+
+@DocsFrom(MovementListing)
+class HistoryPart extends PickType(MovementListing, ['after'] as const) {}
+
+const AS_EPCIS = 'Members see every entry, and others those that name them. Splits, merges and runs are transformation events. '
+  + 'A correction adds or deletes the difference, and its `biolithic:corrects` is the `biolithic:position` of the corrected event. '
+  + 'Without any entry that you may see, the answer is 404.';
+
+@Controller()
+export class LedgerController {
+  constructor(
+    private readonly views: Views,
+    private readonly names: Names,
+    private readonly publicUrl: PublicUrl,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Get('lots/:lot/trace')
+  @ForLinkedPersons()
+  @Describes(
+    'Where a lot came from, and where it went',
+    'Covers everything that was ever in the lot. What leaves a lot comes from all that is in it at that moment, in proportion. '
+      + 'Runs pass material on in proportion to mass. Outsiders see only the stretch in which they owned or held it.',
+  )
+  @Answers(TRACE)
+  @Rejects('TraceTooLarge')
+  async trace(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(ledgerView, at);
+    return timedAnswer(position, (await inTurns(tracing(tables, viewer, lot))) ?? notFound('lot', lot));
+  }
+
+  @Get('ledger')
+  @ForLinkedPersons()
+  @Describes(
+    'Whether it adds up, by material, owner and dimension',
+    'intake + found + received + made = held + used + disposed + given + lost + taken. Members see every account, and others their own.',
+  )
+  @Answers(ACCOUNT, 'page')
+  async accounts(@Reading() at: Reading, @Listing(LedgerListing) { cursor, ...filter }: LedgerListing, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(ledgerView, at);
+    return this.names.answerPage(position, viewer, ['owner'], ledgerAccounts(tables, viewer, { ...filter, after: cursor }));
+  }
+
+  @Get('movements')
+  @ForLinkedPersons()
+  @Describes(
+    'Every change to a lot’s quantity, owner, holder or place',
+    'Newest first. A split or merge has an entry for each of its two lots. Members see every entry, and others those that name them.',
+  )
+  @Answers(ENTRY, 'page')
+  async movements(@Reading() at: Reading, @Listing(MovementListing) listing: MovementListing, @Viewing() viewer: Viewer) {
+    const { cursor, after, ...filter } = listing;
+    const { position, tables } = await this.views.read(ledgerView, at);
+    const page = entries(tables, viewer, { ...filter, after: cursor, afterPosition: after });
+    return this.names.answerPage(position, viewer, ENTRY_PARTIES, page);
+  }
+
+  @Get('lots/:lot/epcis')
+  @ForLinkedPersons()
+  @Describes('A lot’s history as EPCIS 2.0', AS_EPCIS)
+  @Answers(EPCIS)
+  @Rejects('HistoryTooLong')
+  ofLot(@PathId('lot') lot: string, @Reading() at: Reading, @Listing(HistoryPart) part: HistoryPart, @Viewing() viewer: Viewer) {
+    return this.history({ lot }, part, at, viewer);
+  }
+
+  @Get('parties/:party/epcis')
+  @ForLinkedPersons()
+  @Describes('The history of all that a party has owned or held, as EPCIS 2.0', AS_EPCIS)
+  @Answers(EPCIS)
+  @Rejects('HistoryTooLong')
+  ofParty(@PathId('party') party: string, @Reading() at: Reading, @Listing(HistoryPart) part: HistoryPart, @Viewing() viewer: Viewer) {
+    return this.history({ party }, part, at, viewer);
+  }
+
+  private async history(of: EntryFilter, { after }: HistoryPart, at: Reading, viewer: Viewer) {
+    const { position, tables } = await this.views.read(ledgerView, at);
+    const { rows, next } = entries(tables, viewer, of);
+    if (rows.length === 0 && next === undefined) notFound('history', of.lot ?? of.party ?? '');
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const timeZone = communityShown(people)?.timeZone ?? 'UTC';
+    const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
+    return timedAnswer(position, await inTurns(epcisDocument(tables, viewer, { ...of, afterPosition: after }, publisher)));
+  }
+}

@@ -1,0 +1,67 @@
+// Reading entries and accounts. Members see them all, and others see those that name them.
+import { eachShown, maySee, paging, visiblePage, type PageOf, type Viewer } from '../../community/index.ts';
+import { defined, type Audience } from '../../kernel/index.ts';
+import type { Page } from '../../runtime/index.ts';
+import { among } from '../material-custody.queries.ts';
+import { differenceOf, type Account } from './equation.ts';
+import type { EntryRow, LedgerTables } from './ledger.view.ts';
+
+const partiesOf = (row: EntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
+const ofEntry = (row: EntryRow): readonly Audience[] => ['community', ...among(...partiesOf(row))];
+
+export const seesBooksOf = (viewer: Viewer, ...parties: readonly (string | null)[]): boolean =>
+  viewer.member || maySee(viewer, among(...parties));
+export const seesEntry = (viewer: Viewer, row: EntryRow): boolean => seesBooksOf(viewer, ...partiesOf(row));
+
+export interface EntryFilter {
+  readonly lot?: string | undefined;
+  readonly party?: string | undefined;
+  readonly material?: string | undefined;
+  /** Only entries after this position. */
+  readonly afterPosition?: number | undefined;
+}
+
+function narrowestList({ entry, mention }: LedgerTables, { lot, party, material }: EntryFilter, page: PageOf): Page<EntryRow> {
+  const options = { ...paging(page), order: 'newest' } as const;
+  if (lot !== undefined) return entry.list({ ...options, where: { lot } });
+  if (party === undefined) return entry.list({ ...options, where: defined({ material }) });
+  const mentions = mention.list({ ...options, where: { party } });
+  return { ...mentions, rows: mentions.rows.flatMap((row) => entry.get(row.entry) ?? []) };
+}
+
+/** Newest first. */
+export function entries(tables: LedgerTables, viewer: Viewer, filter: EntryFilter & PageOf): Page<EntryRow> {
+  const { party, material, afterPosition = 0 } = filter;
+  const fits = (row: EntryRow) => (material ?? row.material) === row.material && (party === undefined || partiesOf(row).includes(party));
+  return visiblePage(viewer, ofEntry, (later) => {
+    const page = narrowestList(tables, filter, paging(filter, later));
+    const recent = page.rows.filter(({ since }) => since > afterPosition);
+    return { ...(recent.length === page.rows.length && page), rows: recent.filter(fits) };
+  });
+}
+
+export interface AccountFilter {
+  readonly owner?: string | undefined;
+  readonly material?: string | undefined;
+}
+
+export type CheckedAccount = Account & { readonly difference: string };
+
+const checked = (account: Account): CheckedAccount => ({ ...account, difference: differenceOf(account).amount });
+
+export function ledgerAccounts({ account }: LedgerTables, viewer: Viewer, filter: AccountFilter & PageOf): Page<CheckedAccount> {
+  const where = defined({ owner: filter.owner, material: filter.material });
+  const read = (later?: string) => account.find({ where, ...paging(filter, later) });
+  return eachShown(visiblePage(viewer, ({ owner }) => ['community', { party: owner }], read), checked);
+}
+
+/** The rows of all pages, giving other work a turn after each. Stops once it has more than `most`. */
+export function* allPages<R>(read: (page: PageOf) => Page<R>, most = Infinity): Generator<void, R[]> {
+  const rows: R[] = [];
+  for (let after: string | undefined; ; yield) {
+    const page = read({ after, limit: 500 });
+    rows.push(...page.rows);
+    after = page.next;
+    if (after === undefined || rows.length > most) return rows;
+  }
+}

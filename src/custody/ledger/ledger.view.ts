@@ -1,0 +1,127 @@
+// The ledger: every entry of every lot, and each owner's account of each material.
+import { inBaseUnit, instantOf, negated, type Recorded } from '../../kernel/index.ts';
+import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '../../runtime/index.ts';
+import type { QuantityBooked } from '../movements/movement.events.ts';
+import { amountIn, entriesOf, type Entry, type LedgerEvent } from './entries.ts';
+import { accountKey, posted, postingsOf } from './equation.ts';
+
+const tables = {
+  entry: facts({
+    at: 'instant', lot: 'text', material: 'text', kind: 'text', amount: 'text', balance: 'text', unit: 'text',
+    owner: 'text', custodian: 'text', formerOwner: 'text?', formerCustodian: 'text?', location: 'text', place: 'text?',
+    otherLot: 'text?', run: 'text?', container: 'text?', provenance: 'text?', ticket: 'text?', reason: 'text?', operation: 'text?',
+    corrects: 'integer?', by: 'text', recordedAt: 'instant',
+  }, [['lot'], ['material'], ['run']]),
+  /** The keys of the entries that name a party. */
+  mention: facts({ party: 'text', entry: 'text' }, [['party']]),
+  /** What a correction adds to an earlier entry of a lot. `owner` and `custodian` are those who may see the correction. */
+  amendment: facts({ lot: 'text', entry: 'integer', amount: 'text', owner: 'text', custodian: 'text' }, [['lot']]),
+  account: temporal({
+    material: 'text', owner: 'text', unit: 'text', intake: 'text', found: 'text', received: 'text', made: 'text',
+    held: 'text', used: 'text', disposed: 'text', given: 'text', lost: 'text', taken: 'text',
+  }, [['owner'], ['material']]),
+  /** What a lot's next entry needs to know of it. */
+  lot: temporal({
+    owner: 'text', balance: 'text', unit: 'text', location: 'text', place: 'text?', container: 'text?',
+    mergedInto: 'text?', mergedAt: 'integer?',
+  }),
+  /** By run and lot: the kilograms stated for an input or output. */
+  mass: temporal({ kilograms: 'text' }),
+  /** By command: the run that it recorded. Outputs do not name their run. */
+  run: temporal({ run: 'text' }),
+} as const;
+
+type Rows = RowsOf<typeof tables>;
+type LotState = Row<typeof tables.lot.columns>;
+export type LedgerTables = ReaderOf<typeof tables>;
+export type EntryRow = Read<typeof tables.entry.columns>;
+
+function stateAfter({ type, data, position }: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
+  return {
+    balance: '0', unit: '', location: '', place: null, container: null, mergedInto: null, mergedAt: null,
+    ...before,
+    owner: entry.owner,
+    ...(entry.balance && { balance: entry.balance.amount, unit: entry.balance.unit }),
+    ...('location' in data && { location: data.location, place: data.place ?? null }),
+    ...(type === 'LotPacked' && { container: data.container }),
+    ...(type === 'LotMerged' && data.lot === entry.lot && { mergedInto: data.into, mergedAt: position }),
+  };
+}
+
+function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows) {
+  const none = { run: null, provenance: null, ticket: null, reason: null, operation: null, corrects: null };
+  if (type === 'LotRegistered') {
+    const run = data.cause === 'made' ? rows.run.current(commandId)?.run : undefined;
+    return { ...none, provenance: data.provenance, ticket: data.ticket ?? null, run: run ?? null };
+  }
+  if (type !== 'QuantityBooked') return none;
+  const { partOf, reason = null, operation = null, corrects = null } = data;
+  return { ...none, reason, operation, corrects, run: partOf?.kind === 'run' ? partOf.id : null };
+}
+
+function post(rows: Rows, material: string, entry: Entry, before: LotState | undefined, after: LotState): void {
+  const holding = ({ owner, unit, balance }: LotState) => ({ owner, material, quantity: amountIn(unit, balance) });
+  for (const posting of postingsOf(entry, before && holding(before), holding(after))) {
+    const key = accountKey(posting);
+    const account = rows.account.current(key);
+    rows.account[account ? 'change' : 'open'](key, posted(account, posting));
+  }
+}
+
+function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
+  const { data, position, time, actor } = event;
+  const recordedAt = instantOf(time);
+  const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
+  for (const [index, entry] of entriesOf(event).entries()) {
+    const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
+    const before = rows.lot.current(lot);
+    const after = stateAfter(event, entry, before);
+    const { balance, unit, location, place } = after;
+    rows.lot[before ? 'change' : 'open'](lot, after);
+    rows.entry.add({
+      at, lot, material: data.material, kind, amount: change?.amount ?? '0', balance, unit, owner, custodian, formerOwner, formerCustodian,
+      location, place, otherLot, container: after.container ?? before?.container ?? null, ...detailsOf(event, rows), by: actor, recordedAt,
+    });
+    for (const party of new Set([owner, custodian, formerOwner, formerCustodian])) {
+      if (party !== null) rows.mention.add({ party, entry: `${position}.${index}` });
+    }
+    post(rows, data.material, entry, before, after);
+  }
+}
+
+/** If a load weighed less than was typed, then less went into its heap, too: the correction amends every merge on the way. */
+function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }: QuantityBooked, rows: Rows): void {
+  if (corrects === undefined) return;
+  const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
+  const amendments = [{ lot: load, entry: corrects, amount }];
+  for (let from = load; from !== lot; ) {
+    const { mergedInto, mergedAt } = rows.lot.current(from) ?? {};
+    if (!mergedInto || !mergedAt) return;
+    amendments.push({ lot: from, entry: mergedAt, amount: opposite }, { lot: mergedInto, entry: mergedAt, amount });
+    from = mergedInto;
+  }
+  for (const amendment of amendments) rows.amendment.add({ ...amendment, owner, custodian });
+}
+
+export const ledgerView = view<LedgerEvent>()({
+  name: 'ledger',
+  version: 1,
+  tables,
+  project: {
+    QuantityBooked(event, rows) {
+      const { commandId, data: { partOf } } = event;
+      if (partOf?.kind === 'run' && !rows.run.current(commandId)) rows.run.open(commandId, { run: partOf.id });
+      enter(event, rows);
+      amend(event, rows);
+    },
+    LotRegistered: enter,
+    LotSplit: enter,
+    LotMerged: enter,
+    LotMoved: enter,
+    LotPacked: enter,
+    OfferAccepted: enter,
+    CustodyEntrusted: enter,
+    CustodyReturned: enter,
+    OwnershipGivenUp: enter,
+  },
+});

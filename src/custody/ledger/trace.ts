@@ -1,0 +1,178 @@
+// Where everything that was ever in a lot came from, and where it went.
+//
+// A lot counts as evenly mixed: what leaves it comes from all that is in it at that moment, in proportion. A run passes material on in
+// proportion to mass. Both directions are one calculation, which goes through the flows forwards or backwards in the order of the log.
+import type { Viewer } from '../../community/index.ts';
+import { add, compare, inProportion, isPositive, subtract, type Quantity } from '../../kernel/index.ts';
+import { amountIn } from './entries.ts';
+import { Flows, TURN, type Flow, type RunFlow } from './flows.ts';
+import type { EntryRow, LedgerTables } from './ledger.view.ts';
+
+export const STEP_KINDS = ['split', 'merged', 'used', 'made'] as const;
+export const END_KINDS = [
+  'intake', 'found', 'made', 'received', 'held', 'used', 'disposed', 'given', 'lost', 'taken', 'run-loss', 'corrected',
+] as const;
+
+/** Material passing between two lots, or between a lot and a run: `used` leads to a run, and `made` comes from one. */
+export interface TraceStep {
+  readonly kind: (typeof STEP_KINDS)[number];
+  readonly from: string;
+  readonly to: string;
+  readonly material: string;
+  readonly quantity: Quantity;
+  /** How much of `quantity` belongs to this trace. */
+  readonly share: Quantity;
+  readonly position: number;
+  readonly at: string;
+}
+
+/** Where material came onto the books, left them, or is now. */
+export interface TraceEnd {
+  readonly kind: (typeof END_KINDS)[number];
+  readonly lot: string;
+  readonly material: string;
+  readonly share: Quantity;
+  readonly provenance: string | null;
+  readonly party: string;
+}
+
+export interface TraceSide {
+  readonly steps: TraceStep[];
+  readonly ends: TraceEnd[];
+}
+
+export interface Trace {
+  readonly lot: string;
+  readonly material: string;
+  readonly up: TraceSide;
+  readonly down: TraceSide;
+}
+
+/** A flow by which the trace leaves a lot, or a run whose other side has the mass `whole`. */
+type Exit = { readonly flow: Flow; readonly next: string | null } | { readonly flow: Flow; readonly run: string; readonly whole: Quantity };
+
+const massOf = (lines: readonly RunFlow[], way: Flow['way']): Quantity =>
+  lines.filter((line) => line.way === way).reduce((sum, { mass }) => add(sum, mass), amountIn('KGM'));
+
+/** Never more than all of it: a late correction can leave a lot with less than had already left it. */
+const portion = (of: Quantity, part: Quantity, whole: Quantity): Quantity =>
+  (compare(part, whole) >= 0 ? of : inProportion(of, part, whole));
+
+function endKind({ entry, way }: Flow): TraceEnd['kind'] {
+  if (entry.corrects !== null) return 'corrected';
+  return END_KINDS.find((kind) => kind === entry.kind) ?? (way === 'in' ? 'received' : 'given');
+}
+
+/** One direction of a trace: up along what came in, or down along what went out. */
+class Walk {
+  private readonly flows: Flows;
+  private readonly root: string;
+  private readonly way: Flow['way'];
+  private readonly side: TraceSide = { steps: [], ends: [] };
+  /** How much of the traced material each lot has at the moment that the walk has reached. A run's is its mass. */
+  private readonly traced = new Map<string, Quantity>();
+
+  constructor(flows: Flows, root: string, way: Flow['way']) {
+    this.flows = flows;
+    this.root = root;
+    this.way = way;
+  }
+
+  *walk(): Generator<void, TraceSide> {
+    const exits = (yield* this.reachable()).toSorted((a, b) => this.rank(a.flow) - this.rank(b.flow));
+    for (const [index, exit] of exits.entries()) {
+      if (index % TURN === 0) yield;
+      if ('run' in exit) this.leaveRun(exit.flow, exit.run, exit.whole);
+      else yield* this.leaveLot(exit.flow, exit.next);
+    }
+    if (this.way === 'out') yield* this.stillHeld();
+    return this.side;
+  }
+
+  private rank({ entry }: Flow): number {
+    return this.way === 'out' ? entry.since : -entry.since;
+  }
+
+  /** Every exit that the material may have taken, once. */
+  private *reachable(): Generator<void, Exit[]> {
+    const exits: Exit[] = [];
+    const earliest = new Map<string, number>();
+    const runs = new Set<string>();
+    const arrivals = [{ lot: this.root, rank: -Infinity }];
+    for (const { lot, rank } of arrivals) {
+      const covered = earliest.get(lot) ?? Infinity;
+      if (rank >= covered) continue;
+      earliest.set(lot, rank);
+      const { flows = [] } = (yield* this.flows.ofLot(lot)) ?? {};
+      const ahead = flows.filter((flow) => flow.way === this.way && this.rank(flow) > rank && this.rank(flow) < covered);
+      for (const flow of this.way === 'out' ? ahead : ahead.toReversed()) {
+        const { otherLot, run, corrects } = flow.entry;
+        const lines = run === null || corrects !== null ? [] : yield* this.flows.ofRun(run);
+        exits.push({ flow, next: lines.length > 0 ? run : otherLot });
+        if (otherLot !== null) arrivals.push({ lot: otherLot, rank: this.rank(flow) });
+        if (run !== null && lines.length > 0 && !runs.has(run)) {
+          runs.add(run);
+          const [whole, beyond] = [massOf(lines, this.way), lines.filter(({ way }) => way !== this.way)];
+          exits.push(...beyond.map((line) => ({ flow: line, run, whole })));
+          arrivals.push(...beyond.map((line) => ({ lot: line.entry.lot, rank: this.rank(line) })));
+        }
+      }
+    }
+    return exits;
+  }
+
+  private *leaveLot(flow: Flow, next: string | null): Generator<void> {
+    const { entry, quantity, pool } = flow;
+    const traced = this.traced.get(entry.lot) ?? amountIn(entry.unit);
+    // All of the traced lot's own flows count in full, so a part that returns to it is not counted again.
+    const share = entry.lot === this.root ? quantity : portion(traced, quantity, pool);
+    if (!isPositive(share)) return;
+    this.traced.set(entry.lot, subtract(traced, share));
+    if (next === null) return this.end(endKind(flow), entry, share);
+    this.step(flow, entry.lot, next, share);
+    if (entry.run === null) return this.carry(next, share);
+    const lines = yield* this.flows.ofRun(next);
+    const mass = portion(lines.find((line) => line.entry === entry)?.mass ?? amountIn('KGM'), share, quantity);
+    this.carry(next, mass);
+    if (this.way === 'out') this.end('run-loss', entry, subtract(mass, portion(mass, massOf(lines, 'in'), massOf(lines, 'out'))));
+  }
+
+  private leaveRun(flow: Flow, run: string, whole: Quantity): void {
+    const mass = this.traced.get(run);
+    if (!mass) return;
+    const share = portion(flow.quantity, mass, whole);
+    this.step(flow, run, flow.entry.lot, share);
+    this.carry(flow.entry.lot, share);
+  }
+
+  private *stillHeld(): Generator<void> {
+    for (const id of new Set([this.root, ...this.traced.keys()])) {
+      const [lot, traced] = [yield* this.flows.ofLot(id), id === this.root ? undefined : this.traced.get(id)];
+      if (lot) this.end('held', lot.last, traced && compare(traced, lot.balance) < 0 ? traced : lot.balance);
+    }
+  }
+
+  private carry(to: string, share: Quantity): void {
+    this.traced.set(to, add(share, this.traced.get(to) ?? amountIn(share.unit)));
+  }
+
+  private step({ entry: { kind, material, since, at }, quantity }: Flow, near: string, far: string, share: Quantity): void {
+    const [from, to] = this.way === 'out' ? [near, far] : [far, near];
+    this.side.steps.push({ kind: kind as TraceStep['kind'], from, to, material, quantity, share, position: since, at });
+  }
+
+  private end(kind: TraceEnd['kind'], { lot, material, provenance, custodian, formerCustodian }: EntryRow, share: Quantity): void {
+    if (!isPositive(share)) return;
+    const party = kind === 'received' ? (formerCustodian ?? custodian) : custodian;
+    this.side.ends.push({ kind, lot, material, share, provenance: this.way === 'in' ? provenance : null, party });
+  }
+}
+
+/** Undefined if there is no such lot, or it was never the viewer's business. @throws Rejection TraceTooLarge */
+export function* tracing(tables: LedgerTables, viewer: Viewer, lot: string): Generator<void, Trace | undefined> {
+  const flows = new Flows(tables, viewer);
+  const own = yield* flows.ofLot(lot);
+  if (!own) return undefined;
+  const [up, down] = [yield* new Walk(flows, lot, 'in').walk(), yield* new Walk(flows, lot, 'out').walk()];
+  return { lot, material: own.last.material, up, down };
+}
