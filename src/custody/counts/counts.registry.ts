@@ -1,4 +1,6 @@
 // What worker threads need for counting stock.
 import type { Registered } from '../registered.ts';
+import { countEvents } from './count.events.ts';
+import { stockCounts } from './counts.view.ts';
 
-export const countsRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const countsRegistry: Registered = { events: [countEvents], views: [stockCounts], processes: [], inquiries: [] };

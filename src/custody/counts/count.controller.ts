@@ -1,0 +1,89 @@
+// Routes for counting stock.
+import { Controller, Get, Post } from '@nestjs/common';
+import type { Viewer } from '../../community/index.ts';
+import {
+  Acting, answer, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, notFound, Paging, PathId, Reading, Rejects, rowOf,
+  Viewing, Views, withProperties,
+} from '../../http/index.ts';
+import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
+import { OUTCOMES } from './count.events.ts';
+import { countById, countsSeen } from './counts.queries.ts';
+import { stockCounts } from './counts.view.ts';
+
+const countRow = rowOf(stockCounts.tables.count, {
+  key: { format: 'uuid', description: 'The count’s id.' },
+  place: 'Id of the place that was counted.',
+  location: 'The name of that place.',
+  countedBy: 'Id of the person who counted.',
+  occurredAt: 'When the lots were counted.',
+  waiting: 'How many differences are waiting for a second person.',
+  state: { enum: ['waiting', 'settled'], description: 'Whether any difference is still waiting.' },
+});
+
+const lineRow = rowOf(stockCounts.tables.line, {
+  key: 'The ids of the count and the lot, joined by a dot.',
+  count: 'The count’s id.',
+  counted: 'The amount counted, in `unit`.',
+  book: 'The amount in the books at the time of the counting.',
+  difference: 'The amount counted less the amount in the books.',
+  outcome: { enum: Object.keys(OUTCOMES), description: Object.entries(OUTCOMES).map(([name, means]) => `\`${name}\`: ${means}.`).join(' ') },
+  reviewedBy: 'Id of the person who confirmed or dismissed a large difference.',
+});
+
+@Controller('counts')
+export class StockCountController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Count some or all of the lots at a place',
+    'For anyone acting for their holder. Each lot is compared with the books as of `occurredAt`, and the difference is booked as lost '
+      + 'or found. A difference above the charter’s `largeDifference` waits for a second person.',
+  )
+  @Rejects('NoSuchPlace', 'NoSuchLot', 'NothingCounted', 'NotTheCustodian', 'InAnotherName', 'NotAtCountedPlace', 'CountTooOld')
+  @Rejects('NotHappenedYet', 'PiecesAreWhole', 'UnitsDoNotAgree')
+  count(@Command(CountPlace) command: CountPlace, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':count/lots/:lot/confirmation')
+  @ForLinkedPersons()
+  @Describes(
+    'Confirm a count that differs widely from the books',
+    'For another keeper, or a steward if there is none. Whatever late entries and corrections have not explained is booked.',
+  )
+  @Rejects('NoDifferenceWaiting', 'MayNotReviewCount', 'CountTooOld')
+  confirm(@Command(ConfirmCountedLot) command: ConfirmCountedLot, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':count/lots/:lot/dismissal')
+  @ForLinkedPersons()
+  @Describes('Dismiss a large difference', 'For the person who counted, and anyone who could confirm it. The books stay as they are.')
+  @Rejects('NoDifferenceWaiting', 'MayNotReviewCount')
+  dismiss(@Command(DismissCountedLot) command: DismissCountedLot, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Counts of stock, newest first', 'Members see them all. Others see their own.')
+  @Answers(countRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(stockCounts, at);
+    return answer(position, countsSeen(tables, viewer, { after: cursor, limit }));
+  }
+
+  @Get(':count')
+  @ForLinkedPersons()
+  @Describes('One count of stock, compared with the books')
+  @Answers(withProperties(countRow, { lots: { type: 'array', items: lineRow, description: 'The lots that were counted.' } }))
+  async one(@PathId('count', 'The count’s id.') count: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(stockCounts, at);
+    return answer(position, countById(tables, viewer, count) ?? notFound('count', count));
+  }
+}

@@ -1,0 +1,48 @@
+// Counting stock: what somebody saw at a place, what the books had at that time, and what became of each difference.
+import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import { membersAnd, touches } from '../lots/lot.events.ts';
+import type { OnLot } from '../movements/movement.events.ts';
+
+export const countStream = (count: string): string => `stock-count-${count}`;
+
+export const OUTCOMES = {
+  agrees: 'the count matches the books',
+  booked: 'the difference was booked as lost or found',
+  waiting: 'the difference is large and needs a second person',
+  dismissed: 'the difference was not confirmed',
+  superseded: 'there is a more recent count of the lot',
+  gone: 'the lot has since been merged or handed over, or too little of it is left',
+  locked: 'the lot is on offer or held in trust',
+  forbidden: 'the holder may not add this material to the books',
+} as const;
+export type Outcome = keyof typeof OUTCOMES;
+
+export interface Comparison extends OnLot {
+  readonly count: string;
+  readonly occurredAt: Instant;
+  readonly counted: Quantity;
+  /** What the books have for the time of the counting, in the same unit. */
+  readonly book: Quantity;
+  readonly outcome: Outcome;
+}
+
+type PlaceCounted = Event<'PlaceCounted', {
+  readonly count: string;
+  readonly place: string;
+  readonly location: string;
+  readonly countedBy: string;
+  readonly occurredAt: Instant;
+}>;
+
+/** `supersedes`: an earlier count whose difference for this lot was still waiting. */
+export type LotCounted = Event<'LotCounted', Comparison & { readonly supersedes?: string }>;
+
+export type CountEvent = PlaceCounted | LotCounted | Event<'CountedLotReviewed', Comparison>;
+
+const visibility = ({ owner, custodian }: OnLot) => membersAnd(owner, custodian);
+
+export const countEvents = describeEvents<CountEvent>({
+  PlaceCounted: { wire: 'custody.place-counted.v1', visibility: ({ countedBy }) => ['community', { person: countedBy }] },
+  LotCounted: { wire: 'custody.lot-counted.v1', visibility, touches },
+  CountedLotReviewed: { wire: 'custody.counted-lot-reviewed.v1', visibility, touches },
+});

@@ -1,0 +1,111 @@
+// A count is compared lot by lot with the books as of the counting. A difference is booked at that time too, so a later count
+// finds it in the books, and an earlier count that is entered late is superseded: no difference is booked twice.
+import { isLargeDifference } from '../../community/index.ts';
+import { accept, add, convert, decider, defined, isNegative, isPositive, quantity, subtract, type Act, type Quantity } from '../../kernel/index.ts';
+import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
+import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
+import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { measured, Movement } from '../movements/movement.ts';
+import { at, type Place } from '../movements/place.ts';
+import { custodyRejections } from '../rejections.ts';
+import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
+import type { Comparison, CountEvent, Outcome } from './count.events.ts';
+import type { lotAsOf, LotBook, Tally } from './lot-book.ts';
+import { countRejections as rejections } from './rejections.ts';
+
+/** One lot of a count. */
+export interface Line {
+  readonly tally: Tally;
+  readonly lot: HeldLot;
+  readonly book: LotBook;
+  readonly whenCounted: ReturnType<typeof lotAsOf>;
+  /** The person who counted, and the lot's owner and holder at that time. */
+  readonly context: IntakeContext;
+}
+
+type Events = readonly (CountEvent | AnyLotEvent)[];
+
+function outcomeOf({ tally, lot, book, whenCounted, context }: Line, difference: Quantity): Outcome {
+  if (book.countedAt !== undefined && book.countedAt > tally.occurredAt) return 'superseded';
+  if (difference.amount === '0') return 'agrees';
+  const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
+  if (hasChangedHands || lot.mergedInto !== undefined || isNegative(add(lot.quantity, difference))) return 'gone';
+  if (lot.offer || (lot.trust && !lot.trust.ended)) return 'locked';
+  return isPositive(difference) && (isOutside(context.custodian) || deniedIntake(lot, context)) ? 'forbidden' : 'booked';
+}
+
+function compared(line: Line): Comparison {
+  const { tally, lot: { lot, material }, whenCounted: { owner, custodian, quantity: book } } = line;
+  const stated = quantity(tally.counted.amount, tally.counted.unit);
+  const counted = convert(isPositive(stated) ? measured(stated) : stated, book.unit);
+  const outcome = outcomeOf(line, subtract(counted, book));
+  return { count: tally.count, lot, material, owner, custodian, occurredAt: tally.occurredAt, counted, book, outcome };
+}
+
+function bookings({ lot, context }: Line, { count, counted, book, occurredAt, outcome }: Comparison): Events {
+  if (outcome !== 'booked') return [];
+  const movement = new Movement(context, [lot], occurredAt);
+  const change = subtract(counted, book);
+  if (lot.container !== undefined && !isPositive(add(lot.quantity, change))) movement.pack(lot.lot, null);
+  movement.book(lot.lot, { cause: isNegative(change) ? 'lost' : 'found', change, partOf: { kind: 'count', id: count } });
+  return movement.events;
+}
+
+function countLot(line: Line, { place, location }: ReturnType<typeof at>): Events {
+  const { lot: { lot }, book, whenCounted, context } = line;
+  const { custodian, membership, charter } = context;
+  if (!actsFor(custodian, { act: context, membership }, 'transfers')) throw custodyRejections.NotTheCustodian({ lot });
+  if (!isInNameOf(context, custodian)) throw custodyRejections.InAnotherName();
+  const wasThere = whenCounted.place === undefined ? whenCounted.location === location : whenCounted.place === place;
+  if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
+  const comparison = compared(line);
+  const waits = comparison.outcome === 'booked' && isLargeDifference(charter, subtract(comparison.counted, comparison.book));
+  const outcome = waits ? 'waiting' : comparison.outcome;
+  const data = { ...comparison, outcome, ...defined({ supersedes: outcome === 'superseded' ? undefined : book.waiting?.count }) };
+  return [{ type: 'LotCounted', data }, ...bookings(line, data)];
+}
+
+/** All that a decision needs to know of a count is in the books of its lots. */
+const stateless = { name: 'stock-count', initial: null, evolve: () => null };
+
+export const counting = decider<Events[number], null>()({
+  ...stateless,
+  decide: {
+    CountPlace(_: CountPlace, __, context: Act & { readonly place: Place; readonly lines: readonly Line[] }) {
+      const place = at(context.place);
+      const [first] = context.lines;
+      if (!first) throw rejections.NothingCounted();
+      const { count, countedBy, occurredAt } = first.tally;
+      const header: CountEvent = { type: 'PlaceCounted', data: { count, ...place, countedBy, occurredAt } };
+      return accept(header, ...context.lines.flatMap((line) => countLot(line, place)));
+    },
+  },
+});
+
+interface Review extends Act {
+  /** Who can confirm the difference. */
+  readonly seconds: readonly string[];
+}
+
+export const confirming = decider<Events[number], null>()({
+  ...stateless,
+  decide: {
+    /** What is confirmed is the amount counted. It is compared again, since an entry made meanwhile may explain the difference. */
+    ConfirmCountedLot(_: ConfirmCountedLot, __, { actor, seconds, line }: Review & { readonly line: Line }) {
+      if (!seconds.includes(actor)) throw rejections.MayNotReviewCount();
+      const data = compared(line);
+      return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookings(line, data));
+    },
+  },
+});
+
+export const dismissing = decider<CountEvent, null>()({
+  ...stateless,
+  decide: {
+    DismissCountedLot(_: DismissCountedLot, __, { actor, seconds, waiting }: Review & { readonly waiting: Comparison & Tally }) {
+      const { countedBy, ...comparison } = waiting;
+      if (actor !== countedBy && !seconds.includes(actor)) throw rejections.MayNotReviewCount();
+      return accept({ type: 'CountedLotReviewed', data: { ...comparison, outcome: 'dismissed' } });
+    },
+  },
+});

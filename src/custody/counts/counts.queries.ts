@@ -1,0 +1,31 @@
+// Which lots there are to count, and who may read a count: members, and the person who counted.
+import { maySee, paging, type PageOf, type Viewer } from '../../community/index.ts';
+import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import type { stockCounts } from './counts.view.ts';
+
+type Tables = (typeof stockCounts)['tables'];
+export type CountRow = Read<Tables['count']['columns']>;
+export type CountLine = Read<Tables['line']['columns']>;
+export type Count = CountRow & { readonly lots: readonly CountLine[] };
+
+export function countsSeen({ count }: ReaderOf<Tables>, viewer: Viewer, page: PageOf): Page<CountRow> {
+  const own = maySee(viewer, ['community']) ? {} : { where: { countedBy: viewer.person ?? '' } };
+  return count.list({ ...own, ...paging(page), order: 'newest' });
+}
+
+export function countById({ count, line }: ReaderOf<Tables>, viewer: Viewer, id: string): Count | undefined {
+  const row = count.get(id);
+  return row && maySee(viewer, ['community', { person: row.countedBy }]) ? { ...row, lots: [...line.scan({ count: id })] } : undefined;
+}
+
+/** Lots that name the place by its id, then those that only have its name as their location. */
+export function* lotsAt({ lot }: Pick<CustodyTables, 'lot'>, place: { readonly key: string; readonly name: string }): Generator<LotRow, void> {
+  yield* lot.scan({ place: place.key });
+  let after: string | undefined;
+  do {
+    const page = lot.find({ text: place.name, where: { location: place.name }, ...paging({ after }) });
+    yield* page.rows.filter((row) => row.place === null);
+    after = page.next;
+  } while (after !== undefined);
+}
