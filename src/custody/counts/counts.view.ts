@@ -7,7 +7,7 @@ const tables = {
   count: temporal({ place: 'text', location: 'text', countedBy: 'text', occurredAt: 'instant', waiting: 'integer', state: 'text' }, [['state'], ['countedBy']]),
   line: temporal(
     { count: 'text', lot: 'text', material: 'text', unit: 'text', counted: 'text', book: 'text', difference: 'text', outcome: 'text', reviewedBy: 'text?' },
-    [['count'], ['lot']],
+    [['count'], ['lot', 'outcome']],
   ),
 } as const;
 

@@ -1,4 +1,27 @@
 // The pages for counting stock.
+import { stockCounts } from '../../../custody/counts/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
+import { StockCountPages } from './count.controller.ts';
+import { WaitingCount } from './count.page.tsx';
+import { mayConfirm } from './seconds.ts';
 
-export const countsPages: CustodyPages = { routes: [] };
+export const countsPages: CustodyPages = {
+  routes: [StockCountPages],
+
+  links: (visit) => (visit.viewer.person === undefined ? [] : [{ href: visit.to('/counts'), text: visit.words.custody.counts.title }]),
+
+  async waiting(visit) {
+    if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { waits, review } = visit.words.custody.counts;
+    const { rows } = (await visit.read(stockCounts)).count.list({ where: { state: 'waiting' } });
+    return rows
+      .filter((count) => mayConfirm(visit, count))
+      .map(({ key, countedBy, location, waiting }) => ({ text: waits(visit.name(countedBy), location, waiting), href: `/counts/${key}`, act: review }));
+  },
+
+  async onLot(visit, lot) {
+    if (!visit.viewer.member) return {};
+    const [line] = (await visit.read(stockCounts)).line.list({ where: { lot: lot.key, outcome: 'waiting' }, limit: 1 }).rows;
+    return { notice: line && WaitingCount({ visit, line }) };
+  },
+};

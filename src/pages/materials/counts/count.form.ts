@@ -1,0 +1,38 @@
+// A count sheet, as its page sends it.
+import { IsInt, IsObject, IsUUID, Min } from 'class-validator';
+import { CountPlace } from '../../../custody/counts/index.ts';
+import { anyLot, custodyRejections, type CustodyTables } from '../../../custody/index.ts';
+import { edgeRejections } from '../../../http/index.ts';
+import { IsInstant, Optional } from '../../../validation/index.ts';
+import { typedQuantity } from '../../kit/amount.tsx';
+import type { Visit } from '../../visit.ts';
+import { quantityOf } from '../naming.ts';
+
+export const LOTS_PER_SHEET = 100;
+
+export class FilledCount {
+  @IsUUID()
+  readonly place!: string;
+
+  @IsInstant()
+  readonly occurredAt!: string;
+
+  @IsInt()
+  @Min(1)
+  readonly sheet!: number;
+
+  /** By lot. */
+  @Optional()
+  @IsObject()
+  readonly amounts?: Readonly<Record<string, unknown>>;
+}
+
+export function countOf(visit: Visit, tables: CustodyTables, { place, occurredAt, amounts = {} }: FilledCount): CountPlace {
+  if (Object.keys(amounts).length > LOTS_PER_SHEET) throw edgeRejections.ListTooLong({ longest: LOTS_PER_SHEET });
+  const lots = Object.entries(amounts).map(([lot, typed]) => {
+    const row = anyLot(tables, lot);
+    if (!row) throw custodyRejections.NoSuchLot();
+    return { lot, quantity: typedQuantity(visit, `amounts.${lot}`, typeof typed === 'string' ? typed : '', quantityOf(row).unit) };
+  });
+  return Object.assign(new CountPlace(), { place, occurredAt, lots });
+}

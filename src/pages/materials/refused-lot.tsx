@@ -1,0 +1,11 @@
+// Says which lot an act on several lots was refused for.
+import { numberOf } from '../../custody/index.ts';
+import type { Visit } from '../visit.ts';
+import { numberShown } from './naming.ts';
+
+export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(numberShown(numberOf(lot)));
+
+export function RefusedLot({ visit }: { readonly visit: Visit }) {
+  const lot = visit.refused?.rejection.details['lot'];
+  return typeof lot === 'string' ? <p class="err">{visit.words.custody.counts.refusedFor(lotName(visit, lot))}</p> : null;
+}

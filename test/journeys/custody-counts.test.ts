@@ -1,0 +1,133 @@
+// Keepers count the yard while material keeps moving.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Count } from '../../src/custody/counts/index.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+let glass: string;
+beforeAll(async () => {
+  yard = await openYard();
+  glass = await yard.material();
+});
+afterAll(() => yard.close());
+
+const sheet = (amounts: Record<string, number>, occurredAt?: string) =>
+  ({ place: yard.place, occurredAt, lots: Object.entries(amounts).map(([lot, amount]) => ({ lot, quantity: kg(amount) })) });
+const counts = (...filled: Parameters<typeof sheet>) => yard.makes(yard.kim, 'POST /counts', sheet(...filled));
+const read = (count: string) => yard.reads<Count>(yard.kim, `/counts/${count}`);
+const outcomes = async (count: string) => (await read(count)).lots.map(({ difference, outcome }) => `${difference} ${outcome}`);
+const amount = async (lot: string) => Number((await yard.reads(yard.kim, `/lots/${lot}`))['amount']);
+const refusal = async (who: Somebody, request: string, body?: object) => String((await yard.tries(who, request, body)).body['type']);
+const uses = (lot: string, kilograms: number) => yard.does(yard.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(kilograms) });
+
+/** Lets two hours pass, and gives the time between them. */
+async function anHourAgo(): Promise<string> {
+  const time = yard.commons.place.in({ hours: 1 });
+  await yard.commons.place.passes({ hours: 2 });
+  return time;
+}
+
+const delivers = (into: string, kilograms: number, occurredAt?: string) => yard.does(yard.kim, 'POST /intakes', {
+  material: glass, quantity: kg(kilograms), owner: yard.community, custodian: yard.community, place: yard.place, provenance: 'Kerbside', into, occurredAt,
+});
+
+test('differences are booked as lost or found, and what was not counted stays', async () => {
+  const lots = await Promise.all([yard.lot(glass, 100), yard.lot(glass, 100), yard.lot(glass, 100), yard.lot(glass, 100)]);
+  const { body } = await yard.does(yard.kim, 'POST /counts', sheet({ [lots[0]]: 0, [lots[1]]: 104.5, [lots[2]]: 100 }));
+  expect((body['events'] as { data: { cause?: string } }[]).flatMap(({ data }) => data.cause ?? [])).toEqual(['lost', 'found']);
+  expect(await outcomes(body['id'] as string)).toEqual(['-100 booked', '4.5 booked', '0 agrees']);
+  expect(await Promise.all(lots.map(amount))).toEqual([0, 104.5, 100, 100]);
+});
+
+test('a count is compared with the books as of the counting, whatever came, left or moved since', async () => {
+  const heap = await yard.lot(glass, 1000);
+  const [delivered, counted] = [await anHourAgo(), await anHourAgo()];
+  await uses(heap, 300);
+  await delivers(heap, 50);
+  await delivers(heap, 200, delivered);
+  const place = await yard.makes(yard.kim, 'POST /places', { name: 'Shed', party: yard.community });
+  await yard.does(yard.kim, `POST /lots/${heap}/moves`, { place });
+  expect(await outcomes(await counts({ [heap]: 1190 }, counted))).toEqual(['-10 booked']);
+  expect(await amount(heap)).toBe(940);
+});
+
+test('two counts book one difference once, in whichever order they are entered', async () => {
+  const lot = await yard.lot(glass, 100);
+  const [first, second, third] = [await anHourAgo(), await anHourAgo(), await anHourAgo()];
+  await Promise.all([counts({ [lot]: 90 }, second), counts({ [lot]: 90 }, second)]);
+  expect(await outcomes(await counts({ [lot]: 90 }, first))).toEqual(['-10 superseded']);
+  expect(await outcomes(await counts({ [lot]: 90 }, third))).toEqual(['0 agrees']);
+  expect(await amount(lot)).toBe(90);
+});
+
+test('only a large difference waits, and only another keeper confirms it', async () => {
+  const [large, small] = [await yard.lot(glass, 2000), await yard.lot(glass, 2000)];
+  const count = await counts({ [large]: 1499, [small]: 1500 });
+  expect([await amount(large), await amount(small)]).toEqual([2000, 1500]);
+  const confirmation = `POST /counts/${count}/lots/${large}/confirmation`;
+  for (const who of [yard.kim, yard.mara]) expect(await refusal(who, confirmation)).toContain('MayNotReviewCount');
+  await anHourAgo();
+  await uses(large, 99);
+  await yard.does(yard.lee, confirmation);
+  expect(await refusal(yard.lee, confirmation)).toContain('NoDifferenceWaiting');
+  expect(await amount(large)).toBe(1400);
+});
+
+test('a recount replaces a waiting difference, and the person who counted can dismiss their own', async () => {
+  const lot = await yard.lot(glass, 2000);
+  const [first, second] = [await counts({ [lot]: 200 }), await counts({ [lot]: 210 })];
+  expect(await read(first)).toMatchObject({ state: 'settled', lots: [{ outcome: 'superseded' }] });
+  expect(await refusal(yard.lee, `POST /counts/${first}/lots/${lot}/confirmation`)).toContain('NoDifferenceWaiting');
+  expect(await refusal(yard.mara, `POST /counts/${second}/lots/${lot}/dismissal`)).toContain('MayNotReviewCount');
+  await yard.does(yard.kim, `POST /counts/${second}/lots/${lot}/dismissal`);
+  expect([await outcomes(second), await amount(lot)]).toEqual([['-1790 dismissed'], 2000]);
+});
+
+test('a delivery that is entered late explains a waiting difference', async () => {
+  const heap = await yard.lot(glass, 1000);
+  const delivered = await anHourAgo();
+  const count = await counts({ [heap]: 1800 });
+  await delivers(heap, 800, delivered);
+  await yard.does(yard.lee, `POST /counts/${count}/lots/${heap}/confirmation`);
+  expect([await outcomes(count), await amount(heap)]).toEqual([['0 agrees'], 1800]);
+});
+
+test('a difference that can no longer be booked stays on record, and does not hold up the rest', async () => {
+  const [used, offered, left] = [await yard.lot(glass, 100), await yard.lot(glass, 100), await yard.lot(glass, 100)];
+  const counted = await anHourAgo();
+  await uses(used, 95);
+  await yard.does(yard.kim, `POST /lots/${offered}/offers`, { to: yard.mara.id, passes: 'custody' });
+  expect(await outcomes(await counts({ [used]: 90, [offered]: 90, [left]: 90 }, counted))).toEqual(['-10 gone', '-10 locked', '-10 booked']);
+});
+
+test('an outside party cannot count material into its hands, or read the counts of others', async () => {
+  const lot = await yard.lot(glass, 100, { custodian: yard.meridian });
+  const own = await yard.makes(yard.rana, 'POST /counts', sheet({ [lot]: 150 }));
+  const ours = await counts({ [await yard.lot(glass, 1)]: 1 });
+  expect([await outcomes(own), await amount(lot)]).toEqual([['50 forbidden'], 100]);
+  expect(await yard.reads(yard.rana, '/counts')).toMatchObject({ rows: [{ key: own }] });
+  expect((await yard.tries(yard.rana, `GET /counts/${ours}`)).status).toBe(404);
+});
+
+test('a count that cannot be right is refused whole', async () => {
+  const before = await anHourAgo();
+  const [lot, elsewhere] = [await yard.lot(glass, 100), await yard.lot(glass, 100, { location: 'East yard annex' })];
+  const line = { lot, quantity: kg(90) };
+  for (const [body, name] of [
+    [sheet({}), 'NothingCounted'],
+    [sheet({ [lot]: 90, [elsewhere]: 90 }), 'NotAtCountedPlace'],
+    [sheet({ [lot]: 90 }, before), 'NotAtCountedPlace'],
+    [sheet({ [lot]: 90 }, yard.commons.place.in({ days: 1 })), 'NotHappenedYet'],
+    [{ place: yard.place, lots: [line, line] }, 'MalformedRequest'],
+    [{ place: yard.place, lots: [{ lot, quantity: { amount: '9', unit: 'LTR' } }] }, 'UnitsDoNotAgree'],
+  ] as const) expect(await refusal(yard.kim, 'POST /counts', body)).toContain(name);
+  expect(await refusal(yard.mara, 'POST /counts', sheet({ [lot]: 90 }))).toContain('NotTheCustodian');
+  expect(await amount(lot)).toBe(100);
+});
+
+test('a slip that is mended after the counting is not also booked as a difference', async () => {
+  const lot = await yard.lot(glass, 210);
+  const counted = await anHourAgo();
+  await yard.does(yard.kim, `POST /lots/${lot}/corrections`, { quantity: kg(120) });
+  expect([await outcomes(await counts({ [lot]: 120 }, counted)), await amount(lot)]).toEqual([['0 agrees'], 120]);
+});
