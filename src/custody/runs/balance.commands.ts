@@ -1,0 +1,44 @@
+// The lines of a batch, as runs and recipes state them.
+import { IsIn, Matches } from 'class-validator';
+import { AMOUNT, dimensionOf, UNITS, type Unit } from '../../kernel/index.ts';
+import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { StatedQuantity } from '../lots/lot.commands.ts';
+import { MATERIAL_CODE } from '../lots/material.commands.ts';
+
+/** Of products, and of losses. */
+export const MOST_LINES = 20;
+
+export class BatchMass {
+  @Matches(AMOUNT, { message: 'amount must be a plain decimal text' })
+  readonly amount!: string;
+
+  @Doc('Kilogram, tonne or gram.')
+  @IsIn(UNITS.filter((unit) => dimensionOf(unit) === 'mass'))
+  readonly unit!: Unit;
+}
+
+export class WithMass {
+  @Doc('What it weighs. Required for pieces and volumes.')
+  @Optional()
+  @Nested(() => BatchMass)
+  readonly mass?: BatchMass;
+}
+
+export class BatchLine extends WithMass {
+  @Matches(MATERIAL_CODE, { message: 'material must be a code of the catalogue' })
+  readonly material!: string;
+
+  @Doc('How much of the material.')
+  @Nested(() => StatedQuantity)
+  readonly quantity!: StatedQuantity;
+}
+
+export class BatchLoss {
+  @Doc('What was lost, such as water or off-gas.')
+  @IsText(100)
+  readonly name!: string;
+
+  @Doc('How much was lost.')
+  @Nested(() => BatchMass)
+  readonly mass!: BatchMass;
+}

@@ -1,0 +1,76 @@
+// The mass balance of a run, and how it compares with a recipe. Every mass is in kilograms.
+import {
+  add, compare, inProportion, isNegative, isPositive, massOf, negated, quantity, subtract, times, type Quantity,
+} from '../../kernel/index.ts';
+import { runRejections } from './rejections.ts';
+
+export interface Line {
+  readonly material: string;
+  readonly quantity: Quantity;
+  readonly mass: Quantity;
+}
+
+export interface Loss {
+  readonly name: string;
+  readonly mass: Quantity;
+}
+
+export interface Batch<L extends Line = Line> {
+  readonly inputs: readonly L[];
+  readonly outputs: readonly L[];
+  readonly losses: readonly Loss[];
+}
+
+/** A model batch. Only its proportions matter. */
+export interface Recipe extends Batch {
+  readonly recipe: string;
+  readonly name: string;
+  /** Percent of the mass that goes in. */
+  readonly tolerance: number;
+}
+
+/** Percent of its input that a run without a recipe may leave unexplained. */
+export const USUAL_TOLERANCE = 5;
+
+export const NO_MASS: Quantity = { amount: '0', unit: 'KGM' };
+
+export const totalMass = (lines: readonly Pick<Line, 'mass'>[]): Quantity => lines.reduce((sum, { mass }) => add(sum, mass), NO_MASS);
+
+export const unexplainedIn = ({ inputs, outputs, losses }: Batch): Quantity => subtract(totalMass(inputs), totalMass([...outputs, ...losses]));
+
+/** @throws Rejection MassNeeded, MassContradictsQuantity */
+export function weighed(line: Omit<Line, 'mass'> & { readonly mass?: Quantity | undefined }): Line {
+  const { material } = line;
+  const stated = line.mass && massOf(line.mass);
+  const mass = isPositive(line.quantity) ? (massOf(line.quantity) ?? stated) : NO_MASS;
+  if (!mass || isPositive(mass) !== isPositive(line.quantity)) throw runRejections.MassNeeded({ material });
+  if (stated && compare(stated, mass) !== 0) throw runRejections.MassContradictsQuantity({ material });
+  return { material, quantity: line.quantity, mass };
+}
+
+export const namedLosses = (losses: readonly Loss[] = []): Loss[] =>
+  losses.map(({ name, mass }) => ({ name: name.trim(), mass: add(NO_MASS, quantity(mass.amount, mass.unit)) })).filter(({ mass }) => isPositive(mass));
+
+/** @throws Rejection RunIsIncomplete, MoreOutThanIn */
+export function assertBalances({ inputs, outputs, losses }: Batch): void {
+  const [massIn, massOut] = [totalMass(inputs), totalMass([...outputs, ...losses])];
+  if (!isPositive(massIn) || !isPositive(massOut)) throw runRejections.RunIsIncomplete();
+  if (compare(massOut, massIn) > 0) throw runRejections.MoreOutThanIn({ massIn, massOut });
+}
+
+const massOfMaterial = (lines: readonly Line[], material: string): Quantity => totalMass(lines.filter((line) => line.material === material));
+
+/** The mass of a material that the recipe proposes for a batch of this size. */
+export const proposedMass = (recipe: Recipe, batch: Batch, side: 'inputs' | 'outputs', material: string): Quantity =>
+  inProportion(massOfMaterial(recipe[side], material), totalMass(batch.inputs), totalMass(recipe.inputs));
+
+/** Neither the unexplained mass nor any material's distance from the recipe exceeds the tolerance. */
+export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boolean {
+  const allowed = times(totalMass(batch.inputs), recipe?.tolerance ?? USUAL_TOLERANCE);
+  const isSmall = (gap: Quantity) => compare(times(isNegative(gap) ? negated(gap) : gap, 100), allowed) <= 0;
+  if (!isSmall(unexplainedIn(batch))) return false;
+  return !recipe || (['inputs', 'outputs'] as const).every((side) => {
+    const materials = [...new Set([...batch[side], ...recipe[side]].map(({ material }) => material))];
+    return materials.every((material) => isSmall(subtract(massOfMaterial(batch[side], material), proposedMass(recipe, batch, side, material))));
+  });
+}

@@ -1,0 +1,79 @@
+// Routes of facilities and their recipes.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { communityView, type Viewer } from '../../../community/index.ts';
+import {
+  Acting, answer, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, notFound, Paging, PathId, Reading, Rejects, Viewing, Views,
+} from '../../../http/index.ts';
+import { facilitiesShown, facilityById, runsShown } from '../production.queries.ts';
+import { facilitySchema, runSchema } from '../production.schemas.ts';
+import { production } from '../production.view.ts';
+import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
+
+const MANAGING = ['NoSuchFacility', 'MayNotManageFacility', 'InAnotherName'];
+
+@Controller('facilities')
+export class FacilityController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Put(':facility')
+  @ForLinkedPersons()
+  @Describes('Describe a facility, or change its state', 'For stewards and anyone acting for the facility.')
+  @Rejects(...MANAGING, 'FacilityStateOutOfOrder', 'NoSuchPlace', 'NotInTheCatalogue', 'NothingThere')
+  describe(@Command(DescribeFacility) command: DescribeFacility, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':facility/recipes')
+  @ForLinkedPersons()
+  @Describes('Add a recipe', 'For stewards and anyone acting for the facility.')
+  @Rejects(
+    ...MANAGING, 'TooManyRecipes', 'NotInTheCatalogue', 'NothingThere', 'PiecesAreWhole',
+    'MassNeeded', 'MassContradictsQuantity', 'RunIsIncomplete', 'MoreOutThanIn',
+  )
+  addRecipe(@Command(AddRecipe) command: AddRecipe, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':facility/recipes/:recipe')
+  @ForLinkedPersons()
+  @Describes('Retire a recipe', 'Past runs keep the recipe they followed.')
+  @Rejects(...MANAGING, 'NoSuchRecipe')
+  retireRecipe(@Command(RetireRecipe) command: RetireRecipe, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Facilities', 'Members see them all. Others see those they represent.')
+  @Answers(facilitySchema, 'page')
+  async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables, people } = await this.read(at);
+    return answer(position, { rows: facilitiesShown(tables, people, viewer) });
+  }
+
+  @Get(':facility')
+  @ForLinkedPersons()
+  @Describes('A facility and its recipes')
+  @Answers(facilitySchema)
+  async one(@PathId('facility') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables, people } = await this.read(at);
+    return answer(position, facilityById(tables, people, viewer, id) ?? notFound('facility', id));
+  }
+
+  @Get(':facility/runs')
+  @ForLinkedPersons()
+  @Describes('A facility’s runs, newest first', 'Members see them all. Others see runs of their own facility or material.')
+  @Answers(runSchema, 'page')
+  async runs(@PathId('facility') facility: string, @Reading() at: Reading, @Listing(Paging) page: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(production, at);
+    return answer(position, runsShown(tables, viewer, { facility }, { after: page.cursor, limit: page.limit }));
+  }
+
+  private async read(at: Reading) {
+    const { position, tables } = await this.views.read(production, at);
+    return { position, tables, people: (await this.views.read(communityView, { asOf: position, waitFor: position })).tables };
+  }
+}

@@ -1,0 +1,80 @@
+// Who may describe a facility and keep its recipes, and what that is decided with.
+import {
+  charter, CHARTER_STREAM, communityRejections, holdsRole, isKnown, material, materialStream, membership, memberStream,
+} from '../../../community/index.ts';
+import { accept, decider, defined, refuse, type Act } from '../../../kernel/index.ts';
+import { handles, type Load } from '../../../runtime/index.ts';
+import { actsFor, isInNameOf, loadHolder } from '../../lots/holder.ts';
+import { measured } from '../../movements/movement.ts';
+import { at, placeFold, placeStream, type PlaceEvent } from '../../movements/place.ts';
+import { custodyRejections } from '../../rejections.ts';
+import type { BatchLine } from '../balance.commands.ts';
+import { assertBalances, namedLosses, weighed } from '../balance.ts';
+import { runRejections } from '../rejections.ts';
+import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
+import { facilityFold, facilityStream, statesAfter, type Facility, type FacilityEvent } from './facility.ts';
+
+const MOST_RECIPES = 50;
+
+function loadContext(command: DescribeFacility | AddRecipe | RetireRecipe, load: Load, act: Act, { description }: Facility) {
+  const { takes = [], place = description?.place } = 'type' in command ? command : {};
+  const materials = 'inputs' in command ? [...command.inputs, ...command.outputs].map((line) => line.material) : takes;
+  return {
+    standing: load(membership, memberStream(act.actor)),
+    holder: loadHolder(command.facility, load(charter, CHARTER_STREAM), load),
+    place: load(placeFold, placeStream(place ?? act.newId('place'))),
+    uncatalogued: materials.filter((code) => load(material, materialStream(code)).status === 'absent'),
+  };
+}
+
+type Context = ReturnType<typeof loadContext> & Act;
+
+/** The facility's party, if the actor may change it and names only materials of the catalogue. */
+function managed(context: Context) {
+  const { holder, standing, uncatalogued } = context;
+  if (holder.kind !== 'facility' || !isKnown(holder.party)) throw runRejections.NoSuchFacility();
+  const may = holdsRole(standing, 'steward') || actsFor(holder, { act: context, membership: standing }, 'transfers');
+  if (!may) throw runRejections.MayNotManageFacility();
+  if (!isInNameOf(context, holder)) throw custodyRejections.InAnotherName();
+  if (uncatalogued.length > 0) throw communityRejections.NotInTheCatalogue({ materials: uncatalogued });
+  return holder.party;
+}
+
+const linesOf = (stated: readonly BatchLine[]) => stated.map((line) => weighed({ ...line, quantity: measured(line.quantity) }));
+
+const managing = decider<FacilityEvent | PlaceEvent, Facility>()({
+  ...facilityFold,
+  decide: {
+    DescribeFacility({ type, state, place, takes, capacity }: DescribeFacility, { description }: Facility, context: Context) {
+      const { party, name } = managed(context);
+      const possible = statesAfter(description?.state);
+      if (!possible.includes(state)) return refuse(runRejections.FacilityStateOutOfOrder({ possible }));
+      const described = { facility: party, type, state, ...defined({ takes, capacity: capacity && measured(capacity) }) };
+      if (description || place !== undefined) return accept({ type: 'FacilityDescribed', data: { ...described, ...at(context.place) } });
+      const newPlace = context.newId('place');
+      return accept<FacilityEvent | PlaceEvent>(
+        { type: 'PlaceRegistered', data: { place: newPlace, name, party } },
+        { type: 'FacilityDescribed', data: { ...described, place: newPlace, location: name } },
+      );
+    },
+
+    AddRecipe({ name, tolerance, inputs, outputs, losses }: AddRecipe, { recipes }: Facility, context: Context) {
+      const { party: facility } = managed(context);
+      if (recipes.length >= MOST_RECIPES) return refuse(runRejections.TooManyRecipes());
+      const batch = { inputs: linesOf(inputs), outputs: linesOf(outputs), losses: namedLosses(losses) };
+      assertBalances(batch);
+      return accept({ type: 'RecipeAdded', data: { recipe: context.newId(), facility, name: name.trim(), tolerance, ...batch } });
+    },
+
+    RetireRecipe({ recipe }: RetireRecipe, { recipes }: Facility, context: Context) {
+      const { party: facility } = managed(context);
+      if (!recipes.some((one) => one.recipe === recipe)) return refuse(runRejections.NoSuchRecipe());
+      return accept({ type: 'RecipeRetired', data: { facility, recipe } });
+    },
+  },
+});
+
+export const facilityHandling = handles(managing, [DescribeFacility, AddRecipe, RetireRecipe], {
+  stream: ({ facility }) => facilityStream(facility),
+  context: loadContext,
+});

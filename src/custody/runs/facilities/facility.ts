@@ -1,0 +1,88 @@
+// A facility: a party of the community's own, with what it takes, how much fits, its state and its recipes.
+import type { PartyId } from '../../../community/index.ts';
+import { describeEvents, type Event, type Fold, type Quantity, type Rejection } from '../../../kernel/index.ts';
+import { membersAnd } from '../../lots/lot.events.ts';
+import type { PlaceEvent } from '../../movements/place.ts';
+import type { Recipe } from '../balance.ts';
+import { runRejections } from '../rejections.ts';
+
+export const facilityStream = (facility: PartyId): string => `facility-${facility}`;
+
+/** A `district` is where a district receives its share. */
+export const FACILITY_TYPES = ['bioloom', 'bioreactor', 'biovivarium', 'store', 'gateway', 'district', 'other'] as const;
+export type FacilityType = (typeof FACILITY_TYPES)[number];
+
+export const FACILITY_STATES = ['planned', 'in-use', 'resting', 'closed'] as const;
+export type FacilityState = (typeof FACILITY_STATES)[number];
+
+const NEXT: Readonly<Record<FacilityState, readonly FacilityState[]>> = {
+  planned: ['in-use', 'closed'],
+  'in-use': ['resting', 'closed'],
+  resting: ['in-use', 'closed'],
+  closed: [],
+};
+
+/** The first description may give any state. */
+export const statesAfter = (state: FacilityState | undefined): readonly FacilityState[] => (state ? [state, ...NEXT[state]] : FACILITY_STATES);
+
+export interface Description {
+  readonly type: FacilityType;
+  readonly state: FacilityState;
+  readonly place: string;
+  readonly location: string;
+  /** Absent: any material. */
+  readonly takes?: readonly string[];
+  /** A mass. Absent: no limit. */
+  readonly capacity?: Quantity;
+}
+
+interface OfFacility {
+  readonly facility: PartyId;
+}
+
+export type FacilityEvent =
+  | Event<'FacilityDescribed', OfFacility & Description>
+  | Event<'RecipeAdded', OfFacility & Recipe>
+  | Event<'RecipeRetired', OfFacility & { readonly recipe: string }>;
+
+const visibility = ({ facility }: OfFacility) => membersAnd(facility);
+
+export const facilityEvents = describeEvents<FacilityEvent>({
+  FacilityDescribed: { wire: 'custody.facility-described.v1', visibility },
+  RecipeAdded: { wire: 'custody.recipe-added.v1', visibility },
+  RecipeRetired: { wire: 'custody.recipe-retired.v1', visibility },
+});
+
+export interface Facility {
+  /** Without one, a facility is in use and takes anything. */
+  readonly description?: Description;
+  readonly recipes: readonly Recipe[];
+}
+
+export const facilityFold: Fold<FacilityEvent | PlaceEvent, Facility> = {
+  name: 'facility',
+  initial: { recipes: [] },
+  evolve(state, event) {
+    switch (event.type) {
+      case 'FacilityDescribed': {
+        const { facility: _, ...description } = event.data;
+        return { ...state, description };
+      }
+      case 'RecipeAdded': {
+        const { facility: _, ...recipe } = event.data;
+        return { ...state, recipes: [...state.recipes, recipe] };
+      }
+      case 'RecipeRetired':
+        return { ...state, recipes: state.recipes.filter(({ recipe }) => recipe !== event.data.recipe) };
+      default:
+        return state;
+    }
+  },
+};
+
+/** Why a facility cannot take a material now, if it cannot. */
+export function turnedAway({ description }: Pick<Facility, 'description'>, material: string): Rejection | undefined {
+  const { state = 'in-use', takes } = description ?? {};
+  if (state !== 'in-use') return runRejections.FacilityNotInUse({ state });
+  return takes && !takes.includes(material) ? runRejections.FacilityDoesNotTake({ material, takes }) : undefined;
+}

@@ -1,0 +1,56 @@
+// Facilities and runs, for members and for the parties that they concern.
+import { maySee, paging, visiblePage, type CommunityTables, type PageOf, type Viewer } from '../../community/index.ts';
+import type { Instant, Quantity } from '../../kernel/index.ts';
+import type { Page } from '../../runtime/index.ts';
+import { membersAnd } from '../lots/lot.events.ts';
+import { unexplainedIn, type Recipe } from './balance.ts';
+import { facilityFold, type Facility } from './facilities/facility.ts';
+import type { ProductionTables } from './production.view.ts';
+import { audienceOfRun, type Figures, type OfRun, type RunCorrection } from './recording/run.ts';
+
+export interface FacilityShown extends Facility {
+  readonly facility: string;
+  readonly name: string;
+}
+
+export function facilityById(tables: ProductionTables, people: CommunityTables, viewer: Viewer, facility: string): FacilityShown | undefined {
+  const party = people.party.get(facility);
+  if (party?.kind !== 'facility' || !maySee(viewer, membersAnd(facility))) return undefined;
+  return { facility, name: party.name, ...((tables.facility.get(facility)?.folded as Facility | undefined) ?? facilityFold.initial) };
+}
+
+export const facilitiesShown = (tables: ProductionTables, people: CommunityTables, viewer: Viewer): FacilityShown[] =>
+  [...people.party.scan({ kind: 'facility' })].flatMap(({ key }) => facilityById(tables, people, viewer, key) ?? []);
+
+export interface RunShown extends OfRun, Figures {
+  readonly at: Instant;
+  readonly by: string;
+  readonly unexplained: Quantity;
+  readonly recipe?: Recipe;
+  readonly waiting?: RunCorrection;
+}
+
+type RunRow = NonNullable<ReturnType<ProductionTables['run']['get']>>;
+
+function shown(row: RunRow): RunShown {
+  const { key: run, facility, owner, at, by, state, inputs, outputs, losses, recipe, waiting } = row;
+  const figures = { state, inputs, outputs, losses } as Figures;
+  return {
+    run, facility, owner, at, by, ...figures, unexplained: unexplainedIn(figures),
+    ...(recipe ? { recipe: recipe as Recipe } : {}),
+    ...(waiting ? { waiting: waiting as RunCorrection } : {}),
+  };
+}
+
+export function runById(tables: ProductionTables, viewer: Viewer, run: string): RunShown | undefined {
+  const row = tables.run.get(run);
+  return row && maySee(viewer, audienceOfRun(row)) ? shown(row) : undefined;
+}
+
+type RunFilter = { readonly facility: string } | { readonly needsSecond: true };
+
+/** Newest first. */
+export function runsShown(tables: ProductionTables, viewer: Viewer, where: RunFilter, page: PageOf = {}): Page<RunShown> {
+  const found = visiblePage<RunRow>(viewer, audienceOfRun, (later) => tables.run.list({ where, order: 'newest', ...paging(page, later) }));
+  return { ...found, rows: found.rows.map(shown) };
+}

@@ -1,0 +1,85 @@
+// Production: facilities, their runs, and what is given to districts and purposes.
+import { instantOf, type Recorded } from '../../kernel/index.ts';
+import { facts, temporal, view, type ReaderOf, type RowsOf } from '../../runtime/index.ts';
+import type { LotEvent } from '../lots/lot.events.ts';
+import { facilityFold, type Facility, type FacilityEvent } from './facilities/facility.ts';
+import { figuresOf, type RunEvent } from './recording/run.ts';
+
+const tables = {
+  facility: temporal({ folded: 'json' }),
+  run: temporal(
+    {
+      facility: 'text', owner: 'text', at: 'instant', by: 'text', state: 'text',
+      inputs: 'json', outputs: 'json', losses: 'json', recipe: 'json?', waiting: 'json?', needsSecond: 'boolean',
+    },
+    [['facility'], ['needsSecond']],
+  ),
+  /** Who did what to a run. */
+  step: facts({ run: 'text', type: 'text', by: 'text', at: 'instant', note: 'text?' }, [['run']]),
+  /** The run that made a lot. */
+  product: facts({ lot: 'text', run: 'text' }, [['lot']]),
+  /** Offers of ownership, by TransferId. `account`: their purpose, or else their recipient. */
+  delivery: temporal({ owner: 'text', account: 'text', lot: 'text', state: 'text', at: 'instant' }, [['owner', 'account'], ['owner', 'account', 'state']]),
+};
+
+export type ProductionTables = ReaderOf<typeof tables>;
+type Rows = RowsOf<typeof tables>;
+
+function foldFacility(event: Recorded<FacilityEvent>, { facility }: Rows): void {
+  const before = facility.current(event.data.facility)?.folded as Facility | undefined;
+  facility[before ? 'change' : 'open'](event.data.facility, { folded: facilityFold.evolve(before ?? facilityFold.initial, event) });
+}
+
+function addStep({ type, data, actor, time }: Recorded<RunEvent>, rows: Rows, note: string | null = null): void {
+  rows.step.add({ run: data.run, type, by: actor, at: instantOf(time), note });
+}
+
+const settledAs = (state: 'delivered' | 'back') => ({ data, time }: Recorded<Extract<LotEvent, { type: `Offer${string}` }>>, rows: Rows) => {
+  if (rows.delivery.current(data.transfer)) rows.delivery.change(data.transfer, { state, lot: data.lot, at: instantOf(time) });
+};
+
+export const production = view<FacilityEvent | RunEvent | LotEvent>()({
+  name: 'production',
+  version: 1,
+  tables,
+  project: {
+    FacilityDescribed: foldFacility,
+    RecipeAdded: foldFacility,
+    RecipeRetired: foldFacility,
+
+    RunRecorded(event, rows) {
+      const { run, facility, owner, state, outputs, recipe = null, occurredAt: at = instantOf(event.time) } = event.data;
+      rows.run.open(run, { facility, owner, at, by: event.actor, ...figuresOf(event.data), recipe, waiting: null, needsSecond: state === 'unusual' });
+      for (const { lot } of outputs) rows.product.add({ lot, run });
+      addStep(event, rows);
+    },
+    RunReviewed(event, rows) {
+      rows.run.change(event.data.run, { state: 'reviewed', needsSecond: false });
+      addStep(event, rows, event.data.note);
+    },
+    RunCorrectionProposed(event, rows) {
+      const { run, correction, reason, by } = event.data;
+      rows.run.change(run, { waiting: { correction, reason, by, ...figuresOf(event.data) }, needsSecond: true });
+      addStep(event, rows, reason);
+    },
+    RunCorrectionDropped(event, rows) {
+      const { run } = event.data;
+      rows.run.change(run, { waiting: null, needsSecond: rows.run.current(run)?.state === 'unusual' });
+      addStep(event, rows);
+    },
+    RunCorrected(event, rows) {
+      const { run, by, state, reason } = event.data;
+      rows.run.change(run, { ...figuresOf(event.data), by, waiting: null, needsSecond: state === 'unusual' });
+      addStep(event, rows, by === event.actor ? reason : null);
+    },
+
+    CustodyOffered({ data: { transfer, lot, owner, to, passes, purpose }, time }, rows) {
+      if (passes === 'custody' || to === owner) return;
+      rows.delivery.open(transfer, { owner, account: purpose ?? to, lot, state: 'claimed', at: instantOf(time) });
+    },
+    OfferAccepted: settledAs('delivered'),
+    OfferDeclined: settledAs('back'),
+    OfferWithdrawn: settledAs('back'),
+    OfferLapsed: settledAs('back'),
+  },
+});

@@ -1,0 +1,98 @@
+// Commands on runs.
+import { ArrayUnique, IsUUID } from 'class-validator';
+import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '../../../validation/index.ts';
+import { StatedQuantity } from '../../lots/lot.commands.ts';
+import { MOST_LOTS } from '../../movements/movement.ts';
+import { BatchLine, BatchLoss, MOST_LINES, WithMass } from '../balance.commands.ts';
+
+const EachLotOnce = () => ArrayUnique((line: RunInput | null) => line?.lot, { message: '$property must name each lot once' });
+
+export class RunInput extends WithMass {
+  @IsUUID()
+  readonly lot!: string;
+
+  @Doc('How much of the lot went in. All of it if left out.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly quantity?: StatedQuantity;
+}
+
+export class RecordRun {
+  @IsUUID()
+  readonly facility!: string;
+
+  @Doc('The lots that went in. The facility must hold them, and they must have one owner.')
+  @ListOf(() => RunInput, MOST_LOTS)
+  @EachLotOnce()
+  readonly inputs!: readonly RunInput[];
+
+  @Doc('The products. Each becomes a new lot with the same owner.')
+  @ListOf(() => BatchLine, MOST_LINES)
+  readonly outputs!: readonly BatchLine[];
+
+  @Doc('What was lost along the way.')
+  @Optional()
+  @ListOf(() => BatchLoss, MOST_LINES)
+  readonly losses?: readonly BatchLoss[];
+
+  @Doc('Id of the facility’s recipe to compare the run with.')
+  @Optional()
+  @IsUUID()
+  readonly recipe?: string;
+
+  @Doc('When the run ended, if you record it later.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
+}
+
+class OnRun {
+  @Doc('The run’s id.')
+  @IsUUID()
+  readonly run!: string;
+}
+
+export class ReviewRun extends OnRun {
+  @Doc('What explains the unusual balance.')
+  @IsText(1000)
+  readonly note!: string;
+}
+
+export class CorrectedRunLot extends WithMass {
+  @IsUUID()
+  readonly lot!: string;
+
+  @Doc('How much really went in or came out. May be zero.')
+  @Nested(() => StatedQuantity)
+  readonly quantity!: StatedQuantity;
+}
+
+export class RunMistake extends OnRun {
+  @Doc('What was wrong.')
+  @IsText(1000)
+  readonly reason!: string;
+}
+
+export class StrikeOutRun extends RunMistake {}
+
+export class CorrectRun extends RunMistake {
+  @Doc('The inputs and products whose amounts change.')
+  @ListOf(() => CorrectedRunLot, MOST_LOTS + MOST_LINES)
+  @EachLotOnce()
+  readonly lots!: readonly CorrectedRunLot[];
+
+  @Doc('Replaces all losses. They stay as they are if left out.')
+  @Optional()
+  @ListOf(() => BatchLoss, MOST_LINES)
+  readonly losses?: readonly BatchLoss[];
+}
+
+class OnRunCorrection extends OnRun {
+  @Doc('The correction’s id.')
+  @IsUUID()
+  readonly correction!: string;
+}
+
+export class ConfirmRunCorrection extends OnRunCorrection {}
+
+export class DropRunCorrection extends OnRunCorrection {}
