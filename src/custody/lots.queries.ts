@@ -15,6 +15,7 @@ export interface LotFilter {
   readonly custodian?: string | undefined;
   readonly owner?: string | undefined;
   readonly material?: string | undefined;
+  readonly place?: string | undefined;
 }
 
 export interface LotsAsked extends LotFilter {
@@ -25,10 +26,12 @@ export interface LotsAsked extends LotFilter {
 const matches = (filter: LotFilter, row: LotRow): boolean =>
   (filter.custodian ?? row.custodian) === row.custodian &&
   (filter.owner ?? row.owner) === row.owner &&
+  (filter.place ?? row.place) === row.place &&
   (filter.material ?? row.material) === row.material;
 
 /** The narrowest of the table's lists that the filter names. */
-function listOf({ custodian, owner, material }: LotFilter) {
+function listOf({ custodian, owner, material, place }: LotFilter) {
+  if (place !== undefined) return { where: { place } };
   if (custodian !== undefined) return { where: { custodian } };
   if (owner !== undefined) return { where: { owner } };
   return material === undefined ? {} : { where: { material } };
@@ -119,6 +122,19 @@ export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | u
   return row && maySee(viewer, ofLot(row)) ? row : undefined;
 }
 
+/** Empty lots are in no list, but the full number on an old label finds them. */
+export const emptiedByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
+  emptied.list({ where: { number: asNumber(search).toLowerCase() }, order: 'newest' }).rows.find((row) => maySee(viewer, ofLot(row)));
+
+/** The lot that this one ended up in, through any number of merges; itself if it was never merged. */
+export function successorOf(tables: AllLots, lot: LotRow): LotRow {
+  for (let last = lot; ; ) {
+    const next = last.mergedInto === null ? undefined : anyLot(tables, last.mergedInto);
+    if (!next) return last;
+    last = next;
+  }
+}
+
 /** What a label says to everybody who scans it: whose the lot is, and who answers for it. */
 export interface LotTold {
   readonly owner: string;
@@ -127,7 +143,9 @@ export interface LotTold {
 
 export function lotTold(tables: AllLots, id: string): LotTold | undefined {
   const row = anyLot(tables, id);
-  return row && { owner: row.owner, custodian: row.custodian };
+  if (!row) return undefined;
+  const { owner, custodian } = successorOf(tables, row);
+  return { owner, custodian };
 }
 
 /** Links shown: a lot passes from hand to hand a few times a year. */
@@ -163,8 +181,8 @@ function balancesIn(sums: readonly Balance[]): Balances {
 }
 
 /** The whole stock, or a holder's, is summed already; undefined for what has to be added up. */
-function known({ stock, holding }: Pick<CustodyTables, 'stock' | 'holding'>, viewer: Viewer, { search, owner, custodian, material }: LotsAsked): Balances | undefined {
-  if (!maySee(viewer, ['community']) || search !== undefined || owner !== undefined) return undefined;
+function known({ stock, holding }: Pick<CustodyTables, 'stock' | 'holding'>, viewer: Viewer, { search, owner, custodian, material, place }: LotsAsked): Balances | undefined {
+  if (!maySee(viewer, ['community']) || search !== undefined || owner !== undefined || place !== undefined) return undefined;
   const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter((row) => row.lots > 0 && (material ?? row.material) === row.material);
   return balancesIn(rows.map(({ material: of, amount, unit, lots: n }) => ({ material: of, quantity: { amount, unit: unit as Unit }, lots: n })));
 }

@@ -48,7 +48,7 @@ describe('a lot is called', () => {
   });
 
   test('by where it is from, and where it is if that is not said yet', () => {
-    expect(originOf(as(MEMBER), LOT, intake).join(' ')).toBe('From a dissolved warehouse. Weighed on 21 June, and kept apart from other lots.');
+    expect(originOf(as(MEMBER), LOT, intake).join(' ')).toBe('From a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.');
     expect(originOf(as(MEMBER), { ...LOT, location: 'East yard' }, undefined).join(' ')).toBe('From a dissolved warehouse. Place: East yard.');
   });
 });

@@ -4,6 +4,7 @@ import { domainRoom } from '../../http/index.ts';
 import { HeapsController } from './heaps.controller.ts';
 import { heapHandlings } from './heaps.handlings.ts';
 import { heapsRegistry } from './heaps.registry.ts';
+import { TheftController } from './theft.controller.ts';
 
-@Module(domainRoom({ ...heapsRegistry, controllers: [HeapsController], handlings: heapHandlings }))
+@Module(domainRoom({ ...heapsRegistry, controllers: [HeapsController, TheftController], handlings: heapHandlings }))
 export class HeapsModule {}

@@ -1,4 +1,5 @@
 // What worker threads need for splitting, merging and writing off lots.
 import type { Registered } from '../registered.ts';
+import { heapsView } from './heaps.view.ts';
 
-export const heapsRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const heapsRegistry: Registered = { events: [], views: [heapsView], processes: [], inquiries: [] };

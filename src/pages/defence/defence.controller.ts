@@ -1,6 +1,7 @@
 // Pages of defence: what was refused and by which rule, and sabotage with who corroborates it. They show what their API reads do, to the same people.
 import { Controller } from '@nestjs/common';
 import { maySee } from '../../community/index.ts';
+import { heapsView, thefts, type TheftRow } from '../../custody/heaps/index.ts';
 import { materialCustody, openTo, refusalOnRecord } from '../../custody/index.ts';
 import {
   attemptsCounted, attemptsSince, corroborationKey, defenceLog, refusedRequest, refusedRequests, sabotageReport, sabotageReports, type DefenceTables,
@@ -8,8 +9,9 @@ import {
 import { CorroborateSabotage } from '../../defence/commands/index.ts';
 import { mandatesView, membersOnly, protocolStatus } from '../../governance/index.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Secrets, Views, type Html } from '../../http/index.ts';
+import { isPositive } from '../../kernel/index.ts';
 import { excerpt } from '../kit/excerpt.ts';
-import { linkTo, type Sentence } from '../kit/phrase.tsx';
+import { linkTo, strong, type Sentence } from '../kit/phrase.tsx';
 import { ruleNamed } from '../kit/rules.ts';
 import { stuffOf, what } from '../materials/naming.ts';
 import { Forms } from '../forms.ts';
@@ -29,6 +31,11 @@ const WEEK = 7;
 const ROWS = 25;
 const MOST_REPORTS = 10;
 const MOST_MATERIALS = 100;
+
+function recentTheft({ say, words }: Visit, rows: readonly TheftRow[]): readonly Sentence[] {
+  const isNews = rows.some(({ at, missing }) => isPositive(missing) && say.daysFromNow(at) > -WEEK);
+  return isNews ? [[strong(words.custody.heaps.thefts.thisWeek)]] : [];
+}
 
 @Controller()
 export class DefencePages {
@@ -55,7 +62,9 @@ export class DefencePages {
     const materials = (code: string): string => stuff.get(code, () => custody.material.get(code)?.name ?? code);
     const rows = page.rows.map(refusedShown(materials, (by) => rules.get(by, () => ruleNamed(governance, by)?.title ?? '')));
     const reports = this.reports(visit, defence);
-    const seen = { headline: await this.headline(visit, defence, reports), reports, party, refused: { ...page, rows } };
+    const taken = { visit, tables: custody, page: thefts(await visit.read(heapsView), viewer, { limit: MOST_REPORTS }) };
+    const headline = [...recentTheft(visit, taken.page.rows), ...await this.headline(visit, defence, reports)];
+    const seen = { headline, reports, taken, party, refused: { ...page, rows } };
     const marks = reports.map(({ position, facility, reportedAt }) => ({ at: position, title: facility, time: reportedAt }));
     return this.pages.show(visit, { title: words.frame.defence, section: 'defence', marks, main: OverviewPage({ visit, seen }) });
   }

@@ -1,5 +1,6 @@
 import type { Page } from '../../runtime/index.ts';
 import { linkTo, Phrase, type Sentence } from '../kit/phrase.tsx';
+import { TheftList, type TheftsSeen } from '../materials/heaps/thefts.page.tsx';
 import type { RefusedShown } from '../today/outside.ts';
 import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
@@ -18,6 +19,7 @@ export interface ReportRow {
 export interface OverviewSeen {
   readonly headline: readonly Sentence[];
   readonly reports: readonly ReportRow[];
+  readonly taken: TheftsSeen;
   readonly refused: Page<RefusedShown>;
   /** PartyId that the list is narrowed to. */
   readonly party: string | undefined;
@@ -79,6 +81,9 @@ export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly 
       <h1>{seen.headline.map((sentence) => <><Phrase of={sentence} /> </>)}</h1>
       <div class="lead">
         {seen.party === undefined && (visit.viewer.member || seen.reports.length > 0) && <Reports visit={visit} reports={seen.reports} />}
+        {seen.party === undefined && seen.taken.page.rows.length > 0 && (
+          <section><h2>{visit.words.custody.heaps.thefts.title}</h2><TheftList {...seen.taken} /></section>
+        )}
         <Refused visit={visit} refused={seen.refused} party={seen.party} />
         {visit.viewer.member && <p><Phrase of={[linkTo(visit.to('/denied-offers'))(defence.deniedOffers)]} /></p>}
       </div>

@@ -18,7 +18,7 @@ export function staysOf(chain: readonly LinkRow[], by: 'custodian' | 'owner', un
   const whole = Math.max(1, until - begins);
   return changes.map((link, i) => {
     const next = changes[i + 1];
-    const [from, to] = [msOf(link.at), next ? msOf(next.at) : until];
+    const [from, to] = [msOf(link.at), next ? msOf(next.at) : begins + whole];
     return { party: link[by], from, to, at: (from - begins) / whole, part: (to - from) / whole };
   });
 }

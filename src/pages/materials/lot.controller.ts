@@ -107,7 +107,11 @@ export class LotPages {
 
   private async present({ viewer, say }: Visit, { key, material }: LotRow): Promise<Present> {
     const [custody, governance] = await Promise.all([this.views.read(materialCustody), this.views.read(protocolStatus)]);
-    return { chain: chainOf(custody.tables, viewer, key), bindings: bindingOn(governance.tables, material, instantOf(say.now)) };
+    return {
+      row: lotById(custody.tables, viewer, key),
+      chain: chainOf(custody.tables, viewer, key),
+      bindings: bindingOn(governance.tables, material, instantOf(say.now)),
+    };
   }
 
   /** A label tells everybody how things are now, and nothing of the past. Who acts for a party can ask for the lot. */

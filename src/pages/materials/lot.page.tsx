@@ -1,5 +1,6 @@
 import type { CustodyTables, LinkRow, LotRow } from '../../custody/index.ts';
 import type { BindingProtocol, StandingBarrier } from '../../governance/index.ts';
+import { exactAmount } from '../kit/amount.tsx';
 import { clauseInWords } from '../kit/clause.ts';
 import { linkTo, Phrase } from '../kit/phrase.tsx';
 import { Qr } from '../kit/qr.tsx';
@@ -9,7 +10,7 @@ import type { Acts } from './acts.ts';
 import { Awaited, Possible } from './acts.page.tsx';
 import type { LotParts } from './custody-pages.ts';
 import { Hands } from './hands.page.tsx';
-import { changesSince, headingOf, originOf, rulesGone, signatures, type Method, type Present } from './lot.ts';
+import { changesSince, differencesSince, headingOf, originOf, rulesGone, signatures, type Method, type Present } from './lot.ts';
 import { numberShown, quantityOf, stuffOf } from './naming.ts';
 import type { RefusalExplained } from './refusal.ts';
 import { Refusal } from './refusal.page.tsx';
@@ -75,12 +76,14 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotSe
   );
 }
 
-function Changed({ visit, bindings, present }: { readonly visit: Visit; readonly bindings: readonly BindingProtocol[]; readonly present: Present }) {
+function Changed({ seen: { visit, row, bindings }, present }: { readonly seen: LotSeen; readonly present: Present }) {
   const { changed } = visit.words.materials;
   const [steps, gone] = [changesSince(visit, bindings, present), rulesGone(bindings, present)];
+  const differences = differencesSince(visit, row, present);
   return (
     <section><h2>{changed.title}</h2>
-      {steps.length + gone.length === 0 ? <p>{changed.nothing}</p> : <Steps visit={visit} steps={steps} />}
+      {steps.length + gone.length + differences.length === 0 ? <p>{changed.nothing}</p> : <Steps visit={visit} steps={steps} />}
+      {differences.map((text) => <p>{text}</p>)}
       {gone.map(({ title }) => <p class="quiet">{changed.binding(title)}</p>)}
     </section>
   );
@@ -95,21 +98,23 @@ export function LotPage({ seen }: { readonly seen: LotSeen }) {
   const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
   const links = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
   const { materials } = visit.words;
+  const exact = exactAmount(visit, quantityOf(row));
+  const isFilled = row.amount !== '0';
   return (
     <>
-      <p class="when">{materials.number(numberShown(row.number))}</p>
+      <p class="when">{materials.number(numberShown(row.number))}{exact !== visit.amount(quantityOf(row)) && ` · ${exact}`}</p>
       <h1><Phrase of={headingOf(visit, tables, row)} /></h1>
       <p class="quote">{originOf(visit, row, chain[0]).join(' ')}<Stay visit={visit} row={row} /></p>
       <Refusal visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
       {acts && <Awaited visit={visit} row={row} acts={acts} />}
-      {links.length > 0 && <p class="acts no-print">{links.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}</p>}
-      <div class="lead"><Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} /></div>
-      <div class="two near">
-        <div><Rules seen={seen} />{parts.map(({ section }) => section)}<Signatures seen={seen} /></div>
+      {links.length > 0 && <p class="acts lot-acts no-print">{links.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}</p>}
+      {isFilled && <div class="lead"><Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} /></div>}
+      <div class={isFilled ? 'two near' : 'lead slim'}>
+        <div>{isFilled && <Rules seen={seen} />}{parts.map(({ section }) => section)}<Signatures seen={seen} /></div>
         <div>
-          {acts && <Possible visit={visit} row={row} acts={acts} />}
-          {present ? <Changed visit={visit} bindings={bindings} present={present} /> : <Label seen={seen} />}
+          {acts && isFilled && <Possible visit={visit} row={row} acts={acts} />}
+          {present ? <Changed seen={seen} present={present} /> : isFilled && <Label seen={seen} />}
         </div>
       </div>
     </>

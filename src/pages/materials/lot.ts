@@ -3,9 +3,10 @@ import type { CustodyTables, LinkRow, LotRow } from '../../custody/index.ts';
 import type { BindingProtocol } from '../../governance/index.ts';
 import type { Instant } from '../../kernel/index.ts';
 import type { Mark } from '../frame/core.tsx';
+import { exactAmount } from '../kit/amount.tsx';
 import type { Sentence } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
-import { what, whom } from './naming.ts';
+import { lotNumber, quantityOf, stuffOf, what, whom } from './naming.ts';
 
 export type Method = 'weighed' | 'counted' | 'estimated';
 
@@ -13,18 +14,26 @@ export type Method = 'weighed' | 'counted' | 'estimated';
 const unbroken = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
 
 export function headingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
+  const { lot } = visit.words.materials;
+  if (row.mergedInto !== null) return lot.merged(stuffOf(visit, tables, row.material), lotNumber(row.mergedInto));
+  if (row.amount === '0') return lot.empty(stuffOf(visit, tables, row.material));
   const isCarried = visit.people.party.get(row.custodian)?.kind === 'carrier';
-  return visit.words.materials.lot.title(what(visit, tables, row), unbroken(whom(visit, row.custodian)), unbroken(whom(visit, row.owner)), isCarried);
+  return lot.title(what(visit, tables, row), unbroken(whom(visit, row.custodian)), unbroken(whom(visit, row.owner)), isCarried);
 }
 
+/** How a lot can begin other than by intake. */
+const isBeginning = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
+
 /** Where it is from, how its amount was found, and how it is kept. */
-export function originOf(visit: Visit, { provenance, method, model, location, custodian }: LotRow, intake: LinkRow | undefined): readonly string[] {
+export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined): readonly string[] {
+  const { provenance, method, model, location, custodian, amount } = row;
   const { words: { materials: { lot } }, say } = visit;
   return [
     lot.from(provenance),
     ...(intake?.how === 'taken-in' ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])] : []),
+    ...(intake && isBeginning(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
     // A facility's place has its name.
-    ...(location === visit.nameOf(custodian) ? [] : [lot.place(location)]),
+    ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place(location)]),
   ];
 }
 
@@ -41,6 +50,7 @@ function signer(visit: Visit, person: string, party: string): readonly [who: str
 
 function signedOf(visit: Visit, { how, from, custodian, owner, formerOwner, by, offeredBy, confirmedBy }: LinkRow, method: Method): string {
   const { signed } = visit.words.materials;
+  if (isBeginning(how)) return signed.began(how, ...signer(visit, by, custodian));
   switch (how) {
     case 'taken-in': {
       const [who, party] = signer(visit, by, custodian);
@@ -74,17 +84,28 @@ export const marksOf = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[
   chain.map(({ since, at, how, custodian }) => ({ at: since, time: at, title: how === 'taken-in' ? visit.words.materials.signed.cameIn : visit.name(custodian) }));
 
 export interface Present {
+  readonly row?: LotRow | undefined;
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
 }
 
 /** What has come of it since the moment that is read: other hands, and other rules. */
-export function changesSince(visit: Visit, then: readonly BindingProtocol[], { chain, bindings }: Present): readonly (Signed & { readonly isAhead: false })[] {
+export function changesSince(visit: Visit, then: readonly BindingProtocol[], { row, chain, bindings }: Present): readonly (Signed & { readonly isAhead: false })[] {
   const { changed } = visit.words.materials;
-  const passed = chain.filter(({ since }) => since > visit.position).map(({ at, custodian }, i, all) => ({ at, text: changed.passed(whom(visit, custodian), i === all.length - 1) }));
+  const passed = chain.filter(({ since }) => since > visit.position).map(({ at, custodian }, i, all) => ({ at, text: changed.passed(whom(visit, custodian), i === all.length - 1 && row?.amount !== '0') }));
   const known = new Map(then.map((one) => [one.protocol, one]));
   const enacted = bindings.filter(({ protocol, proposal }) => known.get(protocol)?.proposal !== proposal).map(({ title, enactedAt }) => ({ at: enactedAt, text: changed.binds(title) }));
   return [...passed, ...enacted].toSorted((a, b) => (a.at < b.at ? -1 : 1)).map((one) => ({ ...one, isAhead: false as const }));
+}
+
+/** How its amount and place differ today from the moment that is read. */
+export function differencesSince(visit: Visit, then: LotRow, { row = then }: Present): readonly string[] {
+  const { changed } = visit.words.materials;
+  if (row.mergedInto !== null && then.mergedInto === null) return [changed.merged(lotNumber(row.mergedInto))];
+  return [
+    ...(row.amount === then.amount ? [] : [changed.amount(exactAmount(visit, quantityOf(row)))]),
+    ...(row.location === then.location ? [] : [changed.place(row.location)]),
+  ];
 }
 
 /** Rules that bound it then, and do not any more. */

@@ -1,5 +1,5 @@
 // What things and people are called on the pages of materials.
-import type { LotRow, MaterialRow } from '../../custody/index.ts';
+import { numberOf, type LotRow, type MaterialRow } from '../../custody/index.ts';
 import type { Quantity, Unit } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
 import type { Who } from '../words/who.ts';
@@ -25,3 +25,9 @@ export const what = (visit: Visit, tables: Parameters<typeof stuffOf>[1], row: P
 
 /** `c22e3d1c` → `c22e 3d1c`: read out in two breaths. */
 export const numberShown = (number: string): string => `${number.slice(0, 4)} ${number.slice(4)}`;
+
+/** A lot's number within a sentence, where it stays on one line. */
+export const lotNumber = (lot: string): string => numberShown(numberOf(lot)).replace(' ', '\u00a0');
+
+/** `Lot c22e 3d1c`. */
+export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(lotNumber(lot));

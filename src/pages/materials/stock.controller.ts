@@ -1,8 +1,8 @@
 // The stock: what there is, lot by lot, and what waits for whoever looks at it.
 import { Controller } from '@nestjs/common';
-import { anyLot, lotsFound, materialCustody, materials, offersTo, requestsTo, secondsAwaited, summing, type CustodyTables } from '../../custody/index.ts';
+import { anyLot, emptiedByNumber, materialCustody, materials, offersTo, requestsTo, secondsAwaited, summing, type CustodyTables } from '../../custody/index.ts';
 import { protocolStatus } from '../../governance/index.ts';
-import { inTurns, notFound, type Html } from '../../http/index.ts';
+import { inTurns, notFound, SeeOther, type Html } from '../../http/index.ts';
 import { strong } from '../kit/phrase.tsx';
 import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
@@ -11,13 +11,12 @@ import { custodyLinks, custodyWaiting } from './capabilities.ts';
 import { CataloguePage, type CatalogueSeen } from './catalogue.page.tsx';
 import { whom, what } from './naming.ts';
 import { whatWasAsked } from './requests.ts';
-import { addressOf, askedIn, isNarrowed, stockOf } from './stock.ts';
+import { askedIn, isNarrowed, listed } from './stock.ts';
 import { StockPage } from './stock.page.tsx';
 import type { Waiting } from './waiting.tsx';
 
 /** Of each kind that waits; the lists behind them have the rest. */
 const MOST = 20;
-const ROWS = 25;
 const MATERIALS = 60;
 
 /** Offers to answer or to confirm, and requests to answer: for the reader, and for whom the reader acts. */
@@ -43,16 +42,13 @@ export class StockPages {
   constructor(private readonly pages: Pages) {}
 
   @Page('lots')
-  async lots(@Visiting() visit: Visit): Promise<Html> {
+  async lots(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const tables = await visit.read(materialCustody);
     const asked = askedIn(visit);
-    const page = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
-    const stock = stockOf(visit, tables, asked, await inTurns(summing(tables, visit.viewer, asked)));
-    const seen = {
-      visit, tables, asked, stock, rows: page.rows, isNarrowed: isNarrowed(asked), waiting: await waitingFor(visit, tables),
-      links: custodyLinks(visit),
-      next: page.next === undefined ? undefined : addressOf(visit, asked, page.next),
-    };
+    const list = await listed(visit, tables, asked);
+    const emptied = asked.search !== undefined && list.rows.length === 0 && emptiedByNumber(tables, visit.viewer, asked.search);
+    if (emptied) return new SeeOther(visit.to(`/lots/${emptied.key}`));
+    const seen = { ...list, isNarrowed: isNarrowed(asked), waiting: await waitingFor(visit, tables), links: custodyLinks(visit) };
     return this.pages.show(visit, { title: visit.words.materials.title, section: 'materials', main: StockPage(seen) });
   }
 

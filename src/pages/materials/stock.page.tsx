@@ -56,7 +56,7 @@ function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | '
 }
 
 /** What has a mass, as bars of the largest; the rest below, as no bar can compare it. */
-function Sums({ visit, asked, stock: { weighed, unweighed } }: Pick<StockSeen, 'visit' | 'asked' | 'stock'>) {
+export function Sums({ visit, asked, stock: { weighed, unweighed } }: Pick<StockSeen, 'visit' | 'asked' | 'stock'>) {
   const { materials } = visit.words;
   const address = (material: string): string => addressOf(visit, { ...asked, material });
   const Name = ({ sum }: { readonly sum: Sum }) => <th scope="row"><a href={address(sum.material)}>{sum.name}</a></th>;
@@ -90,7 +90,7 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
   );
 }
 
-function Lots({ visit, tables, rows, next }: Pick<StockSeen, 'visit' | 'tables' | 'rows' | 'next'>) {
+export function Lots({ visit, tables, rows, next }: Pick<StockSeen, 'visit' | 'tables' | 'rows' | 'next'>) {
   const { words: { materials: { stock } } } = visit;
   return (
     <section><h2 id="lots">{stock.list}</h2><p class="soft">{stock.newest}</p>
@@ -122,7 +122,11 @@ export function StockPage(seen: StockSeen) {
       {isEmpty ? <Empty visit={visit} isNarrowed={isNarrowed} /> : <h1><Phrase of={stock.heading} /></h1>}
       {asked.search !== undefined && !isEmpty && <p class="quote">{words.found(asked.search)}</p>}
       <WaitingList waiting={waiting} />
-      <p class="foot">{visit.viewer.member && !visit.isPast && <a href="/lots/new">{visit.words.materials.intake.title}</a>}{seen.links.map(({ href, text }) => <a href={href}>{text}</a>)}<a href={visit.to('/materials')}>{words.catalogue}</a>{viewer.person !== undefined && <a href={visit.to('/requests')}>{words.requests}</a>}</p>
+      <p class="foot stock-links">
+        {seen.links.map(({ href, text }) => <a href={href}>{text}</a>)}
+        <a href={visit.to('/materials')}>{words.catalogue}</a>
+        {viewer.person !== undefined && <a href={visit.to('/requests')}>{words.requests}</a>}
+      </p>
       {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
       {!isEmpty && <><Sums visit={visit} asked={asked} stock={stock} /><Lots {...seen} /></>}
       {!isEmpty && <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />}

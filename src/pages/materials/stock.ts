@@ -1,5 +1,6 @@
 // The stock as a page shows it: what there is of all that is asked for, and the lots themselves.
-import type { Balance, Balances, CustodyTables, LotsAsked } from '../../custody/index.ts';
+import { lotsFound, summing, type Balance, type Balances, type CustodyTables, type LotsAsked } from '../../custody/index.ts';
+import { inTurns } from '../../http/index.ts';
 import { add, convert, isUuid, type Quantity } from '../../kernel/index.ts';
 import type { Sentence } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
@@ -63,8 +64,17 @@ export function stockOf(visit: Visit, tables: CustodyTables, asked: LotsAsked, b
 }
 
 /** Address of the same list with another filter; without a page, as it begins anew. */
-export function addressOf(visit: Visit, { search, ...asked }: LotsAsked, cursor?: string): string {
+export function addressOf(visit: Visit, { search, place, ...asked }: LotsAsked, cursor?: string): string {
   const query = new URLSearchParams(Object.entries({ search, ...asked, cursor }).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]))).toString();
-  return visit.to(query === '' ? '/lots' : `/lots?${query}`);
+  const path = place === undefined ? '/lots' : `/places/${place}`;
+  return visit.to(query === '' ? path : `${path}?${query}`);
 }
 
+const ROWS = 25;
+
+/** One page of the lots that are asked for, and the sums of them all. */
+export async function listed(visit: Visit, tables: CustodyTables, asked: LotsAsked) {
+  const { rows, next } = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
+  const stock = stockOf(visit, tables, asked, await inTurns(summing(tables, visit.viewer, asked)));
+  return { visit, tables, asked, stock, rows, next: next === undefined ? undefined : addressOf(visit, asked, next) };
+}

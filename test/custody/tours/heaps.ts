@@ -15,5 +15,6 @@ export const heaps: Tour = {
     await does(kim, `POST /lots/${heap}/finds`, { quantity: kg(2), reason: 'Behind the press' });
     const taken = await makes(kim, `POST /lots/${heap}/write-offs`, { cause: 'taken', quantity: kg(5), reason: 'The fence was cut' });
     await does(kim, `POST /lots/${taken}/recoveries`, { quantity: kg(3) });
+    await yard.reads(kim, '/thefts');
   },
 };

@@ -1,4 +1,37 @@
 // The pages for splitting, merging and writing off lots.
-import type { CustodyPages } from '../custody-pages.ts';
+import { hasOtherLoads, heapsView, theftOf } from '../../../custody/heaps/index.ts';
+import { isPositive } from '../../../kernel/index.ts';
+import type { Visit } from '../../visit.ts';
+import type { CustodyPages, Link } from '../custody-pages.ts';
+import { changePath, GROUPS, type ChangeForm } from './change.form.ts';
+import { HeapPages } from './heaps.controller.ts';
+import { History, OtherLoads, Successor } from './history.page.tsx';
+import { PlacePages } from './places.controller.ts';
+import { possibleChanges } from './possible.ts';
+import { TheftNotice } from './thefts.page.tsx';
 
-export const heapsPages: CustodyPages = { routes: [] };
+/** One button for each group of forms. It opens the first that is possible. */
+function buttons({ words: { custody: { heaps } } }: Visit, lot: string, possible: readonly ChangeForm[]): Link[] {
+  return GROUPS.flatMap((group) => {
+    const [first, second] = group.filter((change) => possible.includes(change));
+    if (first === undefined) return [];
+    const ofGroup = first === 'split' ? heaps.rearrange : heaps.writeOff;
+    return { href: changePath(lot, first), text: second === undefined ? heaps.forms[first].title : ofGroup };
+  });
+}
+
+export const heapsPages: CustodyPages = {
+  routes: [HeapPages, PlacePages],
+  links: (visit) => (visit.viewer.person === undefined ? [] : [{ href: visit.to('/places'), text: visit.words.custody.heaps.places.title }]),
+  async onLot(visit, lot, tables) {
+    const heaps = await visit.read(heapsView);
+    const theft = theftOf(heaps, visit.viewer, lot);
+    const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
+    const mixed = hasOtherLoads(heaps, lot.key) ? OtherLoads({ visit }) : undefined;
+    return {
+      acts: buttons(visit, lot.key, possibleChanges(visit, lot, theft)),
+      notice: lot.mergedInto === null ? (missing ?? mixed) : Successor({ visit, tables, lot }),
+      section: History({ visit, heaps, lot }),
+    };
+  },
+};

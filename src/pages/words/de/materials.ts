@@ -65,11 +65,18 @@ export const materials: Words['materials'] = {
     from: (source) => `Herkunft: ${source}.`,
     found: (method, day, model) =>
       `${{ weighed: 'Gewogen', counted: 'Gezählt', estimated: 'Geschätzt' }[method]} am ${day}, und ${{
-        'identity-preserved': 'so aufbewahrt, wie es kam', segregated: 'getrennt von anderen Posten aufbewahrt', 'controlled-blending': 'mit anderen in bekannten Anteilen gemischt', 'mass-balance': 'mit anderen gemischt',
+        'identity-preserved': 'so aufbewahrt, wie es kam', segregated: 'getrennt von anderem Material aufbewahrt', 'controlled-blending': 'mit anderen in bekannten Anteilen gemischt', 'mass-balance': 'mit anderen gemischt',
       }[model]}.`,
     place: (place) => `Ort: ${place}.`,
     leaveBy: (day) => `Bis ${day} muss es dort weg.`,
     overdue: (day) => `Es hätte am ${day} dort weg sein sollen.`,
+    empty: (stuff) => [`Von diesem Posten ${stuff} ist `, strong('nichts mehr da')],
+    merged: (stuff, number) => [`Dieser Posten ${stuff} ist `, strong(`in Posten ${number} aufgegangen`)],
+    began: {
+      'split-off': (day) => `Von einem anderen Posten abgeteilt am ${day}.`,
+      made: (day) => `Hergestellt am ${day}.`,
+      found: (day) => `Gefunden am ${day}.`,
+    },
     notYet: 'Diesen Posten gab es hier noch nicht.',
     first: 'Zu dem Tag, an dem er hereinkam',
   },
@@ -98,6 +105,8 @@ export const materials: Words['materials'] = {
   signed: {
     title: 'Wer unterschrieben hat',
     takenIn: (who, method, party) => `${who} hat es ${{ weighed: 'gewogen und aufgenommen', counted: 'gezählt und aufgenommen', estimated: 'aufgenommen' }[method]}${party === undefined ? '' : `, im Namen von ${party}`}.`,
+    began: (how, who, party) =>
+      `${{ 'split-off': 'Abgeteilt', made: 'Als hergestellt gebucht', found: 'Gefunden' }[how]} von ${who}${party === undefined ? '' : `, im Namen von ${party}`}.`,
     handedOver: (from, to, party) => `Übergeben von ${from}, übernommen von ${to}${party === undefined ? '' : `, im Namen von ${party}`}.`,
     tookOver: (to, party) => `Übernommen von ${to}${party === undefined ? '' : `, im Namen von ${party}`}.`,
     confirmed: (who) => `Bestätigt von ${who}.`,
@@ -118,6 +127,9 @@ export const materials: Words['materials'] = {
     title: 'Was sich seitdem geändert hat',
     nothing: 'Nichts. Es ist noch, wo es war.',
     passed: (who, isStill) => `Übergeben: Es ist ${isStill ? 'seitdem' : 'dann'} bei ${who}.`,
+    merged: (number) => `Es ist in Posten ${number} aufgegangen.`,
+    amount: (amount) => `Menge heute: ${amount}.`,
+    place: (place) => `Ort heute: ${place}.`,
     binds: (title) => `„${title}“ trat in Kraft.`,
     binding: (title) => `„${title}“ gilt dafür nicht mehr.`,
   },

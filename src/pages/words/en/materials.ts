@@ -71,11 +71,18 @@ export const materials = {
     from: (source: string) => `From ${source}.`,
     found: (method: 'weighed' | 'counted' | 'estimated', day: string, model: 'identity-preserved' | 'segregated' | 'controlled-blending' | 'mass-balance') =>
       `${{ weighed: 'Weighed', counted: 'Counted', estimated: 'Estimated' }[method]} on ${day}, and ${{
-        'identity-preserved': 'kept as it came', segregated: 'kept apart from other lots', 'controlled-blending': 'mixed with others in known proportions', 'mass-balance': 'mixed with others',
+        'identity-preserved': 'kept as it came', segregated: 'kept apart from other materials', 'controlled-blending': 'mixed with others in known proportions', 'mass-balance': 'mixed with others',
       }[model]}.`,
     place: (place: string) => `Place: ${place}.`,
     leaveBy: (day: string) => `It has to leave by ${day}.`,
     overdue: (day: string) => `It should have left on ${day}.`,
+    empty: (stuff: string): Sentence => [strong('Nothing is left'), ` in this lot of ${stuff}`],
+    merged: (stuff: string, number: string): Sentence => [`This lot of ${stuff} was `, strong(`merged into lot ${number}`)],
+    began: {
+      'split-off': (day: string) => `Split off from another lot on ${day}.`,
+      made: (day: string) => `Made on ${day}.`,
+      found: (day: string) => `Found on ${day}.`,
+    },
     notYet: 'This lot was not here yet.',
     first: 'Go to when it came in',
   },
@@ -105,6 +112,8 @@ export const materials = {
   signed: {
     title: 'Who signed',
     takenIn: (who: string, method: 'weighed' | 'counted' | 'estimated', party?: string) => `${who} ${{ weighed: 'weighed it in', counted: 'counted it in', estimated: 'took it in' }[method]}${party === undefined ? '' : `, for ${party}`}.`,
+    began: (how: 'split-off' | 'made' | 'found', who: string, party?: string) =>
+      `${who} ${{ 'split-off': 'split it off', made: 'recorded it as made', found: 'found it' }[how]}${party === undefined ? '' : `, for ${party}`}.`,
     handedOver: (from: string, to: string, party?: string) => `${from} handed it to ${to}${party === undefined ? '' : `, for ${party}`}.`,
     tookOver: (to: string, party?: string) => `${to} took it over${party === undefined ? '' : `, for ${party}`}.`,
     confirmed: (who: string) => `${who} confirmed it.`,
@@ -125,6 +134,9 @@ export const materials = {
     title: 'What has changed since',
     nothing: 'Nothing. It is still where it was.',
     passed: (who: string, isStill: boolean) => `It went to ${who}${isStill ? ', and is still there' : ''}.`,
+    merged: (number: string) => `It was merged into lot ${number}.`,
+    amount: (amount: string) => `It now contains ${amount}.`,
+    place: (place: string) => `Its place now: ${place}.`,
     binds: (title: string) => `“${title}” came into force.`,
     binding: (title: string) => `“${title}” no longer applies to it.`,
   },

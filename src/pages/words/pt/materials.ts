@@ -13,7 +13,7 @@ const requests = (n: number): string => `${first(masculine(n))} ${count(n, 'pedi
 
 const METHODS = { weighed: 'pesado', counted: 'contado', estimated: 'estimado' };
 const MODELS = {
-  'identity-preserved': 'mantido tal como chegou', segregated: 'mantido à parte dos outros',
+  'identity-preserved': 'mantido tal como chegou', segregated: 'mantido à parte de outros materiais',
   'controlled-blending': 'misturado com outros em proporções conhecidas', 'mass-balance': 'misturado com outros',
 };
 
@@ -67,6 +67,13 @@ export const materials: Words['materials'] = {
     place: (place) => `Local: ${place}.`,
     leaveBy: (day) => `Tem de sair até ${day}.`,
     overdue: (day) => `Devia ter saído até ${day}.`,
+    empty: (stuff) => [strong('Não resta nada'), ` neste lote de ${stuff}`],
+    merged: (stuff, number) => [`Este lote de ${stuff} foi `, strong(`integrado no lote ${number}`)],
+    began: {
+      'split-off': (day) => `Separado de outro lote em ${day}.`,
+      made: (day) => `Produzido em ${day}.`,
+      found: (day) => `Encontrado em ${day}.`,
+    },
     notYet: 'Este lote ainda não tinha entrado.',
     first: 'Ir para o momento da entrada',
   },
@@ -98,6 +105,7 @@ export const materials: Words['materials'] = {
   signed: {
     title: 'Quem assinou',
     takenIn: (who, method, party) => `${first(METHODS[method])} à entrada por ${who}${onBehalfOf(party)}.`,
+    began: (how, who, party) => `${{ 'split-off': 'Separado', made: 'Produção registada', found: 'Encontrado' }[how]} por ${who}${onBehalfOf(party)}.`,
     handedOver: (from, to, party) => `Entregue por ${from} e recebido por ${to}${onBehalfOf(party)}.`,
     tookOver: (to, party) => `Recebido por ${to}${onBehalfOf(party)}.`,
     confirmed: (who) => `Confirmado por ${who}.`,
@@ -114,6 +122,9 @@ export const materials: Words['materials'] = {
     title: 'O que mudou desde então',
     nothing: 'Nada. Continua onde estava.',
     passed: (who, isStill) => `Ficou ${heldBy(who)}${isStill ? ', e assim continua' : ''}.`,
+    merged: (number) => `Foi integrado no lote ${number}.`,
+    amount: (amount) => `Tem agora ${amount}.`,
+    place: (place) => `Local atual: ${place}.`,
     binds: (title) => `«${title}» entrou em vigor.`,
     binding: (title) => `«${title}» deixou de se aplicar.`,
   },

@@ -1,0 +1,41 @@
+// Reading about heaps: changes, thefts, places, and which lots could be merged.
+import { maySee, paging, visiblePage, type PageOf, type Viewer } from '../../community/index.ts';
+import { dimensionOf, type Quantity, type Unit } from '../../kernel/index.ts';
+import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+import { membersAnd } from '../lots/lot.events.ts';
+import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import { theftKey, type Change, type heapsView } from './heaps.view.ts';
+
+type Tables = typeof heapsView.tables;
+export type HeapTables = ReaderOf<Tables>;
+export type ChangeRow = Read<Tables['change']['columns']> & { readonly change: Change };
+export type TheftRow = Read<Tables['theft']['columns']> & { readonly taken: Quantity; readonly missing: Quantity };
+export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
+
+/** Members, and whoever owned or held the lot at the time. */
+const audience = ({ owner, custodian }: ChangeRow | TheftRow) => membersAnd(owner, custodian);
+
+export const changesOf = ({ change }: HeapTables, viewer: Viewer, lot: string, page: PageOf): Page<ChangeRow> =>
+  visiblePage<ChangeRow>(viewer, audience, (later) => change.list({ where: { lot }, order: 'newest', ...paging(page, later) }) as Page<ChangeRow>);
+
+export const hasOtherLoads = ({ change }: HeapTables, lot: string): boolean =>
+  change.list({ where: { lot, kind: 'mergedFrom' }, limit: 1 }).rows.length > 0;
+
+export const thefts = ({ theft }: HeapTables, viewer: Viewer, page: PageOf): Page<TheftRow> =>
+  visiblePage<TheftRow>(viewer, audience, (later) => theft.list({ order: 'newest', ...paging(page, later) }) as Page<TheftRow>);
+
+export function theftOf({ theft }: HeapTables, viewer: Viewer, { key, owner }: Pick<LotRow, 'key' | 'owner'>): TheftRow | undefined {
+  const row = theft.get(theftKey(key, owner)) as TheftRow | undefined;
+  return row && maySee(viewer, audience(row)) ? row : undefined;
+}
+
+export const seesPlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));
+
+/** The newest lots that could go into a heap. */
+export function mergeable({ lot }: CustodyTables, heap: LotRow, limit: number): readonly LotRow[] {
+  const { material, owner, custodian, model } = heap;
+  if (model === 'identity-preserved') return [];
+  const isFree = (row: LotRow): boolean => row.key !== heap.key && row.transfer === null && row.container === null;
+  const mixes = (row: LotRow): boolean => row.inTrustFor === heap.inTrustFor && dimensionOf(row.unit as Unit) === dimensionOf(heap.unit as Unit);
+  return lot.find({ where: { material, owner, custodian, model }, order: 'newest', limit }).rows.filter(isFree).filter(mixes);
+}

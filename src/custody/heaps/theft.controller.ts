@@ -1,0 +1,34 @@
+// The route that lists what was taken without right.
+import { Controller, Get } from '@nestjs/common';
+import type { Viewer } from '../../community/index.ts';
+import { answer, Answers, Describes, ForLinkedPersons, Listing, objectOf, Paging, Reading, rowOf, Viewing, Views } from '../../http/index.ts';
+import { UNITS } from '../../kernel/index.ts';
+import { thefts } from './heaps.queries.ts';
+import { heapsView } from './heaps.view.ts';
+
+const quantity = objectOf({ amount: { type: 'string' }, unit: { enum: UNITS } });
+
+const theftRow = rowOf(heapsView.tables.theft, {
+  key: { description: 'The ids of the lot and its owner, separated by a space.' },
+  owner: 'Id of the party that still owns what was taken.',
+  custodian: 'Id of the party it was taken from.',
+  reason: 'What happened.',
+  by: 'Id of the person who recorded it.',
+  at: 'When it was taken.',
+  taken: { ...quantity, description: 'How much was taken.' },
+  missing: { ...quantity, description: 'How much has not been recovered.' },
+});
+
+@Controller('thefts')
+export class TheftController {
+  constructor(private readonly views: Views) {}
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Material taken without right', 'Newest first. Members see it all. Others see what they owned or held.')
+  @Answers(theftRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(heapsView, at);
+    return answer(position, thefts(tables, viewer, { after: cursor, limit }));
+  }
+}

@@ -1,0 +1,52 @@
+// Pages that change a lot, and the list of what was taken.
+import { Controller } from '@nestjs/common';
+import { heapsView, theftOf, thefts } from '../../../custody/heaps/index.ts';
+import { lotById, materialCustody, type CustodyTables, type LotRow } from '../../../custody/index.ts';
+import { mandatesView, membersOnly, protocolStatus } from '../../../governance/index.ts';
+import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '../../../http/index.ts';
+import { Forms } from '../../forms.ts';
+import { Pages } from '../../pages.ts';
+import { Form, Page, Visiting } from '../../routing.ts';
+import type { Visit } from '../../visit.ts';
+import { quantityOf } from '../naming.ts';
+import { explainedRefusal } from '../refusal.ts';
+import { CHANGES, commandOf, FilledChange } from './change.form.ts';
+import { ChangePage } from './change.page.tsx';
+import { TheftsPage } from './thefts.page.tsx';
+
+const lotOf = ({ viewer, params: { lot = '' } }: Visit, tables: CustodyTables): LotRow => lotById(tables, viewer, lot) ?? notFound('lot', lot);
+
+@Controller()
+export class HeapPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('lots/:lot/change/:change')
+  async change(@Visiting() visit: Visit): Promise<Html> {
+    const change = CHANGES.find((one) => one === visit.params['change']) ?? notFound('page', visit.path);
+    const tables = await visit.read(materialCustody);
+    const lot = lotOf(visit, tables);
+    const theft = theftOf(await visit.read(heapsView), visit.viewer, lot);
+    const refusal = explainedRefusal(visit, await visit.read(protocolStatus), await visit.read(mandatesView));
+    const main = ChangePage({ visit, tables, lot, change, theft, refusal });
+    return this.pages.show(visit, { title: visit.words.custody.heaps.forms[change].title, section: 'materials', alone: true, main });
+  }
+
+  /** Leads to the new lot if there is one, because it needs a label. */
+  @Form('lots/:lot/change/:change', 'change')
+  @ForLinkedPersons()
+  async record(@Command(FilledChange) filled: FilledChange, @Acting() acting: Acting, @Visiting() visit: Visit): Promise<SeeOther> {
+    const { unit } = quantityOf(lotOf(visit, await visit.read(materialCustody)));
+    return this.forms.carryOut(commandOf(visit, filled, unit), acting, ({ id }) => `/lots/${id ?? filled.lot}`);
+  }
+
+  @Page('thefts')
+  async thefts(@Visiting() visit: Visit): Promise<Html> {
+    if (visit.viewer.person === undefined) membersOnly(visit.viewer);
+    const page = thefts(await visit.read(heapsView), visit.viewer, { after: visit.query['cursor'] || undefined });
+    const main = TheftsPage({ visit, tables: await visit.read(materialCustody), page });
+    return this.pages.show(visit, { title: visit.words.custody.heaps.thefts.title, section: 'defence', main });
+  }
+}

@@ -1,0 +1,73 @@
+// Places: the list, the form for a new one, and what lies at one of them.
+import type { PlaceRow } from '../../../custody/heaps/index.ts';
+import { actsAs, type CustodyTables } from '../../../custody/index.ts';
+import { Field, Mend, PostForm, Select } from '../../kit/form.tsx';
+import { MaterialPatterns } from '../../kit/material.tsx';
+import { Phrase } from '../../kit/phrase.tsx';
+import type { Visit } from '../../visit.ts';
+import { whoIs } from '../naming.ts';
+import { Lots, Sums, type StockSeen } from '../stock.page.tsx';
+import { placesSeen } from './possible.ts';
+
+/** The parties that the reader can add a place for. */
+function hostsOf(visit: Visit): readonly (readonly [id: string, name: string])[] {
+  const { viewer, community, people, words } = visit;
+  const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
+  const parties = [community?.community, ...[...people.party.scan()].map(({ key }) => key), viewer.member ? viewer.person : undefined];
+  return parties.flatMap((id) => (id && (isOfficer || actsAs(visit, id, 'transfers')) ? [[id, words.materials.who(whoIs(visit, id))] as const] : []));
+}
+
+function AddPlace({ visit }: { readonly visit: Visit }) {
+  const { places } = visit.words.custody.heaps;
+  const hosts = hostsOf(visit);
+  return visit.isPast || hosts.length === 0 ? null : (
+    <section id="add"><h2>{places.add}</h2>
+      <PostForm action="/places">
+        <Field visit={visit} name="name" label={places.name} hint={places.nameHint} required maxLength={200} autocomplete="off" />
+        <Select visit={visit} name="party" label={places.party} options={hosts} />
+        <div class="acts"><button class="btn">{places.act}</button></div>
+      </PostForm>
+    </section>
+  );
+}
+
+export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly tables: CustodyTables }) {
+  const { words: { custody: { heaps: { places } }, materials }, viewer, say } = visit;
+  const rows = placesSeen(visit, tables);
+  const lotsAt = (place: string): string => {
+    const count = tables.lot.count({ place });
+    return materials.lots(count, say.number(count));
+  };
+  return (
+    <>
+      <h1><b>{places.heading}</b></h1>
+      <Mend visit={visit} labels={{ name: places.name, party: places.party }} />
+      <div class="two">
+        <section><h2>{places.title}</h2>
+          {rows.length === 0 && <p class="soft">{places.none}</p>}
+          <ul class="news">
+            {rows.map(({ key, name, party }) => (
+              <li><a href={visit.to(`/places/${key}`)}>{name}</a><span>{visit.name(party)}{viewer.member && ` · ${lotsAt(key)}`}</span></li>
+            ))}
+          </ul>
+        </section>
+        <AddPlace visit={visit} />
+      </div>
+    </>
+  );
+}
+
+export function PlacePage(seen: Pick<StockSeen, 'visit' | 'tables' | 'asked' | 'stock' | 'rows' | 'next'> & { readonly place: PlaceRow }) {
+  const { visit, place, stock } = seen;
+  const { places } = visit.words.custody.heaps;
+  const codes = [...stock.weighed, ...stock.unweighed].map(({ material }) => material);
+  return (
+    <>
+      <MaterialPatterns codes={codes} />
+      <p class="when"><a href={visit.to('/places')}>{places.title}</a> · {visit.name(place.party)}</p>
+      <h1><b>{place.name}</b></h1>
+      <p class="big">{codes.length === 0 ? places.empty : <Phrase of={stock.heading} />}</p>
+      {codes.length > 0 && <div class="lead"><Sums {...seen} /><Lots {...seen} /></div>}
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+// On a phone: a keeper moves, splits and merges a heap, disposes of some of it, and reports a theft.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { signInUrl } from '../support/plain-browser.ts';
+import { openYard, type Yard } from '../support/yard.ts';
+
+inBrowser('heaps', (browser) => {
+  let yard: Yard;
+  let page: Page;
+  beforeAll(async () => {
+    yard = await openYard();
+  });
+  afterAll(() => yard.close());
+
+  const open = (path: string) => page.goto(yard.service.url + path);
+  const follow = (name: string) => page.getByRole('link', { name, exact: true }).click();
+  const press = (name: string) => page.getByRole('button', { name }).click();
+
+  async function shows(text: string): Promise<void> {
+    await page.getByRole('main').getByText(text).first().waitFor();
+    expect(await barriers(page)).toEqual([]);
+    expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
+  }
+
+  async function keeperWithHeap(): Promise<string> {
+    const heap = await yard.lot(await yard.material(), 1200);
+    page = await browser.page(PHONE, { expects: /status of 4/ });
+    await page.goto(signInUrl(yard.service, yard.kim.id));
+    await press('Sign in');
+    await page.waitForURL(`${yard.service.url}/`);
+    return `/lots/${heap}`;
+  }
+
+  test('a heap is moved to a new place, split and merged, and its old label still leads to it', async () => {
+    const heap = await keeperWithHeap();
+    await open('/lots');
+    await follow('Places');
+    await page.getByLabel('What is it called?').fill('Bay 7');
+    await press('Add it');
+    await shows('Bay 7');
+    await open(`${heap}/change/move`);
+    await page.getByLabel('Where to?').selectOption('Bay 7');
+    await press('Move it');
+    await follow('Split, merge or move');
+    await page.getByLabel('Amount').fill('200,5');
+    await press('Split it off');
+    await shows('Split off from another lot');
+    await follow('Split, merge or move');
+    await follow('Merge');
+    await press('Merge them');
+    await shows('Tick at least one.');
+    await page.getByLabel('999.5 kg').check();
+    await press('Merge them');
+    await shows('Other loads have been added since.');
+    await open(heap);
+    await shows('1.2 tonnes of glass · Bay 7');
+    await open('/places');
+    await follow('Bay 7');
+    await shows('in 1 lot');
+  });
+
+  test('a disposal asks for its code, and a theft shows on the defence page and can be recovered', async () => {
+    await open(await keeperWithHeap());
+    await follow('Used, lost or found');
+    await follow('Disposed of');
+    await page.getByLabel('Amount').fill('50');
+    await press('Record it');
+    await shows('needs its recovery or disposal code');
+    await page.getByLabel('Recovery or disposal code').selectOption('R5');
+    await press('Record it');
+    await page.getByText('−50 kg').waitFor();
+    await follow('Used, lost or found');
+    await follow('Taken');
+    await page.getByLabel('Amount').fill('80');
+    await page.getByLabel('What happened?').fill('The fence was cut overnight');
+    await press('Report it');
+    await shows('Missing: 80 kg');
+    await open('/defence');
+    await shows('Material was taken this week.');
+    await follow('80 kg of glass');
+    await follow('Record what came back');
+    await press('Record it');
+    await page.getByRole('heading', { name: '80 kg of glass, held and owned' }).waitFor();
+  });
+});

@@ -1,0 +1,206 @@
+// Lots are split, merged, moved and written off. The sums stay right, and no clause is shaken off.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+let material: string;
+beforeAll(async () => {
+  yard = await openYard();
+});
+beforeEach(async () => {
+  material = await yard.material();
+});
+afterAll(() => yard.close());
+
+type Rows = readonly Record<string, unknown>[];
+
+const lotOf = (amount: number, more?: object) => yard.lot(material, amount, more);
+const post = (lot: string, act: string, body: object, who: Somebody = yard.kim) => yard.makes(who, `POST /lots/${lot}/${act}`, body);
+const read = (lot: string) => yard.reads(yard.kim, `/lots/${lot}`);
+const passes = (days: number) => yard.commons.place.passes({ days });
+const ofMaterial = (rows: Rows) => rows.filter((row) => row['material'] === material);
+const listed = async (path: string, who: Somebody = yard.mara) => ofMaterial((await yard.reads<{ rows: Rows }>(who, path)).rows);
+
+async function refusal(lot: string, act: string, body: object, who: Somebody = yard.kim): Promise<unknown> {
+  return (await yard.tries(who, `POST /lots/${lot}/${act}`, body)).body['name'];
+}
+
+async function give(lot: string, to: string, taker: Somebody): Promise<void> {
+  await post(lot, `offers/${await post(lot, 'offers', { to, passes: 'ownership-and-custody' })}/acceptance`, {}, taker);
+}
+
+async function page(path: string, who?: Somebody): Promise<string> {
+  await passes(0);
+  const headers = { accept: 'text/html', ...(who ? { authorization: `Bearer ${who.token}` } : {}) };
+  return (await fetch(yard.service.url + path, { headers })).text();
+}
+
+describe('splitting, merging and moving', () => {
+  test('balances and flows follow every change', async () => {
+    const [heap, load] = [await lotOf(100), await lotOf(0, { quantity: { amount: '0.3', unit: 'TNE' }, provenance: 'Harbour' })];
+    await post(heap, 'merges', { lots: [load] });
+    const part = await post(heap, 'splits', { parts: [kg(40), kg(0.5)] });
+    await post(part, 'write-offs', { cause: 'used' });
+    await post(heap, 'write-offs', { cause: 'disposed', operation: 'D1', quantity: kg(170) });
+    await post(heap, 'finds', { quantity: kg(10), reason: 'Behind the press' });
+
+    expect(await read(heap)).toMatchObject(kg(199.5));
+    expect(await yard.reads(yard.mara, `/balances?material=${material}`)).toMatchObject({ balanced: [{ quantity: kg(200), lots: 2 }] });
+    const { sources, holders } = await yard.reads<{ sources: Rows; holders: Rows }>(yard.mara, '/flows');
+    expect(ofMaterial(sources)).toMatchObject([{ source: 'Door to door', quantity: kg(50) }, { source: 'Harbour', quantity: kg(150) }]);
+    expect(ofMaterial(holders)).toMatchObject([{ holder: yard.community, quantity: kg(200) }]);
+  });
+
+  test('a refused act changes none of its lots', async () => {
+    const [heap, load, hers, offered] = [await lotOf(100), await lotOf(5), await lotOf(5, { owner: yard.mara.id }), await lotOf(5)];
+    await post(offered, 'offers', { to: yard.loom, passes: 'custody' });
+    expect(await refusal(heap, 'splits', { parts: [kg(60), kg(60)] })).toBe('NotEnoughInLot');
+    expect(await refusal(heap, 'splits', { parts: [{ amount: '1', unit: 'LTR' }] })).toBe('UnitsDoNotAgree');
+    expect(await refusal(heap, 'splits', { parts: [kg(1)] }, yard.mara)).toBe('NotTheCustodian');
+    expect(await refusal(heap, 'merges', { lots: [load, hers] })).toBe('LotsDoNotMix');
+    expect(await refusal(heap, 'merges', { lots: [load, heap] })).toBe('LotsDoNotMix');
+    expect(await refusal(heap, 'merges', { lots: [load, offered] })).toBe('AlreadyOffered');
+    expect(await refusal(randomUUID(), 'finds', { quantity: kg(1), reason: 'In the shed' })).toBe('NoSuchLot');
+    expect([await read(heap), await read(load)]).toMatchObject([kg(100), kg(5)]);
+  });
+
+  test('when two keepers merge two lots into each other at once, only one succeeds', async () => {
+    const [a, b] = [await lotOf(1), await lotOf(2)];
+    const refused = await Promise.all([refusal(a, 'merges', { lots: [b] }), refusal(b, 'merges', { lots: [a] }, yard.lee)]);
+    expect(refused.filter(Boolean)).toEqual(['LotIsEmpty']);
+    expect(await listed(`/lots?material=${material}`)).toMatchObject([kg(3)]);
+  });
+
+  test('an old label leads through every merge, and tells strangers only whose the material is now', async () => {
+    const [load, bay, heap] = [await lotOf(1), await lotOf(2), await lotOf(3)];
+    await post(bay, 'merges', { lots: [load] });
+    await post(heap, 'merges', { lots: [bay] });
+    await give(heap, yard.loom, yard.kim);
+    const search = `/lots?search=${load.slice(0, 4)}+${load.slice(4, 8).toUpperCase()}`;
+    expect(await page(search, yard.mara)).toContain(`/lots/${heap}`);
+    expect(await page(search, yard.rana)).toContain('Nothing matches');
+    const told = await page(`/lots/${load}`);
+    expect(told).toContain('This belongs to <b>Loom');
+    expect(told).not.toMatch(new RegExp(`${heap}|${bay}|glass|merged|East yard`));
+  });
+
+  test('a lot’s past says what has become of it since', async () => {
+    const [load, heap] = [await lotOf(1), await lotOf(2)];
+    const before = await passes(0);
+    await post(heap, 'merges', { lots: [load] });
+    expect(await page(`/lots/${load}?asOf=${before}`, yard.kim)).toContain('It was merged into lot');
+    expect(await page(`/lots/${heap}?asOf=${before}`, yard.kim)).toMatch(/It now contains 3\skg/);
+    expect(await page(`/lots/${heap}/change/split?asOf=${before}`, yard.kim)).toContain('You cannot do this');
+  });
+
+  test('a lot cannot leave the community by being moved', async () => {
+    const lot = await lotOf(1);
+    const depot = await yard.makes(yard.rana, 'POST /places', { name: 'Depot', party: yard.meridian });
+    expect(await refusal(lot, 'moves', { place: depot })).toBe('PlaceIsInOtherHands');
+    expect(await refusal(lot, 'moves', { place: randomUUID() })).toBe('NoSuchPlace');
+    await post(lot, 'moves', { place: yard.place });
+    expect(await refusal(lot, 'moves', { place: yard.place })).toBe('LotIsThereAlready');
+    expect(await page(`/places/${yard.place}`, yard.mara)).toContain(lot);
+    expect(await page(`/places/${depot}`, yard.mara)).not.toContain(lot);
+    expect(await page(`/places/${yard.place}`, yard.rana)).not.toContain('East yard');
+  });
+});
+
+describe('writing off', () => {
+  test('a holder can report the loss of someone else’s material, but cannot consume it', async () => {
+    const [lent, hers] = [await lotOf(10, { custodian: yard.meridian }), await lotOf(10, { owner: yard.mara.id })];
+    expect(await refusal(lent, 'write-offs', { cause: 'used' }, yard.rana)).toBe('NotYoursToUse');
+    expect(await refusal(hers, 'write-offs', { cause: 'disposed', operation: 'D1' })).toBe('NotYoursToUse');
+    expect(await refusal(lent, 'finds', { quantity: kg(1), reason: 'In the van' }, yard.rana)).toBe('MayNotTakeIn');
+    await post(lent, 'write-offs', { cause: 'lost', reason: 'Fell overboard' }, yard.rana);
+    expect(await read(lent)).toMatchObject(kg(0));
+  });
+
+  test('a disposal needs its code, and a loss its reason', async () => {
+    const lot = await lotOf(10);
+    expect(await refusal(lot, 'write-offs', { cause: 'disposed' })).toBe('DisposalNeedsCode');
+    expect(await refusal(lot, 'write-offs', { cause: 'used', operation: 'R1' })).toBe('CodeIsForDisposal');
+    expect(await refusal(lot, 'write-offs', { cause: 'lost' })).toBe('LossNeedsReason');
+  });
+
+  test('what is taken stays its owner’s when the rest is given away, and can be recovered bit by bit', async () => {
+    const heap = await lotOf(100);
+    const taken = await post(heap, 'write-offs', { cause: 'taken', quantity: kg(30), reason: 'The fence was cut' });
+    await give(heap, yard.meridian, yard.rana);
+    await post(taken, 'recoveries', { quantity: kg(10) });
+    expect(await listed('/thefts')).toMatchObject([{ lot: taken, owner: yard.community, taken: kg(30), missing: kg(20) }]);
+    expect(await listed('/thefts', yard.rana)).toEqual([]);
+    expect(await page(`/lots/${heap}`, yard.rana)).not.toContain(taken);
+    expect(await refusal(taken, 'recoveries', { quantity: kg(21) })).toBe('MoreThanWasTaken');
+    await post(taken, 'recoveries', {});
+    expect(await read(taken)).toMatchObject({ ...kg(30), owner: yard.community });
+    expect(await refusal(taken, 'recoveries', {})).toBe('NothingIsMissing');
+  });
+
+  test('an incident follows corrections, and disappears when the theft is struck out', async () => {
+    const lot = await lotOf(30);
+    const theft = await yard.does(yard.kim, `POST /lots/${lot}/write-offs`, { cause: 'taken', reason: 'The bay is empty' });
+    const recovery = await yard.does(yard.kim, `POST /lots/${lot}/recoveries`, { quantity: kg(10) });
+    const strikeOut = async ({ body }: typeof theft) => {
+      const correction = await post(lot, 'corrections', { entry: body['position'], reason: 'Wrong bay' });
+      await yard.tries(yard.lee, `POST /corrections/${correction}/confirmation`, {});
+    };
+    await strikeOut(recovery);
+    expect(await listed('/thefts')).toMatchObject([{ taken: kg(30), missing: kg(30) }]);
+    await strikeOut(theft);
+    expect(await listed('/thefts')).toEqual([]);
+  });
+});
+
+describe('clauses', () => {
+  const timeLimit = () => ({ kind: 'dwell', id: 'moves-on', materials: [material], longest: { days: 10 } });
+  const untouchable = (more = {}) => ({ kind: 'untouchable', id: 'stays', materials: [material], parties: 'all-external', ...more });
+  const overdue = async () => new Set((await listed('/lots/overdue')).map(({ key }) => key));
+
+  test('a time limit follows a part, and an old lot into a newer heap', async () => {
+    await yard.commons.enacts(material, [timeLimit()]);
+    const atLoom = { custodian: yard.loom };
+    const old = await lotOf(100, atLoom);
+    await passes(6);
+    const [heap, fresh, part] = [await lotOf(50, atLoom), await lotOf(50, atLoom), await post(old, 'splits', { parts: [kg(10)] })];
+    await post(heap, 'merges', { lots: [old] });
+    expect(await overdue()).toEqual(new Set());
+    await passes(5);
+    expect(await overdue()).toEqual(new Set([heap, part]));
+
+    const late = await post(heap, 'splits', { parts: [kg(1)] });
+    await post(fresh, 'merges', { lots: [heap, part] });
+    expect(await overdue()).toEqual(new Set([fresh, late]));
+    const find = { quantity: kg(1), reason: 'In the shed' };
+    expect(await refusal(fresh, 'finds', find)).toBe('DeniedByProtocol');
+
+    for (const lot of [fresh, late]) await post(lot, 'write-offs', { cause: 'lost', reason: 'Mislaid' });
+    expect(await overdue()).toEqual(new Set());
+    await post(late, 'finds', find);
+    expect(await overdue()).toEqual(new Set([late]));
+  });
+
+  test('untouchable material stays untouchable in a part and in a heap', async () => {
+    const [heap, load] = [await lotOf(100), await lotOf(5)];
+    await yard.commons.enacts(material, [untouchable()]);
+    await post(heap, 'merges', { lots: [load] });
+    for (const lot of [heap, await post(heap, 'splits', { parts: [kg(1)] })]) {
+      expect(await refusal(lot, 'offers', { to: yard.meridian, passes: 'custody' })).toBe('DeniedByProtocol');
+    }
+  });
+
+  test('a preview judges a part by its own weight, and a heap by its oldest load', async () => {
+    const old = await lotOf(100);
+    await passes(6);
+    const [heap, small, large] = [await lotOf(50), await post(old, 'splits', { parts: [kg(10)] }), await post(old, 'splits', { parts: [kg(30)] })];
+    await post(heap, 'merges', { lots: [old] });
+    for (const part of [small, large]) await give(part, yard.meridian, yard.rana);
+    await passes(5);
+    const quotas = [{ party: yard.meridian, quantity: kg(20), window: { days: 30 } }];
+    const measure = { kind: 'adopt-protocol', protocol: material, clauses: [timeLimit(), untouchable({ quotas })] };
+    const proposal = await yard.makes(yard.kim, 'POST /proposals', { title: 'Keep it moving', prose: 'Keep it moving.', measure });
+    const { cases } = await yard.reads<{ cases: Rows }>(yard.kim, `/proposals/${proposal}/preview`);
+    expect(new Set(cases.map(({ act, lot }) => [act, lot]))).toEqual(new Set([['offer', large], ['acceptance', large], ['stay', heap]]));
+  });
+});
