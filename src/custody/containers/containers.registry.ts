@@ -1,4 +1,6 @@
 // What worker threads need for packing lots.
 import type { Registered } from '../registered.ts';
+import { containerEvents } from './container.ts';
+import { containersView } from './containers.view.ts';
 
-export const containersRegistry: Registered = { events: [], views: [], processes: [], inquiries: [] };
+export const containersRegistry: Registered = { events: [containerEvents], views: [containersView], processes: [], inquiries: [] };

@@ -1,0 +1,75 @@
+// Commands on containers.
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
+import { Doc, IsText, Optional } from '../../validation/index.ts';
+import { PASSES, type Passes } from '../lots/lot.events.ts';
+import { MOST_LOTS } from '../movements/movement.ts';
+
+/** Optional, since a form with no box ticked sends no list: the decision says what is missing. */
+class WithLots {
+  @Doc('Ids of the lots, at least one.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(MOST_LOTS)
+  @ArrayUnique()
+  @IsUUID(undefined, { each: true })
+  readonly lots?: readonly string[];
+}
+
+export class RegisterContainer extends WithLots {
+  @Doc('What people call the container, such as “Pallet 12”.')
+  @IsText(100)
+  readonly name!: string;
+
+  @Doc('Id of the place where the container stands. The lots move there.')
+  @IsUUID()
+  readonly place!: string;
+}
+
+class OnContents extends WithLots {
+  @Doc('The container’s id.')
+  @IsUUID()
+  readonly container!: string;
+}
+
+export class PackLots extends OnContents {}
+
+export class UnpackLots extends OnContents {}
+
+class OnContainer {
+  @Doc('The container’s id.')
+  @IsUUID()
+  readonly container!: string;
+}
+
+export class MoveContainer extends OnContainer {
+  @Doc('Id of the place that it moves to.')
+  @IsUUID()
+  readonly place!: string;
+}
+
+export class OfferContainer extends OnContainer {
+  @Doc('The recipient’s id: a member, a registered party or the community.')
+  @IsUUID()
+  readonly to!: string;
+
+  @Doc('Whether the offer passes custody of the lots alone, or ownership too.')
+  @IsIn(PASSES)
+  readonly passes!: Passes;
+}
+
+class OnContainerOffer extends OnContainer {
+  @Doc('Id of the container’s offer.')
+  @IsUUID()
+  readonly offer!: string;
+}
+
+export class AcceptContainer extends OnContainerOffer {
+  @Doc('Id of the place where the container stands from now on. Unchanged if left out.')
+  @Optional()
+  @IsUUID()
+  readonly place?: string;
+}
+
+export class DeclineContainer extends OnContainerOffer {}
+
+export class WithdrawContainer extends OnContainerOffer {}

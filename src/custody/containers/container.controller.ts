@@ -1,0 +1,120 @@
+// Routes of containers.
+import { Controller, Get, Post } from '@nestjs/common';
+import type { Viewer } from '../../community/index.ts';
+import {
+  Acting, Answers, Command, Commands, Describes, ForLinkedPersons, Listing, Names, namesOf, notFound, Paging, PathId, Reading, Rejects, rowOf,
+  Viewing, Views, withProperties,
+} from '../../http/index.ts';
+import {
+  AcceptContainer, DeclineContainer, MoveContainer, OfferContainer, PackLots, RegisterContainer, UnpackLots, WithdrawContainer,
+} from './container.commands.ts';
+import { containerById, containersSeen, lotsInside } from './containers.queries.ts';
+import { containersView } from './containers.view.ts';
+
+const NAMED = ['custodian', 'offeredTo'] as const;
+const containerRow = rowOf(containersView.tables.container, {
+  key: { format: 'uuid', description: 'The container’s id.' },
+  name: 'What people call the container.',
+  custodian: 'Id of the party that holds it.',
+  place: 'Id of the place where it stands.',
+  location: 'The name of that place.',
+  offer: 'Id of the open offer, if any.',
+  offeredTo: 'Id of the party that it is offered to.',
+}, { names: namesOf(NAMED) });
+
+const IN_HAND = ['NotTheCustodian', 'InAnotherName', 'AlreadyOffered', 'HeldInTrust'] as const;
+const PACKING = ['NoLotChosen', 'NoSuchLot', 'LotIsEmpty', 'LotIsPacked', 'ContainerHasOneHolder'] as const;
+const ANSWERING = ['NoSuchContainer', 'NoSuchOffer', 'InAnotherName'] as const;
+const JUDGED = ['CannotHold', 'DeniedByProtocol', 'DeniedByBarrier', 'LotMustTravelAlone'] as const;
+
+@Controller('containers')
+export class ContainerController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly names: Names,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes('Pack lots into a new container', 'For anyone acting for their holder. Packed lots move only with the container.')
+  @Rejects(...IN_HAND, ...PACKING, 'NoSuchPlace')
+  register(@Command(RegisterContainer) command: RegisterContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/packings')
+  @ForLinkedPersons()
+  @Describes('Pack more lots into a container', 'They move to the container’s place.')
+  @Rejects('NoSuchContainer', ...IN_HAND, ...PACKING, 'ContainerIsFull')
+  pack(@Command(PackLots) command: PackLots, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/unpackings')
+  @ForLinkedPersons()
+  @Describes('Take lots out of a container', 'They stay at its place. An empty container can be packed again.')
+  @Rejects('NoSuchContainer', ...IN_HAND, 'NoLotChosen', 'NotInContainer')
+  unpack(@Command(UnpackLots) command: UnpackLots, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/moves')
+  @ForLinkedPersons()
+  @Describes('Move a container with all its lots', 'For anyone acting for its holder.')
+  @Rejects('NoSuchContainer', ...IN_HAND, 'NoSuchPlace')
+  move(@Command(MoveContainer) command: MoveContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/offers')
+  @ForLinkedPersons()
+  @Describes('Offer a container', 'The protocols judge each lot. If one is refused, none is offered, and the refusal names that lot.')
+  @Rejects('NoSuchContainer', ...IN_HAND, 'ContainerIsEmpty', 'NotTheOwner', 'OfferedToItsHolder', ...JUDGED)
+  offer(@Command(OfferContainer) command: OfferContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/offers/:offer/acceptance')
+  @ForLinkedPersons()
+  @Describes('Accept a container', 'For the recipient. The protocols now in force judge each lot, and all pass or none.')
+  @Rejects(...ANSWERING, 'NotTheRecipient', 'NoSuchPlace', 'CustodyHasMoved', 'ContainerOfferBroken', ...JUDGED)
+  accept(@Command(AcceptContainer) command: AcceptContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/offers/:offer/refusal')
+  @ForLinkedPersons()
+  @Describes('Decline a container', 'For the recipient.')
+  @Rejects(...ANSWERING, 'NotTheRecipient')
+  decline(@Command(DeclineContainer) command: DeclineContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':container/offers/:offer/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Withdraw the offer of a container', 'For its holder.')
+  @Rejects(...ANSWERING, 'NotTheCustodian')
+  withdraw(@Command(WithdrawContainer) command: WithdrawContainer, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Containers, newest first', 'Members see them all. Others see the containers they hold or are offered.')
+  @Answers(containerRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(containersView, at);
+    return this.names.answerPage(position, viewer, NAMED, containersSeen(tables, viewer, { after: cursor, limit }));
+  }
+
+  @Get(':container')
+  @ForLinkedPersons()
+  @Describes('One container, with its lots')
+  @Answers(withProperties(containerRow, { lots: { type: 'array', items: { type: 'string' }, description: 'Ids of the lots inside.' } }))
+  async one(@PathId('container', 'The container’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(containersView, at);
+    const row = { ...(containerById(tables, viewer, id) ?? notFound('container', id)), lots: lotsInside(tables, id) };
+    return this.names.answerRow(position, viewer, NAMED, row);
+  }
+}

@@ -1,0 +1,67 @@
+// What the acts on a container are decided with: always every lot inside.
+import { defined, type Act } from '../../kernel/index.ts';
+import { handles, type Load } from '../../runtime/index.ts';
+import { loadHolder } from '../lots/holder.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { lotFold, type HeldLot } from '../lots/lot.ts';
+import { loadAcceptance, loadOffer } from '../lots/transfer.context.ts';
+import { loadMovement } from '../movements/in-hand.ts';
+import { placeFold, placeStream } from '../movements/place.ts';
+import { custodyRejections } from '../rejections.ts';
+import {
+  AcceptContainer, DeclineContainer, MoveContainer, OfferContainer, PackLots, RegisterContainer, UnpackLots, WithdrawContainer,
+} from './container.commands.ts';
+import { containerStream, type Container, type KnownContainer } from './container.ts';
+import { packing } from './packing.ts';
+import { containerRejections } from './rejections.ts';
+import { answeringContainer, offeringContainer } from './shipping.ts';
+
+function known(state: Container): KnownContainer {
+  if (!state) throw containerRejections.NoSuchContainer();
+  return state;
+}
+
+const loadContents = ({ container, lots }: KnownContainer, load: Load): HeldLot[] =>
+  lots.map((id) => load(lotFold, lotStream(id))).filter((lot): lot is HeldLot => lot.status === 'held' && lot.container === container);
+
+/** A new container has the holder of its first lot. */
+function loadNew({ lots = [], place }: RegisterContainer, load: Load, act: Act) {
+  const movement = loadMovement(lots, load, act);
+  const [first] = movement.lots;
+  if (!first) throw containerRejections.NoLotChosen();
+  if (first.status === 'absent') throw custodyRejections.NoSuchLot({ lot: lots[0] });
+  return { ...movement, contents: [], holder: loadHolder(first.custodian, movement.charter, load), place: load(placeFold, placeStream(place)) };
+}
+
+/** A container follows its lots when the community takes them in trust. */
+function loadKnown({ lots = [], place }: Partial<PackLots & MoveContainer>, load: Load, act: Act, state: KnownContainer) {
+  const contents = loadContents(state, load);
+  const movement = loadMovement([...contents.map(({ lot }) => lot), ...lots], load, act);
+  const holder = loadHolder((contents[0] ?? state).custodian, movement.charter, load);
+  return { ...movement, contents, holder, place: load(placeFold, placeStream(place ?? state.place)) };
+}
+
+export const containerHandlings = [
+  handles(packing, [RegisterContainer, PackLots, UnpackLots, MoveContainer], {
+    stream: (command, act) => containerStream('container' in command ? command.container : act.newId()),
+    context: (command, load, act, state) => ('container' in command ? loadKnown(command, load, act, known(state)) : loadNew(command, load, act)),
+  }),
+  handles(offeringContainer, [OfferContainer], {
+    stream: ({ container }) => containerStream(container),
+    context: (terms, load, act, state) => ({
+      contents: loadContents(known(state), load).map((lot) => ({ lot, context: { ...loadOffer(lot, terms, load, act), ...act } })),
+    }),
+  }),
+  handles(answeringContainer, [AcceptContainer, DeclineContainer, WithdrawContainer], {
+    stream: ({ container }) => containerStream(container),
+    context({ place }: AcceptContainer, load, act, state) {
+      const contents = loadContents(known(state), load);
+      const offered = contents.flatMap((lot) => {
+        if (!lot.offer) return [];
+        const { transfer } = lot.offer;
+        return { lot, transfer, context: { ...loadAcceptance(lot, { transfer, ...defined({ place }) }, load, act), ...act } };
+      });
+      return { offered, lapsed: contents.filter(({ offer }) => !offer) };
+    },
+  }),
+];

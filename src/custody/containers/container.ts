@@ -1,0 +1,68 @@
+// A container: lots of one holder that are moved and handed over together. Its acts are on its stream, and touch the lots.
+import type { PartyId } from '../../community/index.ts';
+import { describeEvents, type Event, type Fold } from '../../kernel/index.ts';
+import { membersAnd, type LotId } from '../lots/lot.events.ts';
+import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import type { LotPacked } from '../movements/movement.events.ts';
+
+export const containerStream = (container: string): string => `container-${container}`;
+
+interface Placed {
+  readonly container: string;
+  readonly custodian: PartyId;
+  readonly place: string;
+  readonly location: string;
+}
+
+interface Offer {
+  readonly container: string;
+  readonly offer: string;
+  readonly from: PartyId;
+  readonly to: PartyId;
+}
+
+export type ContainerEvent =
+  | Event<'ContainerRegistered', Placed & { readonly name: string }>
+  | Event<'ContainerMoved', Placed>
+  | Event<'ContainerOffered', Offer>
+  | Event<'ContainerAccepted', Offer>;
+
+export const containerEvents = describeEvents<ContainerEvent>({
+  ContainerRegistered: { wire: 'custody.container-registered.v1', visibility: ({ custodian }) => membersAnd(custodian) },
+  ContainerMoved: { wire: 'custody.container-moved.v1', visibility: ({ custodian }) => membersAnd(custodian) },
+  ContainerOffered: { wire: 'custody.container-offered.v1', visibility: ({ from, to }) => membersAnd(from, to) },
+  ContainerAccepted: { wire: 'custody.container-accepted.v1', visibility: ({ from, to }) => membersAnd(from, to) },
+});
+
+export interface KnownContainer extends Placed {
+  /** A count may have emptied one since: the lot itself says whether it is still inside. */
+  readonly lots: readonly LotId[];
+  /** The last one made. It is open as long as any of the lots is on offer. */
+  readonly offer?: Offer;
+}
+
+export type Container = KnownContainer | null;
+
+function afterPacking(state: KnownContainer, { lot, container, custodian }: LotPacked['data']): KnownContainer {
+  const others = state.lots.filter((id) => id !== lot);
+  return { ...state, custodian, lots: container === null ? others : [...others, lot] };
+}
+
+export const containerFold: Fold<ContainerEvent | AnyLotEvent, Container> = {
+  name: 'container',
+  initial: null,
+  evolve(state, { type, data }) {
+    if (type === 'ContainerRegistered') return { ...data, lots: [] };
+    if (!state) return state;
+    if (type === 'ContainerMoved') return { ...state, ...data };
+    if (type === 'ContainerOffered') return { ...state, offer: data };
+    if (type === 'ContainerAccepted') return { ...state, custodian: data.to };
+    return type === 'LotPacked' ? afterPacking(state, data) : state;
+  },
+};
+
+/** A packed lot as its container's own acts judge it: being packed is no obstacle to them. */
+export function asLoose(lot: HeldLot): HeldLot {
+  const { container: _, ...loose } = lot;
+  return loose;
+}

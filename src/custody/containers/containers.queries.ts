@@ -1,0 +1,20 @@
+// Who may see a container: members, its holder, and the party that it is offered to.
+import { maySee, paging, visiblePage, type PageOf, type Viewer } from '../../community/index.ts';
+import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+import { membersAnd } from '../lots/lot.events.ts';
+import type { containersView } from './containers.view.ts';
+
+type Tables = (typeof containersView)['tables'];
+export type ContainerRow = Read<Tables['container']['columns']>;
+
+const audienceOf = ({ custodian, offeredTo }: ContainerRow) => membersAnd(custodian, offeredTo ?? custodian);
+
+export const containersSeen = ({ container }: ReaderOf<Tables>, viewer: Viewer, page: PageOf): Page<ContainerRow> =>
+  visiblePage(viewer, audienceOf, (later) => container.list({ ...paging(page, later), order: 'newest' }));
+
+export function containerById({ container }: ReaderOf<Tables>, viewer: Viewer, id: string): ContainerRow | undefined {
+  const row = container.get(id);
+  return row && maySee(viewer, audienceOf(row)) ? row : undefined;
+}
+
+export const lotsInside = ({ packed }: ReaderOf<Tables>, container: string): string[] => [...packed.scan({ container })].map(({ key }) => key);

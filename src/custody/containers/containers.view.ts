@@ -1,0 +1,52 @@
+// Containers, and which lots are inside them. The lots themselves are in `material-custody`.
+import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import type { AnyLotEvent } from '../lots/lot.ts';
+import type { ContainerEvent } from './container.ts';
+
+const tables = {
+  container: temporal({ name: 'text', custodian: 'text', place: 'text', location: 'text', offer: 'text?', offeredTo: 'text?' }),
+  /** By lot. */
+  packed: temporal({ container: 'text' }, [['container']]),
+  /** By container: how many of its lots are on offer. */
+  offered: temporal({ lots: 'integer' }),
+} as const;
+
+type Rows = RowsOf<typeof tables>;
+
+function countOffered(rows: Rows, lot: string, by: number): void {
+  const { container } = rows.packed.current(lot) ?? {};
+  if (container === undefined) return;
+  const lots = (rows.offered.current(container)?.lots ?? 0) + by;
+  rows.offered.change(container, { lots });
+  if (lots === 0) rows.container.change(container, { offer: null, offeredTo: null });
+}
+
+const offerEnded = ({ data }: AnyLotEvent, rows: Rows): void => countOffered(rows, data.lot, -1);
+
+function followLot(rows: Rows, lot: string, custodian: string): void {
+  const packed = rows.packed.current(lot);
+  if (packed) rows.container.change(packed.container, { custodian });
+}
+
+export const containersView = view<ContainerEvent | AnyLotEvent>()({
+  name: 'containers',
+  version: 1,
+  tables,
+  project: {
+    ContainerRegistered({ data: { container, ...row } }, rows) {
+      rows.container.open(container, { ...row, offer: null, offeredTo: null });
+      rows.offered.open(container, { lots: 0 });
+    },
+    ContainerMoved: ({ data: { container, place, location } }, rows) => rows.container.change(container, { place, location }),
+    ContainerOffered: ({ data: { container, offer, to } }, rows) => rows.container.change(container, { offer, offeredTo: to }),
+    ContainerAccepted: ({ data: { container, to } }, rows) => rows.container.change(container, { custodian: to }),
+    LotPacked: ({ data: { lot, container } }, rows) => (container === null ? rows.packed.close(lot) : rows.packed.open(lot, { container })),
+    CustodyOffered: ({ data }, rows) => countOffered(rows, data.lot, 1),
+    OfferAccepted: offerEnded,
+    OfferDeclined: offerEnded,
+    OfferWithdrawn: offerEnded,
+    OfferLapsed: offerEnded,
+    CustodyEntrusted: ({ data }, rows) => followLot(rows, data.lot, data.community),
+    CustodyReturned: ({ data }, rows) => followLot(rows, data.lot, data.person),
+  },
+});

@@ -1,0 +1,81 @@
+// Packing, unpacking and moving a container, by whoever acts for its holder.
+import { accept, decider, type Act } from '../../kernel/index.ts';
+import { actsFor, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
+import type { LotId } from '../lots/lot.events.ts';
+import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { assertInHand, type MovementContext } from '../movements/in-hand.ts';
+import { MOST_LOTS, Movement } from '../movements/movement.ts';
+import { at, type Place } from '../movements/place.ts';
+import { movementRejections } from '../movements/rejections.ts';
+import { custodyRejections } from '../rejections.ts';
+import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './container.commands.ts';
+import { asLoose, containerFold, type Container, type ContainerEvent } from './container.ts';
+import { containerRejections as rejections } from './rejections.ts';
+
+export interface PackingContext extends MovementContext, Act {
+  readonly holder: Holder;
+  readonly contents: readonly HeldLot[];
+  /** Where the container stands after the act. */
+  readonly place: Place;
+}
+
+type Packing = ContainerEvent | AnyLotEvent;
+
+/** The actor acts for the holder, and nothing inside is on offer or held in trust. */
+function begin(context: PackingContext): Movement {
+  const { holder, membership, contents, lots } = context;
+  if (!actsFor(holder, { act: context, membership }, 'transfers')) throw custodyRejections.NotTheCustodian();
+  if (!isInNameOf(context, holder)) throw custodyRejections.InAnotherName();
+  for (const lot of contents) assertInHand(asLoose(lot), context);
+  return new Movement(context, lots);
+}
+
+/** An outside party knows only its own places. */
+function placed(container: string, { holder, place }: PackingContext) {
+  if (place.status === 'registered' && isOutside(holder) && place.party !== holder.id) throw movementRejections.NoSuchPlace();
+  return { container, custodian: holder.id, ...at(place) };
+}
+
+function pack(container: string, ids: readonly LotId[], context: PackingContext): readonly AnyLotEvent[] {
+  const { holder, contents, place } = context;
+  const movement = begin(context);
+  if (ids.length === 0) throw rejections.NoLotChosen();
+  if (contents.length + ids.length > MOST_LOTS) throw rejections.ContainerIsFull();
+  for (const id of ids) {
+    const lot = movement.lot(id);
+    assertInHand(lot, context);
+    if (lot.custodian !== holder.id) throw rejections.ContainerHasOneHolder({ lot: id });
+    if (lot.place !== at(place).place) movement.move(id, place);
+    movement.pack(id, container);
+  }
+  return movement.events;
+}
+
+export const packing = decider<Packing, Container>()({
+  ...containerFold,
+  decide: {
+    RegisterContainer({ name, lots = [] }: RegisterContainer, _, context: PackingContext) {
+      const container = context.newId();
+      const packed = pack(container, lots, context);
+      return accept<Packing>({ type: 'ContainerRegistered', data: { ...placed(container, context), name: name.trim() } }, ...packed);
+    },
+
+    PackLots: ({ container, lots = [] }: PackLots, _, context: PackingContext) => accept(...pack(container, lots, context)),
+
+    UnpackLots({ lots = [] }: UnpackLots, _, context: PackingContext) {
+      const movement = begin(context);
+      if (lots.length === 0) throw rejections.NoLotChosen();
+      for (const id of lots) {
+        if (!context.contents.some(({ lot }) => lot === id)) throw rejections.NotInContainer({ lot: id });
+        movement.pack(id, null);
+      }
+      return accept(...movement.events);
+    },
+
+    MoveContainer({ container }: MoveContainer, _, context: PackingContext) {
+      const movement = begin(context);
+      for (const { lot } of context.contents) movement.move(lot, context.place);
+      return accept<Packing>({ type: 'ContainerMoved', data: placed(container, context) }, ...movement.events);
+    },
+  },
+});

@@ -1,0 +1,95 @@
+// Handing a container over. Each lot is judged as if it travelled alone, and the first one refused stops them all.
+import { accept, decider, refuse, Rejection, type Act, type Decision } from '../../kernel/index.ts';
+import { denied } from '../enforcement/denial.ts';
+import { UNRECKONED } from '../limits/account.ts';
+import type { Passes } from '../lots/lot.events.ts';
+import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import type { AnswerContext, OfferContext } from '../lots/transfer.context.ts';
+import { answering, decideAcceptance, decideOffer } from '../lots/transfer.ts';
+import { at } from '../movements/place.ts';
+import { custodyRejections } from '../rejections.ts';
+import type { AcceptContainer, DeclineContainer, OfferContainer, WithdrawContainer } from './container.commands.ts';
+import { asLoose, containerFold, type Container, type ContainerEvent } from './container.ts';
+import { containerRejections as rejections } from './rejections.ts';
+
+type Shipping = ContainerEvent | AnyLotEvent;
+
+interface Offering extends Act {
+  readonly contents: readonly { readonly lot: HeldLot; readonly context: OfferContext }[];
+}
+
+interface Answering extends Act {
+  /** The lots that are still on offer. */
+  readonly offered: readonly { readonly lot: HeldLot; readonly transfer: string; readonly context: AnswerContext }[];
+  /** Those whose offer has lapsed. */
+  readonly lapsed: readonly HeldLot[];
+}
+
+/** The refusal names the lot, and keeps whatever record it would leave for that lot alone. */
+function allOrNone<T extends { readonly lot: HeldLot }>(contents: readonly T[], decide: (one: T) => Decision<AnyLotEvent>): Decision<Shipping> {
+  const events: Shipping[] = [];
+  for (const one of contents) {
+    const decision = decide(one);
+    if (!decision.accepted) {
+      const { rejection, record } = decision;
+      // Somebody with no say in the step does not learn what is inside.
+      if (rejection.status === 403) return decision;
+      return refuse(Rejection.fromJSON({ ...rejection.toJSON(), details: { ...rejection.details, lot: one.lot.lot } }), ...record);
+    }
+    events.push(...decision.events);
+  }
+  return accept(...events);
+}
+
+/** Quotas and shares are reserved for one transfer at a time, which cannot be done for all lots or none. */
+function drawsOnAccount({ material, madeOf, quantity }: HeldLot, gets: Passes, { charter, now, recipient, reckonings }: OfferContext): boolean {
+  const { allotted, overdue, attempts } = reckonings[recipient.id] ?? UNRECKONED;
+  const withoutQuota = { act: 'offer', material, madeOf, quantity, holder: recipient, gets, overdue, attempts, takings: {} } as const;
+  return allotted !== undefined || denied(charter, now, withoutQuota) !== undefined;
+}
+
+export const offeringContainer = decider<Shipping, Container>()({
+  ...containerFold,
+  decide: {
+    OfferContainer({ container, to, passes }: OfferContainer, _, { contents, newId }: Offering) {
+      const from = contents[0]?.lot.custodian;
+      if (from === undefined) return refuse(rejections.ContainerIsEmpty());
+      const all = allOrNone(contents, ({ lot, context }) => {
+        const decision = decideOffer(lot, { to, passes }, context, newId(lot.lot));
+        return decision.accepted && drawsOnAccount(lot, passes, context) ? refuse(rejections.LotMustTravelAlone()) : decision;
+      });
+      return all.accepted ? accept<Shipping>({ type: 'ContainerOffered', data: { container, offer: newId(), from, to } }, ...all.events) : all;
+    },
+  },
+});
+
+/** An answer names its offer, so that nobody accepts a container that was repacked since they looked. */
+function openOffer(id: string, state: Container, { offered }: Answering) {
+  if (state?.offer?.offer !== id || offered.length === 0) throw custodyRejections.NoSuchOffer();
+  return state.offer;
+}
+
+const ending = (how: 'DeclineOffer' | 'WithdrawOffer') => ({ offer }: DeclineContainer | WithdrawContainer, state: Container, act: Answering) => {
+  openOffer(offer, state, act);
+  return allOrNone(act.offered, ({ lot, transfer, context }) => answering.decide[how]({ lot: lot.lot, transfer }, asLoose(lot), context));
+};
+
+export const answeringContainer = decider<Shipping, Container>()({
+  ...containerFold,
+  decide: {
+    AcceptContainer({ container, offer: id }: AcceptContainer, state, act: Answering) {
+      const offer = openOffer(id, state, act);
+      const all = allOrNone(act.offered, ({ lot, transfer, context }) => {
+        const decision = decideAcceptance(lot, { transfer }, context);
+        return decision.accepted && decision.first ? refuse(rejections.LotMustTravelAlone()) : decision;
+      });
+      if (!all.accepted) return all;
+      if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));
+      const place = act.offered[0]?.context.place;
+      const moved: Shipping[] = place ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...at(place) } }] : [];
+      return accept<Shipping>({ type: 'ContainerAccepted', data: offer }, ...moved, ...all.events);
+    },
+    DeclineContainer: ending('DeclineOffer'),
+    WithdrawContainer: ending('WithdrawOffer'),
+  },
+});

@@ -1,0 +1,67 @@
+// Kim packs a pallet on a phone, and Mara takes it over.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { SIGN_IN_KEY, signInPath } from '../../src/community/index.ts';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+inBrowser('a container', (browser) => {
+  let yard: Yard;
+  beforeAll(async () => {
+    yard = await openYard();
+  });
+  afterAll(() => yard.close());
+
+  async function signedIn({ id }: Somebody): Promise<Page> {
+    const { url, service } = yard.service;
+    const page = await browser.page(PHONE);
+    const link = { person: id, link: randomUUID(), until: yard.commons.place.in({ minutes: 10 }) };
+    await page.goto(`${url}${signInPath(service.stores.secrets.key(SIGN_IN_KEY), link)}`);
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await page.waitForURL(`${url}/`);
+    return page;
+  }
+
+  async function shows(page: Page, text: string): Promise<void> {
+    await page.getByText(text).first().waitFor();
+    expect(await barriers(page)).toEqual([]);
+  }
+
+  test('is packed, moved, handed over and unpacked', async () => {
+    const glass = await yard.lot(await yard.material('Glass'), 240);
+    for (const name of ['Copper', 'Textile']) await yard.lot(await yard.material(name), 80);
+    await yard.does(yard.kim, 'POST /places', { name: 'Quay', party: yard.community });
+    const kim = await signedIn(yard.kim);
+    const press = (name: string, page = kim) => page.getByRole('button', { name, exact: true }).click();
+    await kim.goto(`${yard.service.url}/lots/${glass}`);
+    await kim.getByRole('link', { name: 'Pack', exact: true }).click();
+    await kim.getByLabel('80 kg of copper').check();
+    await shows(kim, 'Lots to pack');
+    await kim.getByLabel('Name of the container').fill(' ');
+    await press('Pack');
+    await kim.getByRole('alert').waitFor();
+    await kim.getByLabel('Name of the container').fill('Pallet 12');
+    await press('Pack');
+    await kim.getByRole('link', { name: 'Add lots' }).click();
+    await kim.getByLabel('80 kg of textile').check();
+    await press('Pack');
+    await shows(kim, 'Pallet 12 holds 3 lots.');
+    await press('Move');
+    await kim.getByText('At Quay').waitFor();
+    await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
+    await press('Offer the container');
+    await kim.getByRole('heading', { name: 'On offer' }).waitFor();
+
+    const mara = await signedIn(yard.mara);
+    await mara.goto(`${yard.service.url}/lots/${glass}`);
+    await mara.getByRole('link', { name: 'Answer' }).click();
+    await shows(mara, 'Accept everything');
+    await press('Accept everything', mara);
+    await press('Unpack all', mara);
+    await mara.getByText('Pallet 12 is empty.').waitFor();
+    await mara.getByRole('link', { name: 'Containers' }).click();
+    await mara.getByText('move as one').waitFor();
+    await shows(mara, 'At Quay, held by you.');
+  });
+});

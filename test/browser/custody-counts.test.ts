@@ -1,0 +1,59 @@
+// Kim counts the yard on a phone, and Lee confirms what is missing.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { SIGN_IN_KEY, signInPath } from '../../src/community/index.ts';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+inBrowser('a count of stock', (browser) => {
+  let yard: Yard;
+  beforeAll(async () => {
+    yard = await openYard();
+  });
+  afterAll(() => yard.close());
+
+  async function signedIn({ id }: Somebody): Promise<Page> {
+    const { url, service } = yard.service;
+    const page = await browser.page(PHONE);
+    const link = { person: id, link: randomUUID(), until: yard.commons.place.in({ minutes: 10 }) };
+    await page.goto(`${url}${signInPath(service.stores.secrets.key(SIGN_IN_KEY), link)}`);
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await page.waitForURL(`${url}/`);
+    return page;
+  }
+
+  async function shows(page: Page, text: string): Promise<void> {
+    await page.getByText(text).first().waitFor();
+    expect(await barriers(page)).toEqual([]);
+  }
+
+  test('is made without the books, and a large difference waits for another keeper', async () => {
+    for (const [name, amount] of [['Glass', 8437.5], ['Copper', 120], ['Textile', 64], ['Timber', 900]] as const) {
+      await yard.lot(await yard.material(name), amount);
+    }
+    await yard.lot(await yard.material('Magnets'), 5, { location: 'East yard annex' });
+    const kim = await signedIn(yard.kim);
+    await kim.goto(`${yard.service.url}/counts`);
+    await shows(kim, 'Nothing has been counted yet.');
+    await kim.getByRole('button', { name: 'Open the count sheet' }).click();
+    await shows(kim, 'how much is there?');
+    expect(await kim.locator('main').innerHTML()).not.toMatch(/437\.5|tonnes|magnets/);
+
+    await kim.getByLabel('glass').fill('7,650');
+    await kim.getByLabel('copper').fill('a lot');
+    await kim.getByLabel('textile').fill('64');
+    await kim.getByRole('button', { name: 'Record the count' }).click();
+    await kim.getByRole('alert').getByRole('link', { name: 'copper' }).waitFor();
+    await kim.getByLabel('copper').fill('131');
+    await kim.getByRole('button', { name: 'Record the count' }).click();
+    await kim.getByText('Waiting for a second person').waitFor();
+    expect(await kim.getByRole('button', { name: 'Confirm the count' }).count()).toBe(0);
+
+    const lee = await signedIn(yard.lee);
+    await lee.getByRole('link', { name: 'Check the count' }).click();
+    await shows(lee, '787.5 kg');
+    await lee.getByRole('button', { name: 'Confirm the count' }).click();
+    await lee.getByText('Booked as lost. Checked by Lee.').waitFor();
+  });
+});
