@@ -6,8 +6,8 @@ import { CsvError, parse, type InfoRecord } from 'csv-parse';
 import { isUuid } from '../../kernel/index.ts';
 import { ANOTHER } from '../membership/membership.ts';
 import { cellText, isSpoiled, plainNumber } from './card-number.ts';
-import { columnsIn, nameIn, type Column, type Columns } from './columns.ts';
-import { registerText } from './register-text.ts';
+import { columnOf, columnsIn, nameIn, type Column, type Columns } from './columns.ts';
+import { isWorkbook, sheetText } from '../sheets/index.ts';
 import { personNumbered, registerRejections } from './register.ts';
 
 /**
@@ -168,7 +168,7 @@ export async function readRegister(content: Readable, key: Uint8Array, { unclear
   for await (const piece of boundedBytes(content)) pieces.push(piece);
   const bytes = Buffer.concat(pieces);
   if (isWorkbook(bytes)) throw registerRejections.InvalidRegister({ faults: [{ line: 1, fault: 'not-csv' }], total: 1 });
-  const { text, delimiter, above, hasLines } = registerText(bytes);
+  const { text, delimiter, above, hasLines } = sheetText(bytes, columnOf);
   // Lines of one file may end in different ways, where somebody has added some in another program.
   const parser = parse({ bom: true, delimiter, info: true, record_delimiter: ['\r\n', '\n', '\r'], relax_column_count: true, relax_quotes: true, skip_empty_lines: true, trim: true, max_record_size: LONGEST_LINE });
   const source = Readable.from(text).on('error', (error) => parser.destroy(error));
@@ -199,9 +199,6 @@ export async function readRegister(content: Readable, key: Uint8Array, { unclear
   if (reading.total > 0) throw registerRejections.InvalidRegister({ faults: reading.faults.toSorted((a, b) => a.line - b.line), total: reading.total });
   return { rows: reading.rows, digest: reading.digest.digest('hex') };
 }
-
-/** How files of spreadsheets (xlsx, ods, xls) and documents begin. */
-const isWorkbook = (bytes: Buffer): boolean => ['PK\x03\x04', '\xD0\xCF\x11\xE0', '%PDF'].some((sign) => bytes.toString('latin1', 0, 4) === sign);
 
 function faultsOf({ missing, unclear }: Columns): Omit<RowFault, 'line'>[] {
   if (missing.length === 0) return [];

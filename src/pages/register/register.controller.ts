@@ -2,25 +2,28 @@
 import { Readable } from 'node:stream';
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { importUnderWay, type RowFault } from '../../community/index.ts';
+import { importUnderWay, registerRejections, type RowFault } from '../../community/index.ts';
 import { RegisterImports, type RegisterBrought } from '../../community/routes/index.ts';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '../../http/index.ts';
 import { Rejection } from '../../kernel/index.ts';
+import { keptOf, sentBytes } from '../kit/kept-file.ts';
 import { Pages } from '../pages.ts';
 import { FileForm, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { Visits } from '../visits.ts';
 import { NothingNew, Preview } from './changes.page.tsx';
-import { bytesKept, bytesOf, keptOf } from './kept-file.ts';
 import { SentRegister } from './register.commands.ts';
 import { FaultsPage, StartPage, WhoIsWho } from './start.page.tsx';
+
+/** More than the largest register. */
+const UPLOAD = { bytes: 65 * 1024 * 1024, tooLarge: registerRejections.RegisterTooLarge, incomplete: registerRejections.RegisterIncomplete };
 
 interface Looked extends RegisterBrought {
   readonly bytes: Buffer;
 }
 
 async function brought({ whole, who, kept }: SentRegister, file: FileContent | undefined): Promise<Looked> {
-  const bytes = kept === undefined ? await bytesOf(file?.content ?? Readable.from([])) : await bytesKept(kept);
+  const bytes = await sentBytes(file, kept, UPLOAD);
   return { bytes, content: Readable.from([bytes]), isWhole: whole, answers: new Map(Object.entries(who).map(([line, member]) => [Number(line), member])) };
 }
 

@@ -1,6 +1,8 @@
-// The text of a register's file: in which encoding it was saved, where its head line stands, and what parts the columns.
+// The text of an uploaded table: its encoding, where its headings are, and what separates its columns.
 import { isUtf8 } from 'node:buffer';
-import { columnOf } from './columns.ts';
+
+/** What a heading means, if the reader knows it. */
+type ColumnOf = (heading: string) => string | undefined;
 
 /** Bytes that are handed on at once. */
 const PIECE = 64 * 1024;
@@ -25,11 +27,12 @@ function* decoded(bytes: Buffer): Generator<string> {
 }
 
 /** How many heads of a line are known, if it is parted so. */
-const knownIn = (line: string, delimiter: string): number => new Set(line.split(delimiter).flatMap((head) => columnOf(head) ?? [])).size;
+const knownIn = (line: string, delimiter: string, columnOf: ColumnOf): number =>
+  new Set(line.split(delimiter).flatMap((head) => columnOf(head) ?? [])).size;
 
 const separatorSaid = (line: string): string | undefined => /^"?sep=(.)"?/i.exec(line)?.[1];
 
-export interface RegisterText {
+export interface SheetText {
   readonly delimiter: string;
   /** Lines above the head line. */
   readonly above: number;
@@ -46,7 +49,7 @@ interface Head {
 }
 
 /** The first line with the most known heads. Where none has any, it is the first one, parted by what is most frequent in it. */
-function headIn(lines: readonly string[]): Head {
+function headIn(lines: readonly string[], columnOf: ColumnOf): Head {
   const said = separatorSaid(lines[0] ?? '');
   const delimiters = said === undefined ? DELIMITERS : [said];
   const first = said === undefined ? 0 : 1;
@@ -54,14 +57,18 @@ function headIn(lines: readonly string[]): Head {
   let best: Head = { line: first, delimiter: delimiters.reduce((most, one) => (often(one) > often(most) ? one : most)), known: 0 };
   for (const [line, text] of lines.entries()) {
     for (const delimiter of delimiters) {
-      const known = knownIn(text, delimiter);
+      const known = knownIn(text, delimiter, columnOf);
       if (line >= first && known > best.known) best = { line, delimiter, known };
     }
   }
   return best;
 }
 
-export function registerText(bytes: Buffer): RegisterText {
+/** Recognises spreadsheets (xlsx, ods, xls) and PDFs by their first bytes. */
+export const isWorkbook = (bytes: Buffer): boolean =>
+  ['PK\x03\x04', '\xD0\xCF\x11\xE0', '%PDF'].some((sign) => bytes.toString('latin1', 0, 4) === sign);
+
+export function sheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
   const pieces = decoded(bytes);
   let beginning = '';
   while (beginning.length < LONGEST_HEAD) {
@@ -70,7 +77,7 @@ export function registerText(bytes: Buffer): RegisterText {
     beginning += value;
   }
   const lines = beginning.slice(0, LONGEST_HEAD).split(LINE);
-  const { line, delimiter } = headIn(lines.slice(0, LINES_ABOVE));
+  const { line, delimiter } = headIn(lines.slice(0, LINES_ABOVE), columnOf);
   let from = 0;
   for (let above = 0; above < line; above += 1) from += (lines[above] as string).length + (beginning.startsWith('\r\n', from + (lines[above] as string).length) ? 2 : 1);
   return { delimiter, above: line, hasLines: lines.length > 1, text: following(beginning.slice(from), pieces) };

@@ -1,0 +1,9 @@
+// What pages need for taking in files of tickets.
+export type { Checked } from './check.ts';
+export { LEFT_OUT, splitAnswer } from './matching.ts';
+export * from './reading/findings.ts';
+export * from './rejections.ts';
+export { TicketFileOptions } from './ticket-file.commands.ts';
+export type { Intake, Match } from './ticket-file.events.ts';
+export { ticketFilesView, type TicketTables } from './ticket-files.view.ts';
+export * from './uploads.controller.ts';

@@ -1,0 +1,81 @@
+// Matches the names in a file: by the keeper's answer, else as remembered, else by the catalogue. A new source keeps its name.
+import { communityRejections } from '../../community/index.ts';
+import type { Entry } from './reading/entries.ts';
+import { nameKey } from './reading/vocabulary.ts';
+import type { TicketFileOptions } from './ticket-file.commands.ts';
+import type { Match } from './ticket-file.events.ts';
+import { matchKey, type TicketTables } from './ticket-files.view.ts';
+
+/** In place of a material code. */
+export const LEFT_OUT = '-';
+
+interface Catalogued {
+  readonly key: string;
+  readonly name: string;
+  readonly wasteCode: string | null;
+}
+
+/** `Altglas=glass` → `['Altglas', 'glass']`. */
+export function splitAnswer(answer: string): readonly [written: string, means: string] {
+  const at = answer.lastIndexOf('=');
+  return [answer.slice(0, at), answer.slice(at + 1).replace(/\p{Cc}/gu, ' ').trim()];
+}
+
+export const materialText = ({ material, wasteCode }: Entry): string => `${material} ${wasteCode}`.trim();
+
+/** Spreadsheets drop a code's leading zero, and files often omit its asterisk. */
+const codeDigits = (code: string): string => code.replace(/[ .*-]/g, '').padStart(6, '0');
+
+function findIn(catalogue: readonly Catalogued[], { material, wasteCode }: Entry): string | undefined {
+  const code = wasteCode || /\b\d\d ?\d\d ?\d\d\b/.exec(material)?.[0];
+  const hasCode = (one: Catalogued): boolean => code !== undefined && codeDigits(one.wasteCode ?? '?') === codeDigits(code);
+  const named = catalogue.filter(({ key, name }) => material !== '' && [key, name].map(nameKey).includes(nameKey(material)));
+  const found = named.length === 0 ? catalogue.filter(hasCode) : named.filter((one) => code === undefined || hasCode(one));
+  return found.length === 1 ? found[0]?.key : undefined;
+}
+
+export class Matching {
+  /** Every name that was matched. */
+  readonly matches: Match[] = [];
+  /** Answers worth remembering. */
+  readonly learned: Match[] = [];
+  private readonly settled = new Map<string, string | undefined>();
+  private readonly answers = new Map<string, string>();
+  private readonly catalogue: readonly Catalogued[];
+  private readonly remembered: TicketTables['match'];
+
+  /** @throws Rejection NotInTheCatalogue */
+  constructor(options: TicketFileOptions, catalogue: readonly Catalogued[], remembered: TicketTables['match']) {
+    this.catalogue = catalogue;
+    this.remembered = remembered;
+    for (const kind of ['material', 'source'] as const) {
+      for (const [written, means] of (options[kind] ?? []).map(splitAnswer)) {
+        const isUnknown = kind === 'material' && means !== LEFT_OUT && !catalogue.some(({ key }) => key === means);
+        if (isUnknown) throw communityRejections.NotInTheCatalogue({ materials: [means] });
+        this.answers.set(matchKey(kind, written), means);
+      }
+    }
+  }
+
+  material(entry: Entry): string | undefined {
+    return this.match('material', materialText(entry), () => findIn(this.catalogue, entry));
+  }
+
+  source({ source }: Entry): string | undefined {
+    return this.match('source', source, () => source);
+  }
+
+  private match(kind: Match['kind'], written: string, find: () => string | undefined): string | undefined {
+    const key = matchKey(kind, written);
+    if (this.settled.has(key)) return this.settled.get(key);
+    // An empty cell means something else in every file.
+    const isNamed = nameKey(written) !== '';
+    const usual = isNamed ? (this.remembered.get(key)?.means ?? find()) : undefined;
+    const means = this.answers.get(key) || usual;
+    this.settled.set(key, means);
+    if (means === undefined) return undefined;
+    this.matches.push({ kind, written, means });
+    if (isNamed && means !== usual && means !== LEFT_OUT) this.learned.push({ kind, written, means });
+    return means;
+  }
+}

@@ -1,0 +1,78 @@
+// Dates and times as files write them: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`.
+import { defined } from '../../../kernel/index.ts';
+import { nameKey } from './vocabulary.ts';
+
+export interface WrittenDate {
+  /** As `2026-05-20`, by the orders in which it can be read. */
+  readonly readings: { readonly 'day-first'?: string; readonly 'month-first'?: string };
+  /** `07:55`, followed by the offset if the file has one. Empty if there is no time. */
+  readonly time: string;
+}
+
+const TIME = /(?:^|[T ,]+)(\d{1,2})[:h]([0-5]\d)(?::\d\d(?:[.,]\d+)?)? ?(?:([ap])\.?m\.?|uhr)? ?(Z|UTC|[+-][01]\d:?[0-5]\d)?$/i;
+
+const MONTHS = [
+  'january januar janner janeiro janvier', 'february februar fevereiro fevrier', 'march marz mrz marco mars', 'april abril avril',
+  'may maio', 'june juni junho juin', 'july juli julho juillet', 'august agosto aout', 'september setembro septembre',
+  'october oktober outubro octobre', 'november novembro novembre', 'december dezember dezembro decembre',
+];
+
+function monthNamed(word: string): number {
+  const fits = (names: string): boolean => ` ${names}`.includes(` ${word}`);
+  return MONTHS.filter(fits).length === 1 ? MONTHS.findIndex(fits) + 1 : 0;
+}
+
+const twoDigits = (value: string | number): string => String(value).padStart(2, '0');
+
+function dayOf(year = '', month: string | number = '', day = ''): string | undefined {
+  const text = `${year.length === 2 ? '20' : ''}${year}-${twoDigits(month)}-${twoDigits(day)}`;
+  return /^(199|2\d\d)\d-\d\d-\d\d$/.test(text) && new Date(text).getUTCDate() === Number(day) ? text : undefined;
+}
+
+function unambiguousDay(text: string): string | undefined {
+  const yearFirst = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/.exec(text) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(text);
+  if (yearFirst) return dayOf(yearFirst[1], yearFirst[2], yearFirst[3]);
+  const dotted = /^(\d\d?)\. ?(\d\d?)\. ?(\d+)$/.exec(text);
+  if (dotted) return dayOf(dotted[3], dotted[2], dotted[1]);
+  const words = nameKey(text).replace(/ de\b|(?<=\d)(st|nd|rd|th|er)\b/g, '').replace(/^([a-z]+) (\d+)/, '$2 $1');
+  const [, day, month, year] = /^(\d\d?) ([a-z]{3,}) (\d+)$/.exec(words) ?? [];
+  return month === undefined ? undefined : dayOf(year, monthNamed(month), day);
+}
+
+function readingsOf(text: string): WrittenDate['readings'] {
+  const [, first, second, year] = /^(\d\d?)\/(\d\d?)\/(\d+)$/.exec(text) ?? /^(\d\d?)-(\d\d?)-(\d{4})$/.exec(text) ?? [];
+  if (year !== undefined) return defined({ 'day-first': dayOf(year, second, first), 'month-first': dayOf(year, first, second) });
+  const day = unambiguousDay(text);
+  return defined({ 'day-first': day, 'month-first': day });
+}
+
+function timeIn(text: string): string | undefined {
+  const [, hours, minutes, half, offset = ''] = TIME.exec(text) ?? [];
+  if (hours === undefined || Number(hours) > 23) return undefined;
+  const hour = half === undefined ? hours : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
+  return `${twoDigits(hour)}:${minutes}${offset.replace(/utc|z/i, 'Z')}`;
+}
+
+/** Either cell may hold both the date and the time. */
+export function writtenDate(dateCell: string, timeCell: string): WrittenDate | undefined {
+  if (dateCell.length + timeCell.length > 100) return undefined;
+  const readings = readingsOf((dateCell || timeCell).replace(TIME, '').replace(/^[\p{L}.-]+, /u, ''));
+  const clock = (dateCell && timeCell.replace(/^(\d\d?)\.(\d\d)$/, '$1:$2')) || TIME.exec(dateCell || timeCell)?.[0];
+  const time = clock ? timeIn(clock) : '';
+  if (time === undefined || Object.keys(readings).length === 0) return undefined;
+  // Spreadsheets add midnight to dates that had no time.
+  return { readings, time: time === '00:00' && timeCell === '' ? '' : time };
+}
+
+/** Turns a zone's days and times into ms. A ticket without a time is put at noon. */
+export function clockIn(timeZone: string): (day: string, time: string) => number {
+  const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
+  const offsetAt = (ms: number): string => format.format(ms).split('GMT')[1] || 'Z';
+  return (day, time) => {
+    const local = `${day}T${time || '12:00'}`;
+    if (/[Z+-]/.test(time)) return Date.parse(local);
+    // The first estimate may fall on the other side of a clock change.
+    const estimate = Date.parse(local + offsetAt(Date.parse(`${local}Z`)));
+    return Date.parse(local + offsetAt(estimate));
+  };
+}

@@ -1,0 +1,108 @@
+// What each row says: its day, its net amount, and whether it is an intake at all.
+import { compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '../../../kernel/index.ts';
+import { writtenAmount } from './amounts.ts';
+import type { Findings, Notation, Question } from './findings.ts';
+import { MEASURES, type Measure, type Row } from './rows.ts';
+import { saysCancelled, saysNo, stateOf, unitOf } from './vocabulary.ts';
+
+export interface Entry {
+  readonly lines: readonly [number, ...number[]];
+  readonly day: string;
+  readonly time: string;
+  /** These four are as written, and may be empty. */
+  readonly ticket: string;
+  readonly material: string;
+  readonly wasteCode: string;
+  readonly source: string;
+  /** Without its sign. */
+  readonly quantity: Quantity;
+  readonly isEstimate: boolean;
+  readonly state: 'incoming' | 'cancelled' | 'negative';
+}
+
+/** The notation that all cells with only one reading agree on. */
+function shownBy<Way extends string>(cells: readonly Partial<Record<Way, string>>[]): Way | undefined {
+  const ways = new Set(cells.map((readings) => Object.keys(readings) as Way[]).filter(({ length }) => length === 1).flat());
+  return ways.size === 1 ? [...ways][0] : undefined;
+}
+
+/** Too long, garbled, or a long number that a spreadsheet has rounded. */
+const DAMAGED = /^.{201}|[\p{Cc}\ufffd]|Ã[\u00a1-\u00bf]|^\d[.,]\d+E\+\d+$/u;
+
+export class EntryReader {
+  private readonly notation: Notation;
+  private readonly findings: Findings;
+
+  constructor(rows: readonly Row[], { decimal, dates, unit }: Notation, findings: Findings) {
+    const amounts = rows.flatMap(({ cell }) => MEASURES.flatMap((measure) => writtenAmount(cell(measure))?.readings ?? []));
+    this.notation = { unit, decimal: decimal ?? shownBy(amounts), dates: dates ?? shownBy(rows.map(({ date }) => date.readings)) };
+    this.findings = findings;
+  }
+
+  /** Without an entry, the findings say why. */
+  read(row: Row): Entry | undefined {
+    const { line, cell, date } = row;
+    const state = this.stateOf(row);
+    if (!state) return undefined;
+    if (state === 'open' || state === 'outgoing') return this.findings.skip(state, line);
+    const names = { ticket: cell('ticket'), material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
+    const damaged = Object.values(names).find((text) => DAMAGED.test(text));
+    if (damaged) return this.findings.fault('text', line, damaged);
+    const day = this.choose({ about: 'dates', line, text: cell('date') || cell('time'), readings: date.readings });
+    const amounts = MEASURES.flatMap((measure) => writtenAmount(cell(measure)) ?? []);
+    const net = state === 'cancelled' && amounts.length === 0 ? quantity('0', 'KGM') : this.netOf(row);
+    if (!day || !net) return undefined;
+    if (net.amount === '0' && state === 'incoming') return this.findings.skip('zero', line);
+    const isReversal = writtenAmount(cell('net') || cell('gross'))?.isNegative;
+    const isEstimate = amounts.some((amount) => amount.isEstimate);
+    return { lines: [line], day, time: date.time, ...names, quantity: net, isEstimate, state: isReversal ? 'negative' : state };
+  }
+
+  private stateOf({ line, cell }: Row): ReturnType<typeof stateOf> {
+    if (!saysNo(cell('void')) || saysCancelled(cell('remark')) || saysCancelled(cell('net'))) return 'cancelled';
+    // Out, Ausgang, saída. In a status column, the same letters could mean anything.
+    const stated = [cell('direction').replace(/^[oas]$/i, 'out'), cell('status')].filter(Boolean);
+    const unknown = stated.find((text) => !stateOf(text));
+    if (unknown) return this.findings.fault('status', line, unknown);
+    return [...stated, cell('type'), cell('remark')].map(stateOf).find((state) => state && state !== 'incoming') ?? 'incoming';
+  }
+
+  private netOf(row: Row): Quantity | undefined {
+    const { line, cell } = row;
+    const stated: Partial<Record<Measure, Quantity>> = {};
+    for (const measure of MEASURES.filter(cell)) {
+      const amount = this.quantityOf(row, measure);
+      if (!amount) return undefined;
+      stated[measure] = amount;
+    }
+    const { gross, tare, net } = stated;
+    if (!gross && !tare) return net ?? this.findings.fault('amount', line);
+    if (!gross || !tare || gross.amount === '0') return net && net.amount !== '0' ? net : this.findings.skip('open', line);
+    if (tare.amount === '0' && (!net || net.amount === '0')) return this.findings.skip('open', line);
+    const text = `${cell('gross')} − ${cell('tare')} = ${cell('net')}`;
+    if (new Set(Object.values(stated).map(({ unit }) => dimensionOf(unit))).size > 1) return this.findings.fault('unit', line, text);
+    const difference = subtract(gross, tare);
+    if (isNegative(difference) && (!net || compare(subtract(tare, gross), net) === 0)) return this.findings.skip('outgoing', line);
+    return net && compare(difference, net) !== 0 ? this.findings.fault('net', line, text) : (net ?? difference);
+  }
+
+  private quantityOf({ line, cell, heading }: Row, measure: Measure): Quantity | undefined {
+    const text = cell(measure);
+    const written = writtenAmount(text);
+    if (!written) return this.findings.fault('amount', line, text);
+    const names = [written.unit || heading(measure)?.unit || '', cell('unit')].filter(Boolean);
+    const units = new Set(names.map(unitOf));
+    if (units.has(undefined) || units.size > 1) return this.findings.fault('unit', line, names.join(', '));
+    const unit = [...units][0] ?? this.notation.unit ?? this.findings.ask({ about: 'unit', line, text });
+    const amount = this.choose({ about: 'decimal', line, text, readings: written.readings });
+    if (!unit || !amount) return undefined;
+    return unit === 'H87' && amount.includes('.') ? this.findings.fault('pieces', line, text) : { amount, unit };
+  }
+
+  private choose(question: Question & Required<Pick<Question, 'readings'>> & { readonly about: 'decimal' | 'dates' }): string | undefined {
+    const [first, second = first] = Object.values(question.readings);
+    if (first === second) return first;
+    const way = this.notation[question.about];
+    return way ? question.readings[way] : this.findings.ask(question);
+  }
+}

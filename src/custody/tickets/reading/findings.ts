@@ -1,0 +1,107 @@
+// What checking a file finds besides tickets: lines to skip, lines to correct, and questions for the keeper.
+import type { Quantity, Unit } from '../../../kernel/index.ts';
+
+export const SKIP_REASONS = [
+  'changed', 'cancelled-since', 'refused', 'negative', 'open', 'cancelled', 'outgoing', 'zero', 'left-out', 'repeated', 'known', 'sum', 'title',
+] as const;
+export type SkipReason = (typeof SKIP_REASONS)[number];
+
+export interface Skipped {
+  readonly reason: SkipReason;
+  readonly lines: readonly number[];
+}
+
+/** One entry for each reason, starting with those that need the keeper's attention. */
+export const byReason = (skipped: readonly Skipped[]): Skipped[] =>
+  SKIP_REASONS.flatMap((reason) => {
+    const lines = skipped.flatMap((one) => (one.reason === reason ? one.lines : [])).toSorted((a, b) => a - b);
+    return lines.length > 0 ? [{ reason, lines }] : [];
+  });
+
+export const FAULTS = {
+  'not-csv': 'This is not a CSV file. Save it as CSV and upload that.',
+  'no-date-column': 'No column holds the date. Give it the heading “Date”.',
+  'no-amount-column': 'No column holds the amount. Use the heading “Net” or “Amount”, or both “Gross” and “Tare”.',
+  'column-twice': 'Two columns mean the same. Remove or rename one.',
+  quotes: 'A quotation mark is not closed.',
+  cells: 'The cells do not line up with the headings. Check for a missing or extra separator.',
+  text: 'A name or ticket number is longer than 200 characters, or was damaged when the file was saved.',
+  date: 'The date or time is missing or unreadable. Write it like 2026-05-20 14:30.',
+  future: 'The date is in the future.',
+  amount: 'The amount is missing or is not a number.',
+  unit: 'The unit is unknown or contradicts another one. Use kg, t, g, l, m³ or pcs.',
+  pieces: 'Pieces must be a whole number.',
+  net: 'Gross minus tare does not equal net.',
+  status: 'The status or direction is unknown. Use “in”, “out”, “done”, “open” or “void”.',
+  conflict: 'Another line has the same ticket number but disagrees with this one.',
+} as const;
+export type FaultKind = keyof typeof FAULTS;
+
+export interface Fault {
+  readonly line: number;
+  readonly fault: FaultKind;
+  readonly text: string;
+  readonly message: string;
+}
+
+export const DECIMAL_MARKS = ['point', 'comma'] as const;
+export const DATE_ORDERS = ['day-first', 'month-first'] as const;
+export const WEIGHTS = ['net', 'vehicle'] as const;
+
+/** How a file is written, where the file itself does not show it. */
+export interface Notation {
+  readonly decimal?: (typeof DECIMAL_MARKS)[number] | undefined;
+  readonly dates?: (typeof DATE_ORDERS)[number] | undefined;
+  readonly unit?: Unit | undefined;
+  readonly weights?: (typeof WEIGHTS)[number] | undefined;
+}
+
+/** By the parameter that answers them. */
+const QUESTIONS = {
+  decimal: 'Does the mark separate thousands or decimals? Answer with decimal=point or decimal=comma.',
+  dates: 'Does the day or the month come first? Answer with dates=day-first or dates=month-first.',
+  unit: 'The amount has no unit. Answer with a unit code, such as unit=KGM.',
+  weights: 'Is this the weight of the load or of the whole vehicle? Answer with weights=net or weights=vehicle.',
+  material: 'Which material is this? Answer with material=TEXT=CODE, or material=TEXT=- to leave its lines out.',
+  source: 'The line names no source. Answer with source==NAME.',
+  confirmed: 'This amount is improbable. Correct the file, or answer with confirmed=true.',
+} as const;
+
+export interface Question {
+  readonly about: keyof typeof QUESTIONS;
+  /** The first line that raises it, and what is written there. */
+  readonly line: number;
+  readonly text: string;
+  /** What the text would mean, by answer. */
+  readonly readings?: Readonly<Record<string, string>>;
+  readonly quantity?: Quantity;
+}
+
+/** Of faults, and of questions, in one answer. */
+export const MOST_LISTED = 100;
+
+export class Findings {
+  readonly skipped: Skipped[] = [];
+  readonly faults: Fault[] = [];
+  readonly questions: (Question & { readonly message: string })[] = [];
+  private readonly asked = new Set<string>();
+
+  get isClear(): boolean {
+    return this.faults.length === 0 && this.questions.length === 0;
+  }
+
+  skip(reason: SkipReason, ...lines: readonly number[]): undefined {
+    this.skipped.push({ reason, lines });
+  }
+
+  fault(fault: FaultKind, line: number, text = ''): undefined {
+    this.faults.push({ line, fault, text: text.slice(0, 120).toWellFormed(), message: FAULTS[fault] });
+  }
+
+  /** Asks once per file, or once per subject if there is one. */
+  ask(question: Question, subject: string | number = ''): undefined {
+    const key = `${question.about} ${subject}`;
+    if (!this.asked.has(key)) this.questions.push({ ...question, message: QUESTIONS[question.about] });
+    this.asked.add(key);
+  }
+}

@@ -1,0 +1,112 @@
+// From a file to its tickets: two weighings become one load, cancellations take their tickets along, and each ticket gets an identity.
+import { compare, inBaseUnit, massOf, subtract } from '../../../kernel/index.ts';
+import { EntryReader, type Entry } from './entries.ts';
+import type { Findings, Notation } from './findings.ts';
+import { rowsIn, type Row } from './rows.ts';
+import { nameKey, numberKey } from './vocabulary.ts';
+
+export interface Ticket extends Entry {
+  /** The same in every file that has the ticket. Lot ids derive from it, so its formula must never change. */
+  readonly identity: string;
+}
+
+const materialOf = ({ material, wasteCode }: Entry): string => nameKey(material || wasteCode);
+const amountOf = ({ quantity }: Entry): string => Object.values(inBaseUnit(quantity)).join(' ');
+const loadOf = (entry: Entry): string => `${materialOf(entry)}|${nameKey(entry.source)}|${amountOf(entry)}`;
+const timeOf = ({ day, time }: Entry): string => `${day} ${time}`;
+
+/** A cancellation removes the latest ticket with its number and amount. Without numbers, a negative line removes the latest equal load. */
+function applyCancellations(entries: readonly Entry[], findings: Findings): Entry[] {
+  const incoming = entries.filter(({ state }) => state === 'incoming').toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)));
+  if (incoming.length === entries.length) return [...entries];
+  const [byNumber, byLoad] = [Map.groupBy(incoming, ({ ticket }) => numberKey(ticket)), Map.groupBy(incoming, loadOf)];
+  const removed = new Set<Entry>();
+  const applied = new Set<Entry>();
+  for (const entry of entries.filter(({ state }) => state !== 'incoming')) {
+    const numbered = entry.ticket === '' ? undefined : byNumber.get(numberKey(entry.ticket));
+    const candidates = numbered ?? (entry.state === 'negative' && entry.ticket === '' ? byLoad.get(loadOf(entry)) : undefined);
+    const hasAmount = (other: Entry): boolean => entry.quantity.amount === '0' || amountOf(other) === amountOf(entry);
+    const original = candidates?.findLast((other) => !removed.has(other) && other.day <= entry.day && hasAmount(other));
+    if (original) {
+      removed.add(original);
+      applied.add(entry);
+      findings.skip('cancelled', ...entry.lines);
+    } else if (numbered && entry.state === 'negative') findings.fault('conflict', entry.lines[0], entry.ticket);
+  }
+  return entries.filter((entry) => !applied.has(entry)).map((entry) => (removed.has(entry) ? { ...entry, state: 'cancelled' } : entry));
+}
+
+/** Lines without a number may well be equal loads, so only numbered ones count as repeats. */
+function withoutRepeats(entries: readonly Entry[], findings: Findings): Entry[] {
+  const seen = new Set<string>();
+  return entries.filter((entry) => {
+    if (entry.ticket === '') return true;
+    const key = `${numberKey(entry.ticket)}|${timeOf(entry)}|${loadOf(entry)}`;
+    return seen.has(key) ? findings.skip('repeated', ...entry.lines) : seen.add(key);
+  });
+}
+
+/** A column that just says "weight" may hold loads, or vehicles weighed on their way in and out. */
+function weightsIn({ heading, cell, line }: Row, groups: readonly (readonly Entry[])[], findings: Findings): Notation['weights'] {
+  if (heading('net')?.column !== 'weight' || heading('tare') || !heading('ticket')) return 'net';
+  const pairs = groups.filter(({ length }) => length === 2);
+  if (pairs.some((pair) => pair.filter(materialOf).length === 1 && pair.every(({ time }) => time))) return 'vehicle';
+  return pairs.length > 0 || heading('vehicle') ? findings.ask({ about: 'weights', line, text: cell('net') }) : 'net';
+}
+
+function loadBetween(weighings: readonly Entry[], findings: Findings): Entry | undefined {
+  const [first, second, third] = weighings.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)));
+  if (!first || !second) return findings.skip('open', ...weighings.flatMap(({ lines }) => lines));
+  const materials = new Set(weighings.map(materialOf).filter(Boolean));
+  if (third || materials.size > 1 || !weighings.every(({ quantity }) => massOf(quantity))) {
+    return findings.fault('conflict', (third ?? second).lines[0], first.ticket);
+  }
+  const lines = [...first.lines, ...second.lines] as const;
+  const order = compare(first.quantity, second.quantity);
+  if (order <= 0) return findings.skip(order === 0 ? 'zero' : 'outgoing', ...lines);
+  const { material, wasteCode } = materialOf(first) ? first : second;
+  const quantity = subtract(first.quantity, second.quantity);
+  const isEstimate = first.isEstimate || second.isEstimate;
+  return { ...first, lines, material, wasteCode, source: first.source || second.source, quantity, isEstimate };
+}
+
+/** A ticket may list several materials, but each only once. */
+function findConflicts(loads: readonly Entry[], findings: Findings): void {
+  const numbered = loads.filter(({ ticket }) => ticket !== '');
+  for (const [, second] of Map.groupBy(numbered, (load) => `${numberKey(load.ticket)}|${load.day}|${materialOf(load)}`).values()) {
+    if (second) findings.fault('conflict', second.lines[0], second.ticket);
+  }
+}
+
+/** A ticket is known by its number and day, or without a number by all it says. Equal ones are counted, so that two stay two. */
+function identified(entries: readonly Entry[]): Ticket[] {
+  const counts = new Map<string, number>();
+  return entries.map((entry) => {
+    const key = entry.ticket === '' ? `${timeOf(entry)}|${loadOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}`;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    return { ...entry, identity: `${key}|${counts.get(key)}` };
+  });
+}
+
+/** Cancelled and negative tickets come last: an earlier file may have recorded them. Yields so that other requests get their turn. */
+export function* readTickets(bytes: Buffer, notation: Notation, findings: Findings): Generator<void, Ticket[]> {
+  const rows = yield* rowsIn(bytes, findings);
+  const reader = new EntryReader(rows, notation, findings);
+  const read: Entry[] = [];
+  for (const row of rows) {
+    const entry = reader.read(row);
+    if (entry) read.push(entry);
+    yield;
+  }
+  if (!rows[0] || !findings.isClear) return [];
+  const entries = applyCancellations(read, findings);
+  const incoming = withoutRepeats(entries.filter(({ state }) => state === 'incoming'), findings);
+  yield;
+  const groups = [...Map.groupBy(incoming, (entry) => numberKey(entry.ticket) || entry).values()];
+  const weights = notation.weights ?? weightsIn(rows[0], groups, findings);
+  if (!weights) return [];
+  const loads = weights === 'net' ? incoming : groups.flatMap((weighings) => loadBetween(weighings, findings) ?? []);
+  findConflicts(loads, findings);
+  yield;
+  return identified([...loads, ...entries.filter(({ state }) => state !== 'incoming')]);
+}

@@ -1,0 +1,77 @@
+// What a keeper sends along with a file, and the commands that the upload turns into.
+import { Transform } from 'class-transformer';
+import { IsIn, IsUUID, Matches } from 'class-validator';
+import { UNITS, type Unit } from '../../kernel/index.ts';
+import { Doc, Optional } from '../../validation/index.ts';
+import { DATE_ORDERS, DECIMAL_MARKS, WEIGHTS } from './reading/findings.ts';
+import type { AcceptedFile, Intake } from './ticket-file.events.ts';
+
+const AsList = (): PropertyDecorator => Transform(({ value }: { value: unknown }) => [value].flat());
+
+export class TicketFileOptions {
+  @Doc('Id of the place where the loads are.')
+  @IsUUID()
+  readonly place!: string;
+
+  @Doc('Id of the party that holds the loads. By default, the party whose place it is.')
+  @Optional()
+  @IsUUID()
+  readonly custodian?: string;
+
+  @Doc('Id of the party that owns the loads. By default, the community.')
+  @Optional()
+  @IsUUID()
+  readonly owner?: string;
+
+  @Doc('The decimal mark, for amounts such as `1.250` that can be read in two ways.')
+  @Optional()
+  @IsIn(DECIMAL_MARKS)
+  readonly decimal?: (typeof DECIMAL_MARKS)[number];
+
+  @Doc('The order of day and month, for dates such as `04/05/2026`.')
+  @Optional()
+  @IsIn(DATE_ORDERS)
+  readonly dates?: (typeof DATE_ORDERS)[number];
+
+  @Doc('The unit of amounts that have none.')
+  @Optional()
+  @IsIn(UNITS)
+  readonly unit?: Unit;
+
+  @Doc('Whether each line has a net weight, or one of a vehicle’s two weighings.')
+  @Optional()
+  @IsIn(WEIGHTS)
+  readonly weights?: (typeof WEIGHTS)[number];
+
+  @Doc('`TEXT=CODE` matches a name in the file to a material, and is remembered. `TEXT=-` leaves its lines out this time. Repeatable.')
+  @Optional()
+  @AsList()
+  @Matches(/^.{0,410}=[a-z0-9-]{1,64}$/, { each: true, message: 'material must be a name from the file, "=" and a material code' })
+  readonly material?: readonly string[];
+
+  @Doc('`TEXT=NAME` records a source under another name, and is remembered. `=NAME` applies to lines without a source. Repeatable.')
+  @Optional()
+  @AsList()
+  @Matches(/^.{0,200}=(?=.*\S)[^=]{1,200}$/, { each: true, message: 'source must be a name from the file, "=" and the name to record' })
+  readonly source?: readonly string[];
+
+  @Doc('Confirms that the improbable amounts are right.')
+  @Optional()
+  @IsIn(['true', 'false'])
+  readonly confirmed?: 'true' | 'false';
+}
+
+export class StageTickets {
+  readonly intakes!: readonly Intake[];
+}
+
+export class AcceptTicketFile {
+  readonly file!: AcceptedFile;
+  /** One intake of each material, to check against the protocols. */
+  readonly samples!: readonly Intake[];
+}
+
+/** Records the next part. */
+export class RecordTickets {
+  readonly file!: string;
+}

@@ -1,0 +1,70 @@
+// A file of tickets is staged in parts, accepted as a whole, and then recorded part by part.
+import type { PartyId } from '../../community/index.ts';
+import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import { membersAnd, type LotId, type Method } from '../lots/lot.events.ts';
+import type { Skipped } from './reading/findings.ts';
+
+const FILE_STREAM = 'ticket-file-';
+
+export const fileStream = (file: string): string => FILE_STREAM + file;
+export const fileOf = (stream: string): string | undefined => (stream.startsWith(FILE_STREAM) ? stream.slice(FILE_STREAM.length) : undefined);
+export const partStream = (part: string): string => `ticket-part-${part}`;
+
+export interface Intake {
+  readonly lines: readonly number[];
+  /** Derived from the ticket, so that no ticket can become two lots. */
+  readonly lot: LotId;
+  readonly ticket?: string;
+  readonly occurredAt: Instant;
+  readonly material: string;
+  readonly quantity: Quantity;
+  readonly method: Method;
+  readonly provenance: string;
+}
+
+export interface Destination {
+  readonly owner: PartyId;
+  readonly custodian: PartyId;
+  readonly place: string;
+}
+
+/** A name in a file, and the material code or provenance that it stands for. */
+export interface Match {
+  readonly kind: 'material' | 'source';
+  readonly written: string;
+  readonly means: string;
+}
+
+export interface AcceptedFile extends Destination {
+  /** Of the file and the keeper's answers. */
+  readonly digest: string;
+  readonly parts: readonly string[];
+  readonly tickets: number;
+  readonly skipped: readonly Skipped[];
+  /** To be remembered for later files. */
+  readonly matches: readonly Match[];
+}
+
+interface OnFile {
+  readonly file: string;
+  /** Answers for every part, including those that the service records after a crash. */
+  readonly keeper: string;
+}
+
+export type TicketsRecorded = Event<
+  'TicketsRecorded',
+  OnFile & { readonly recorded: number; readonly skipped: readonly Skipped[]; readonly partsLeft: number }
+>;
+
+export type TicketFileEvent =
+  | Event<'TicketsStaged', { readonly intakes: readonly Intake[] }>
+  | Event<'TicketFileAccepted', OnFile & AcceptedFile>
+  | TicketsRecorded;
+
+const visibility = () => membersAnd();
+
+export const ticketFileEvents = describeEvents<TicketFileEvent>({
+  TicketsStaged: { wire: 'custody.tickets-staged.v1', visibility },
+  TicketFileAccepted: { wire: 'custody.ticket-file-accepted.v1', visibility },
+  TicketsRecorded: { wire: 'custody.tickets-recorded.v1', visibility },
+});

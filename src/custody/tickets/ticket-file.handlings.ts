@@ -1,0 +1,33 @@
+// The streams that commands on ticket files read and write.
+import type { Act } from '../../kernel/index.ts';
+import { handles, type Handling, type Load } from '../../runtime/index.ts';
+import { loadIntake, type IntakeContext } from '../lots/intake.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { lotFold } from '../lots/lot.ts';
+import { placeFold, placeStream } from '../movements/place.ts';
+import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
+import { fileStream, partStream, type Destination, type Intake } from './ticket-file.events.ts';
+import { stagedPart, ticketFile, type Candidate } from './ticket-file.ts';
+
+function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load, act: Act): Candidate[] {
+  const place = load(placeFold, placeStream(to.place));
+  const contexts = new Map<string, IntakeContext>();
+  return intakes.map((intake) => {
+    const { material, lot } = intake;
+    const context = contexts.get(material) ?? { ...act, ...loadIntake({ ...to, material }, load, act) };
+    contexts.set(material, context);
+    return { intake, place, context, isKnown: load(lotFold, lotStream(lot)).status !== 'absent' };
+  });
+}
+
+export const ticketFileHandlings: readonly Handling[] = [
+  handles(stagedPart, [StageTickets], { stream: (_, { commandId }) => partStream(commandId) }),
+  handles(ticketFile, [AcceptTicketFile, RecordTickets], {
+    stream: (command, act) => fileStream(command instanceof RecordTickets ? command.file : act.newId()),
+    context(command, load, act, file) {
+      if (command instanceof AcceptTicketFile) return { candidates: loadCandidates(command.samples, command.file, load, act) };
+      if (!file?.parts[0]) return { candidates: [] };
+      return { candidates: loadCandidates(load(stagedPart, partStream(file.parts[0])), file, load, { ...act, actor: file.keeper }) };
+    },
+  }),
+];

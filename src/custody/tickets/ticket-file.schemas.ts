@@ -1,0 +1,61 @@
+// What the routes of ticket files answer.
+import { objectOf, rowOf } from '../../http/index.ts';
+import { UNITS, type Quantity } from '../../kernel/index.ts';
+import { METHODS } from '../lots/lot.events.ts';
+import { SKIP_REASONS, type Skipped } from './reading/findings.ts';
+import type { Intake } from './ticket-file.events.ts';
+import { ticketFilesView } from './ticket-files.view.ts';
+import type { TakenIn } from './uploads.controller.ts';
+
+const text = (description: string) => ({ type: 'string', description });
+
+const lines = { type: 'array', items: { type: 'integer' }, description: 'Line numbers, counted from 1 at the top of the file.' };
+const recorded = { type: 'integer', description: 'How many tickets have become lots.' };
+const ticket = text('The ticket’s number.');
+const measure = { amount: text('The net amount, as a decimal.'), unit: { ...text('UN/CEFACT code of the unit.'), enum: UNITS } };
+const load = {
+  occurredAt: text('When the load came. Noon in the community’s time zone if the ticket has no time.'),
+  material: text('The material’s code.'),
+  method: { ...text('How the amount was determined.'), enum: METHODS },
+  provenance: text('Who brought the load.'),
+};
+
+const REASON = 'Why they were skipped. `known`: already on record. `changed`, `cancelled-since`: on record, but the file now says otherwise. '
+  + '`refused`: a protocol or the keeper’s rights changed during recording. `negative`: cancels no ticket in this file.';
+
+const skipped = {
+  type: 'array',
+  description: 'Lines that add nothing, by reason.',
+  items: objectOf<Skipped>({ reason: { ...text(REASON), enum: SKIP_REASONS }, lines }),
+};
+
+const INTAKE = objectOf<Intake, 'ticket'>(
+  { lines, lot: text('The id that the lot will get.'), quantity: { ...objectOf<Quantity>(measure), description: 'The net load.' }, ...load },
+  { ticket },
+);
+
+export type UploadAnswer = Omit<TakenIn, 'file'> & { readonly file: string | null; readonly intakes?: readonly Intake[] };
+
+export const UPLOAD_ANSWER = objectOf<UploadAnswer, 'intakes'>(
+  {
+    file: { type: ['string', 'null'], description: 'The file’s id. Null in a dry run, or if it has no new tickets.' },
+    position: { type: 'integer', description: 'Pass this log position as `waitFor` to read the result.' },
+    recorded,
+    skipped,
+  },
+  { intakes: { type: 'array', items: INTAKE, description: 'In a dry run: what would be recorded.' } },
+);
+
+export const FILE_ROW = rowOf(ticketFilesView.tables.file, {
+  key: 'The file’s id.',
+  keeper: 'Id of the keeper who took it in.',
+  acceptedAt: 'When it was taken in.',
+  place: 'Id of the place where the loads went.',
+  digest: 'SHA-256 hash of the upload’s options and content.',
+  tickets: 'How many of its tickets were new when it was checked.',
+  recorded,
+  partsLeft: 'How many parts are still to be recorded.',
+  skipped,
+});
+
+export const TICKET_ROW = rowOf(ticketFilesView.tables.ticket, { key: 'The lot’s id.', file: 'The file’s id.', ticket, ...measure, ...load });

@@ -1,0 +1,65 @@
+// Files that were taken in, their tickets, and what the names in files stand for.
+import { inBaseUnit, instantOf } from '../../kernel/index.ts';
+import { temporal, view, type ReaderOf } from '../../runtime/index.ts';
+import type { LotEvent } from '../lots/lot.events.ts';
+import { byReason, type Skipped } from './reading/findings.ts';
+import { nameKey, numberKey } from './reading/vocabulary.ts';
+import { fileOf, type Intake, type Match, type TicketFileEvent } from './ticket-file.events.ts';
+
+const tables = {
+  file: temporal({
+    keeper: 'text', acceptedAt: 'instant', place: 'text', digest: 'text',
+    tickets: 'integer', recorded: 'integer', partsLeft: 'integer', skipped: 'json',
+  }),
+  /** By lot, as the file had it. */
+  ticket: temporal(
+    { file: 'text', ticket: 'text?', occurredAt: 'instant', material: 'text', amount: 'text', unit: 'text', method: 'text', provenance: 'text' },
+    [['file']],
+  ),
+  /** By `typedKey`: tickets that somebody entered by hand. */
+  typed: temporal({ occurredAt: 'instant' }),
+  /** By `matchKey`. */
+  match: temporal({ means: 'text' }),
+} as const;
+
+export type TicketTables = ReaderOf<typeof tables>;
+
+export const matchKey = (kind: Match['kind'], written: string): string => `${kind} ${nameKey(written)}`;
+
+export const typedKey = ({ ticket = '', material, quantity }: Pick<Intake, 'ticket' | 'material' | 'quantity'>): string =>
+  `${numberKey(ticket)}|${material}|${inBaseUnit(quantity).amount}`;
+
+export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
+  name: 'ticket-files',
+  version: 1,
+  tables,
+  project: {
+    TicketFileAccepted({ data: { file, keeper, place, digest, tickets, parts, skipped, matches }, time }, rows) {
+      rows.file.open(file, { keeper, acceptedAt: instantOf(time), place, digest, tickets, recorded: 0, partsLeft: parts.length, skipped });
+      for (const { kind, written, means } of matches) {
+        const key = matchKey(kind, written);
+        if (rows.match.current(key)) rows.match.change(key, { means });
+        else rows.match.open(key, { means });
+      }
+    },
+
+    TicketsRecorded({ data: { file, recorded, skipped, partsLeft } }, rows) {
+      const before = rows.file.current(file);
+      if (!before) throw new Error(`there is no ticket file ${file}`);
+      const allSkipped = byReason([...(before.skipped as Skipped[]), ...skipped]);
+      rows.file.change(file, { recorded: before.recorded + recorded, partsLeft, skipped: allSkipped });
+    },
+
+    LotRegistered({ data, stream, time }, rows) {
+      const { lot, ticket = null, occurredAt = instantOf(time), material, quantity, method, provenance, cause } = data;
+      if (cause !== undefined) return;
+      const source = matchKey('source', provenance);
+      if (!rows.match.current(source)) rows.match.open(source, { means: provenance });
+      const file = fileOf(stream);
+      if (file) return rows.ticket.open(lot, { file, ticket, occurredAt, material, ...quantity, method, provenance });
+      if (ticket === null) return;
+      if (rows.typed.current(typedKey(data))) rows.typed.change(typedKey(data), { occurredAt });
+      else rows.typed.open(typedKey(data), { occurredAt });
+    },
+  },
+});

@@ -1,0 +1,138 @@
+// Taking in a file, for routes and pages alike: check all of it, put it in the log, then record it part by part.
+import { createHash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import { communityRejections, communityShown, communityView, type Viewer } from '../../community/index.ts';
+import { Commands, inTurns, LogReader, ServiceClock, Views, type Acting } from '../../http/index.ts';
+import { derivedId, Rejection } from '../../kernel/index.ts';
+import { CommandExecutor, runtimeRejections } from '../../runtime/index.ts';
+import { yardView } from '../intake/yard.view.ts';
+import { materialCustody } from '../material-custody.view.ts';
+import { MOST_LOTS } from '../movements/movement.ts';
+import { movementRejections } from '../movements/rejections.ts';
+import { check, type Checked } from './check.ts';
+import { byReason, type Skipped } from './reading/findings.ts';
+import { ticketRejections } from './rejections.ts';
+import { AcceptTicketFile, RecordTickets, StageTickets, type TicketFileOptions } from './ticket-file.commands.ts';
+import type { Destination, TicketsRecorded } from './ticket-file.events.ts';
+import { ticketFilesView } from './ticket-files.view.ts';
+
+export interface Upload {
+  readonly bytes: Buffer;
+  readonly options: TicketFileOptions;
+}
+
+export type CheckedUpload = Checked & { readonly to: Destination; readonly position: number };
+
+export interface TakenIn {
+  readonly file: string;
+  readonly position: number;
+  readonly recorded: number;
+  readonly skipped: readonly Skipped[];
+}
+
+export function assertKeeper({ roles }: Viewer): void {
+  if (!roles.includes('keeper')) throw ticketRejections.MayNotTakeInFile();
+}
+
+const digestOf = ({ bytes, options }: Upload): string => createHash('sha256').update(JSON.stringify(options)).update(bytes).digest('hex');
+
+/** One of a request's commands. The request's precondition does not apply to it. */
+const stepOf = ({ ifPosition: _, ...acting }: Acting, step: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, step) });
+
+function acceptance(upload: Upload, { intakes, findings, matching, to }: CheckedUpload, parts: readonly string[]): AcceptTicketFile {
+  const summary = { tickets: intakes.length, skipped: byReason(findings.skipped), matches: matching.learned };
+  const samples = [...Map.groupBy(intakes, ({ material }) => material).values()].flatMap((alike) => alike.slice(0, 1));
+  return Object.assign(new AcceptTicketFile(), { file: { ...to, digest: digestOf(upload), parts, ...summary }, samples });
+}
+
+@Injectable()
+export class TicketUploads {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+    private readonly modules: ModuleRef,
+  ) {}
+
+  /** Records nothing. @throws Rejection if one of the file's intakes would be refused */
+  async check(upload: Upload, acting: Acting): Promise<CheckedUpload> {
+    const { bytes, options } = upload;
+    const { position } = this.log.head();
+    const books = await this.booksAt(position);
+    const place = books.custody.place.get(options.place);
+    if (!place) throw movementRejections.NoSuchPlace();
+    const to = { place: place.key, custodian: options.custodian ?? place.party, owner: options.owner ?? books.community };
+    const checked = { ...(await inTurns(check(bytes, options, books))), to, position };
+    if (!checked.findings.isClear) return checked;
+    const executor = this.modules.get(CommandExecutor, { strict: false });
+    const { rejection } = await executor.rehearse({ ...stepOf(acting, 'check'), command: acceptance(upload, checked, []) });
+    if (rejection) throw rejection;
+    return checked;
+  }
+
+  /** Gives only the check if the file has faults, open questions or nothing new. A resent request carries on where it stopped. */
+  async takeIn(upload: Upload, acting: Acting): Promise<TakenIn | CheckedUpload> {
+    const file = derivedId(acting.commandId);
+    const isAccepted = (): boolean => this.log.findCommand(acting.commandId)?.events.some((event) => !event.void) ?? false;
+    if (!isAccepted()) {
+      const checked = await this.check(upload, acting);
+      if (!checked.findings.isClear || checked.intakes.length === 0) return checked;
+      const parts = await this.stage(checked, acting);
+      await this.commands.run(acceptance(upload, checked, parts), acting).catch((error: unknown) => {
+        // After a double tap, the other request may have got there first.
+        if (!isAccepted()) throw error;
+      });
+    }
+    const { partsLeft } = await this.progressOf(file, upload);
+    for (let left = partsLeft; left > 0; ) left = await this.recordPart(file, stepOf(acting, `record ${left}`));
+    const { since: position, recorded, skipped } = await this.progressOf(file, upload);
+    return { file, position, recorded, skipped: skipped as Skipped[] };
+  }
+
+  private async booksAt(position: number) {
+    const at = { asOf: position, waitFor: position };
+    const community = communityShown((await this.views.read(communityView, at)).tables);
+    if (!community) throw communityRejections.CommunityNotInForce();
+    return {
+      community: community.community,
+      timeZone: community.timeZone,
+      now: this.clock.now(),
+      custody: (await this.views.read(materialCustody, at)).tables,
+      files: (await this.views.read(ticketFilesView, at)).tables,
+      yard: (await this.views.read(yardView, at)).tables,
+    };
+  }
+
+  /** A part's id follows from its content, so a resent request stages only what is missing. */
+  private async stage(checked: Checked, acting: Acting): Promise<string[]> {
+    const parts: string[] = [];
+    for (let from = 0; from < checked.intakes.length; from += MOST_LOTS) {
+      const intakes = checked.intakes.slice(from, from + MOST_LOTS);
+      const step = stepOf(acting, JSON.stringify(intakes));
+      await this.commands.run(Object.assign(new StageTickets(), { intakes }), step);
+      parts.push(step.commandId);
+    }
+    return parts;
+  }
+
+  /** Gives the number of parts left. */
+  private async recordPart(file: string, step: Acting): Promise<number> {
+    try {
+      const done = await this.commands.run(Object.assign(new RecordTickets(), { file }), step);
+      return done.dataOf<TicketsRecorded>('TicketsRecorded').partsLeft;
+    } catch (error) {
+      // The service has taken over and finished.
+      if (error instanceof Rejection && error.name === 'NothingToDo') return 0;
+      throw error;
+    }
+  }
+
+  private async progressOf(file: string, upload: Upload) {
+    const { tables } = await this.views.read(ticketFilesView, { waitFor: this.log.head().position });
+    const row = tables.file.get(file);
+    if (!row || row.digest !== digestOf(upload)) throw runtimeRejections.IdempotencyKeyReused();
+    return row;
+  }
+}
