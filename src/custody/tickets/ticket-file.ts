@@ -26,7 +26,7 @@ type Context = Act & { readonly candidates: readonly Candidate[] };
 /** `parts`: those not yet recorded. */
 type TicketFile = (Destination & { readonly keeper: string; readonly parts: readonly string[] }) | null;
 
-const register = ({ intake: { lines: _, ...lot }, place, context }: Candidate) =>
+const register = ({ intake: { lines: _lines, ...lot }, place, context }: Candidate) =>
   registration({ ...lot, ...at(place), model: 'segregated' }, context);
 
 export const ticketFile = decider<TicketFileEvent | LotEvent, TicketFile>()({

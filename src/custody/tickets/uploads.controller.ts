@@ -38,7 +38,8 @@ export function assertKeeper({ roles }: Viewer): void {
 const digestOf = ({ bytes, options }: Upload): string => createHash('sha256').update(JSON.stringify(options)).update(bytes).digest('hex');
 
 /** One of a request's commands. The request's precondition does not apply to it. */
-const stepOf = ({ ifPosition: _, ...acting }: Acting, step: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, step) });
+const stepOf = ({ ifPosition: _precondition, ...acting }: Acting, step: string): Acting =>
+  ({ ...acting, commandId: derivedId(acting.commandId, step) });
 
 function acceptance(upload: Upload, { intakes, findings, matching, to }: CheckedUpload, parts: readonly string[]): AcceptTicketFile {
   const summary = { tickets: intakes.length, skipped: byReason(findings.skipped), matches: matching.learned };

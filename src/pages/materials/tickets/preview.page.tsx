@@ -1,0 +1,81 @@
+// What a file would record: totals to compare with the weighbridge's own, its first loads, and what is skipped.
+import { byReason, MOST_LISTED } from '../../../custody/tickets/index.ts';
+import { add, dimensionOf } from '../../../kernel/index.ts';
+import { exactAmount } from '../../kit/amount.tsx';
+import { Field } from '../../kit/form.tsx';
+import { MaterialChoice, materialName, SkippedLines, StepForm, TicketItem, type Step } from './step.tsx';
+import { LONGEST_SOURCE, sourceField } from './upload.form.ts';
+
+const LOADS_SHOWN = 10;
+
+function Totals(step: Step) {
+  const { visit, checked: { intakes } } = step;
+  const { tickets: words } = visit.words.custody;
+  return (
+    <ul class="tickets">{[...Map.groupBy(intakes, ({ material }) => material)].map(([material, loads]) => {
+      const byDimension = Map.groupBy(loads.map(({ quantity }) => quantity), ({ unit }) => dimensionOf(unit));
+      const totals = [...byDimension.values()].map((quantities) => exactAmount(visit, quantities.reduce(add)));
+      const count = words.loads(visit.say.number(loads.length), loads.length);
+      return <li>{materialName(step, material)}<b>{visit.say.list(totals)}</b><small>{count}</small></li>;
+    })}</ul>
+  );
+}
+
+function Matches(step: Step) {
+  const { visit, checked: { matching: { matches } } } = step;
+  const { tickets: words } = visit.words.custody;
+  const { material = [], source = [] } = Object.groupBy(matches, ({ kind }) => kind);
+  return (
+    <details>
+      <summary>{words.matches}</summary>
+      <p>{words.remembered}</p>
+      {material.slice(0, MOST_LISTED).map((match) => <MaterialChoice {...step} {...match} />)}
+      {source.slice(0, MOST_LISTED).map(({ written, means }) => {
+        const label = written === '' ? words.noSource : words.sourceAs(written);
+        return <Field visit={visit} name={sourceField(written)} label={label} value={means} maxLength={LONGEST_SOURCE} />;
+      })}
+      <div class="acts"><button class="btn line">{words.checkAgain}</button></div>
+    </details>
+  );
+}
+
+export function PreviewPage(step: Step) {
+  const { visit, custody, checked: { intakes, findings, to } } = step;
+  const { words: { custody: { tickets: words } }, say } = visit;
+  const loads = words.loads(say.number(intakes.length), intakes.length);
+  return (
+    <StepForm step={step} to="check">
+      <h1><b>{loads}</b> {words.ready(intakes.length)}</h1>
+      <div class="two">
+        <div>
+          <section><h2>{words.totals}</h2><Totals {...step} /><Matches {...step} /></section>
+          <SkippedLines visit={visit} skipped={byReason(findings.skipped)} />
+        </div>
+        <div>
+          <div class="yours">
+            <p>{words.destination(custody.place.get(to.place)?.name ?? '', visit.name(to.custodian), visit.name(to.owner))}</p>
+            <button class="btn wide" formaction="/ticket-files/record">{words.record(loads)}</button>
+          </div>
+          <section>
+            <h2>{words.loadsTitle}</h2>
+            <ul class="tickets">{intakes.slice(0, LOADS_SHOWN).map((load) => <TicketItem seen={step} load={load} />)}</ul>
+            {intakes.length > LOADS_SHOWN && <p class="soft">{words.more(say.number(intakes.length - LOADS_SHOWN))}</p>}
+          </section>
+          <p><a href="/ticket-files">{words.otherFile}</a></p>
+        </div>
+      </div>
+    </StepForm>
+  );
+}
+
+export function NothingNewPage({ visit, checked }: Step) {
+  const { tickets: words } = visit.words.custody;
+  return (
+    <div class="slim">
+      <h1><b>{words.nothingNew}</b></h1>
+      <p class="big">{words.nothingRecorded}</p>
+      <SkippedLines visit={visit} skipped={byReason(checked.findings.skipped)} />
+      <p><a class="btn line" href="/ticket-files">{words.otherFile}</a></p>
+    </div>
+  );
+}

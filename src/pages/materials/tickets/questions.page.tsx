@@ -1,0 +1,69 @@
+// What a file leaves open. No answer is preselected.
+import { MOST_LISTED, WEIGHTS, type Question } from '../../../custody/tickets/index.ts';
+import { UNITS } from '../../../kernel/index.ts';
+import { exactAmount, exactNumber, unitName } from '../../kit/amount.tsx';
+import { Field } from '../../kit/form.tsx';
+import { Speech } from '../../speech.ts';
+import type { Visit } from '../../visit.ts';
+import { MaterialChoice, materialName, StepForm, type Step } from './step.tsx';
+import { LONGEST_SOURCE, sourceField } from './upload.form.ts';
+
+function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly [value: string, label: string])[] {
+  const { tickets: words } = visit.words.custody;
+  if (about === 'unit') return UNITS.map((unit) => [unit, unitName(visit, unit)]);
+  if (about === 'weights') return WEIGHTS.map((weights) => [weights, words.weights[weights]]);
+  const calendar = new Speech(visit.say.language, 'UTC', visit.say.now);
+  const number = (amount: string): string => (Number(amount) < 1000 ? words.decimals(exactNumber(visit, amount)) : words.thousands(amount));
+  return Object.entries(readings).map(([answer, reading]) => [answer, about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading)]);
+}
+
+function Ask({ step, question }: { readonly step: Step; readonly question: Question }) {
+  const { visit } = step;
+  const { tickets: words } = visit.words.custody;
+  const { about, line, text } = question;
+  if (about === 'confirmed') return null;
+  if (about === 'material') return <MaterialChoice {...step} written={text} />;
+  if (about === 'source') return <Field visit={visit} name={sourceField('')} label={words.noSource} maxLength={LONGEST_SOURCE} required />;
+  return (
+    <fieldset class="field">
+      <legend>{words.lineSays(line, text)} {words.questions[about]}</legend>
+      {choicesFor(visit, question).map(([value, label]) => (
+        <label class="tick-box"><input type="radio" name={about} value={value} required />{label}</label>
+      ))}
+    </fieldset>
+  );
+}
+
+function Improbable(step: Step) {
+  const { visit, checked: { findings: { questions } } } = step;
+  const { tickets: words } = visit.words.custody;
+  return (
+    <>
+      <ul class="tickets">{questions.slice(0, MOST_LISTED).map(({ line, text, quantity }) => (
+        <li>{materialName(step, text)}<b>{quantity && exactAmount(visit, quantity)}</b><small>{words.lines(String(line), 1)}</small></li>
+      ))}</ul>
+      {questions.length > MOST_LISTED && <p>{words.more(visit.say.number(questions.length - MOST_LISTED))}</p>}
+      <label class="tick-box"><input type="checkbox" name="confirmed" value="true" required />{words.confirm}</label>
+    </>
+  );
+}
+
+export function QuestionsPage(step: Step) {
+  const { tickets: words } = step.visit.words.custody;
+  const questions = step.checked.findings.questions.slice(0, MOST_LISTED);
+  const asks = (subject: Question['about']): boolean => questions.some(({ about }) => about === subject);
+  return (
+    <div class="slim">
+      <h1><b>{asks('confirmed') ? words.improbable : words.unclear(questions.length)}</b></h1>
+      <p class="big">{asks('confirmed') ? words.improbableHow : asks('material') ? words.remembered : words.unclearHow}</p>
+      <StepForm step={step} to="check">
+        <div class="yours">
+          {asks('confirmed') ? <Improbable {...step} /> : questions.map((question) => <Ask step={step} question={question} />)}
+          <button class="btn wide">{words.goOn}</button>
+        </div>
+      </StepForm>
+      {asks('material') && <p><a href="/materials/new">{step.visit.words.materials.intake.newMaterial}</a></p>}
+      <p><a href="/ticket-files">{words.otherFile}</a></p>
+    </div>
+  );
+}

@@ -1,0 +1,83 @@
+// What the steps of taking in a file share.
+import type { ComponentChildren } from 'preact';
+import type { CustodyTables } from '../../../custody/index.ts';
+import { LEFT_OUT, type CheckedUpload, type Intake, type Skipped, type TicketFileOptions } from '../../../custody/tickets/index.ts';
+import { exactAmount } from '../../kit/amount.tsx';
+import { PostForm } from '../../kit/form.tsx';
+import type { Visit } from '../../visit.ts';
+
+export interface Seen {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+}
+
+export interface Step extends Seen {
+  readonly options: TicketFileOptions;
+  readonly checked: CheckedUpload;
+  readonly kept: string;
+}
+
+export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
+
+export function StepForm({ step, to, children }: { readonly step: Step; readonly to: string; readonly children: ComponentChildren }) {
+  const { material = [], source = [], ...single } = step.options;
+  return (
+    <PostForm action={`/ticket-files/${to}`} enctype="multipart/form-data" class="ticket-step">
+      {Object.entries({ ...single, kept: step.kept }).map(([name, value]) => value && <input type="hidden" name={name} value={value} />)}
+      {material.map((answer) => <input type="hidden" name="material[]" value={answer} />)}
+      {source.map((answer) => <input type="hidden" name="source[]" value={answer} />)}
+      {children}
+    </PostForm>
+  );
+}
+
+export function MaterialChoice({ visit, custody, written, means }: Seen & { readonly written: string; readonly means?: string }) {
+  const { tickets: words } = visit.words.custody;
+  const catalogue = [...custody.material.scan()].toSorted((a, b) => a.name.localeCompare(b.name, visit.say.language));
+  return (
+    <label class="field">
+      {written === '' ? words.noMaterial : words.whichMaterial(written)}
+      <select class="f" name="material[]" required>
+        {means === undefined && <option value="">{visit.words.materials.intake.choose}</option>}
+        {[...catalogue, { key: LEFT_OUT, name: words.leaveOut }].map(({ key, name }) => (
+          <option value={`${written}=${key}`} selected={key === means}>{name}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** `1, 5–7, 9`. */
+function ranges(lines: readonly number[]): string {
+  const firsts = lines.filter((line, at) => lines[at - 1] !== line - 1);
+  const lasts = lines.filter((line, at) => lines[at + 1] !== line + 1);
+  return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(', ');
+}
+
+export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readonly skipped: readonly Skipped[] }) {
+  const { tickets: words } = visit.words.custody;
+  if (skipped.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.skipped}</h2>
+      <ul class="tickets">
+        {skipped.map(({ reason, lines }) => <li>{words.reasons[reason]}<small>{words.lines(ranges(lines), lines.length)}</small></li>)}
+      </ul>
+    </section>
+  );
+}
+
+type Load = Pick<Intake, 'material' | 'quantity' | 'occurredAt' | 'provenance'> & { readonly ticket?: string | null; readonly method: string };
+
+export function TicketItem({ seen, load, href }: { readonly seen: Seen; readonly load: Load; readonly href?: string }) {
+  const { words: { custody: { tickets: words } }, say } = seen.visit;
+  const name = materialName(seen, load.material);
+  const facts = [say.day(load.occurredAt), load.provenance, load.ticket && words.ticket(load.ticket), load.method === 'estimated' && words.estimated];
+  return (
+    <li>
+      {href === undefined ? <span>{name}</span> : <a href={href}>{name}</a>}
+      <b>{exactAmount(seen.visit, load.quantity)}</b>
+      <small>{facts.filter(Boolean).join(', ')}</small>
+    </li>
+  );
+}

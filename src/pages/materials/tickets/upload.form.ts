@@ -1,0 +1,37 @@
+// What the forms of a ticket file send. Each step carries the file and the answers so far to the next.
+import { Transform } from 'class-transformer';
+import { IsArray, IsString } from 'class-validator';
+import { splitAnswer, TICKET_UPLOAD, TicketFileOptions, type Upload } from '../../../custody/tickets/index.ts';
+import type { FileContent } from '../../../http/index.ts';
+import { Optional } from '../../../validation/index.ts';
+import { sentBytes } from '../../kit/kept-file.ts';
+
+export const LONGEST_SOURCE = 200;
+
+/** A source's name may contain any character, and a field's name may not. */
+export const sourceField = (written: string): string => `named.x${Buffer.from(written).toString('hex')}`;
+
+function sourceAnswer([field, typed]: readonly [string, unknown]): string[] {
+  if (typeof typed !== 'string') return [];
+  const name = typed.replaceAll('=', ' ').trim().slice(0, LONGEST_SOURCE).toWellFormed();
+  return name === '' ? [] : [`${Buffer.from(field.slice(1), 'hex').toString()}=${name}`];
+}
+
+export class FilledUpload extends TicketFileOptions {
+  @Optional()
+  @IsString()
+  readonly kept?: string;
+
+  @Transform(({ value }: { value: object }) => Object.entries(value).flatMap(sourceAnswer))
+  @IsArray()
+  readonly named: readonly string[] = [];
+}
+
+/** A later answer about the same name replaces an earlier one. */
+const latest = (answers: readonly string[]): string[] => [...new Map(answers.map(splitAnswer))].map((pair) => pair.join('='));
+
+export async function uploadOf(filled: FilledUpload, file: FileContent | undefined): Promise<Upload> {
+  const { kept, named, material = [], source = [], ...rest } = filled;
+  const options = { ...rest, material: latest(material), source: latest([...source, ...named]) };
+  return { bytes: await sentBytes(file, kept, TICKET_UPLOAD), options };
+}

@@ -1,0 +1,62 @@
+// A keeper corrects a file of tickets, answers its questions, and records it.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { signInPath, SIGN_IN_KEY } from '../../src/community/index.ts';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { openYard, type Yard } from '../support/yard.ts';
+
+const FILE = ['East gate', 'Ticket;Date;Source;Material;Net kg', '1;3/4/24;Mill Ln.;Jars;1.800', '2;4/4/24;Harbour;Sand;41.000', 'Total;;;;42.800'];
+
+inBrowser('a file of tickets', (browser) => {
+  let yard: Yard;
+  beforeAll(async () => {
+    yard = await openYard();
+  });
+  afterAll(() => yard.close());
+
+  test('is corrected, asked about, and recorded once', async () => {
+    const { service: { url, service }, kim, commons } = yard;
+    await yard.material('Glass');
+    await yard.material('Sand');
+    const page = await browser.page(PHONE);
+    const press = (name: string) => page.getByRole('button', { name }).click();
+    const sees = async (heading: string): Promise<void> => {
+      await page.getByRole('heading', { name: heading }).waitFor();
+      expect(await barriers(page)).toEqual([]);
+    };
+    const upload = async (lines: readonly string[]): Promise<void> => {
+      await page.getByLabel('File of tickets').setInputFiles({ name: 'gate.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
+      await press('Check the file');
+    };
+    const link = { person: kim.id, link: randomUUID(), until: commons.place.in({ minutes: 10 }) };
+    await page.goto(url + signInPath(service.stores.secrets.key(SIGN_IN_KEY), link));
+    await press('Sign in');
+    await page.waitForURL(`${url}/`);
+    await page.goto(`${url}/ticket-files`);
+
+    await upload([...FILE, '3;31/4/24;Harbour;Sand;5']);
+    await sees('The file needs correcting');
+    await upload(FILE);
+    await sees('Some questions about this file');
+    await page.getByLabel('3 April').check();
+    await page.getByLabel('1800 (thousands)').check();
+    await press('Continue');
+    await sees('A question about this file');
+    await page.getByLabel('Which material is “Jars”?').selectOption({ label: 'Glass' });
+    await press('Continue');
+    await sees('Are these amounts right?');
+    await page.getByLabel('Yes, these amounts are right').check();
+    await press('Continue');
+    await page.getByText('Change materials and sources').click();
+    await page.getByLabel('Record the source “Mill Ln.” as').fill('Mill Lane');
+    await sees('2 loads are ready to record');
+    await press('Record 2 loads');
+    await sees('2 loads are on record');
+    expect(await page.getByRole('listitem').filter({ hasText: 'ticket 1' }).innerText()).toMatch(/Glass\s+1,800\skg\s+3 April 2024, Mill Lane/);
+
+    await page.getByRole('link', { name: 'Take in a file' }).click();
+    await sees('Latest files');
+    await upload(['Ticket;Date;Net kg', '1;2024-04-03;1800']);
+    await sees('This file has no new loads');
+  });
+});

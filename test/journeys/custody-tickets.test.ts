@@ -1,0 +1,98 @@
+// A keeper takes in files of tickets.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { uploadTickets } from '../support/ticket-file.ts';
+import { openYard, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+beforeAll(async () => {
+  yard = await openYard();
+});
+afterAll(() => yard.close());
+
+const upload = (lines: readonly string[], answers = '', headers = {}, { token }: { token: string | undefined } = yard.kim) =>
+  uploadTickets(yard.service.url, token, `place=${yard.place}${answers}`, ['Ticket;Date;Source;Material;Net kg', ...lines], headers);
+const lotsOf = async (material: string) => (await yard.reads<{ rows: object[] }>(yard.kim, `/lots?material=${material}`)).rows;
+
+test('tickets become lots in the keeper’s name, and a dry run records nothing', async () => {
+  const slate = await yard.material('Slate');
+  const lines = ['10;4.3.24;Quarry Road;SLATE;ca. 80', 'Total;;;;80'];
+  const { log } = yard.service.service.stores;
+  const { position } = log.head();
+  expect(await upload(lines, '', { 'biolithic-dry-run': 'true' })).toMatchObject({ file: null, intakes: [{ lines: [2], material: slate }] });
+  expect(await lotsOf(slate)).toEqual([]);
+  expect(await upload(lines, `&custodian=${yard.loom}`)).toMatchObject({ recorded: 1, skipped: [{ reason: 'sum', lines: [3] }] });
+  expect(await lotsOf(slate)).toMatchObject([{ amount: '80', method: 'estimated', ticket: '10', custodian: yard.loom, place: yard.place }]);
+  expect(log.readAll(position).find(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(yard.kim.id);
+});
+
+test('materials and sources are matched once and remembered', async () => {
+  const cork = await yard.material('Cork');
+  const lines = ['20;4.3.24;WINE CO;Stoppers;5', '21;4.3.24;WINE CO;Fee;1'];
+  expect(await upload(lines)).toMatchObject({ name: 'TicketFileUnclear', details: { questions: [{ text: 'Stoppers' }, { text: 'Fee' }] } });
+  await upload(lines, `&material=Stoppers=${cork}&material=Fee=-&source=WINE CO=The winery`);
+  await upload(['22;5.3.24;Wine Co.;stoppers;6']);
+  expect(await lotsOf(cork)).toMatchObject([{ provenance: 'The winery' }, { provenance: 'The winery' }]);
+});
+
+test('a waste code matches as long as only one material has it', async () => {
+  await yard.does(yard.kim, 'POST /materials', { material: 'tiles', name: 'Tiles', wasteCode: '170103' });
+  expect(await upload(['30;4.3.24;Ott;17 01 03;5'])).toMatchObject({ recorded: 1 });
+  await yard.does(yard.kim, 'POST /materials', { material: 'basins', name: 'Basins', wasteCode: '170103' });
+  expect(await upload(['31;4.3.24;Ott;17 01 03;5'])).toMatchObject({ name: 'TicketFileUnclear' });
+});
+
+test('an overlapping file adds only what is new, and says what has changed', async () => {
+  const clay = await yard.material('Clay');
+  await upload(['040;4.3.24;Ott;Clay;5', '41;4.3.24;Ott;Clay;6', '42;4.3.24;Ott;Clay;7']);
+  expect(await upload(['40;2024-03-04;Ott;Clay;5', '41;4.3.24;Ott;Clay;60', '42;4.3.24;Ott;Clay;-7', '43;4.3.24;Ott;Clay;8'])).toMatchObject({
+    skipped: [{ reason: 'changed', lines: [3] }, { reason: 'cancelled-since', lines: [4] }, { reason: 'known', lines: [2] }],
+  });
+  expect(await lotsOf(clay)).toHaveLength(4);
+});
+
+test('equal loads without numbers stay apart, and count once when two keepers send them together', async () => {
+  const straw = await yard.material('Straw');
+  const bale = ';4.3.24;Ott;Straw;20';
+  await Promise.all([upload([bale, bale]), upload([bale, bale], '', {}, yard.lee)]);
+  expect(await lotsOf(straw)).toHaveLength(2);
+  expect(await upload([bale, bale, bale])).toMatchObject({ recorded: 1 });
+});
+
+test('a ticket that was typed in by hand is not taken in again', async () => {
+  await yard.lot(await yard.material('Wool'), 9, { ticket: '50' });
+  expect(await upload([`50;${yard.commons.place.in({})};Ott;Wool;9`])).toMatchObject({ recorded: 0, skipped: [{ reason: 'known' }] });
+});
+
+test('one faulty or improbable line holds back the whole file', async () => {
+  const sand = await yard.material('Sand');
+  const lines = ['60;4.3.24;Ott;Sand;900', '61;4.3.24;Ott;Sand;41000'];
+  expect(await upload([...lines, '62;4.3.2999;Ott;Sand;5'])).toMatchObject({ details: { faults: [{ line: 4, fault: 'future' }] } });
+  expect(await upload(lines)).toMatchObject({ details: { questions: [{ about: 'confirmed', line: 3 }] } });
+  expect(await lotsOf(sand)).toEqual([]);
+  expect(await upload(lines, '&confirmed=true')).toMatchObject({ recorded: 2 });
+});
+
+test('one load that a protocol forbids holds back the whole file', async () => {
+  const [reed, silk] = [await yard.material('Reed'), await yard.material('Silk')];
+  await yard.commons.enacts('silk-stays', [{ id: 'stays', kind: 'untouchable', materials: [silk] }]);
+  const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&custodian=${yard.meridian}&owner=${yard.meridian}`);
+  expect(refusal).toMatchObject({ name: 'DeniedByProtocol', details: { line: 3 } });
+  expect(await lotsOf(reed)).toEqual([]);
+});
+
+test('a resent upload gets the same answer, and its key takes no other file', async () => {
+  await yard.material('Hemp');
+  const send = (ticket: number) => upload([`${ticket};4.3.24;Ott;Hemp;5`], '', { 'idempotency-key': 'hemp' });
+  const [first, second] = await Promise.all([send(80), send(80)]);
+  expect(first).toMatchObject({ recorded: 1 });
+  expect([second, await send(80)]).toEqual([first, first]);
+  expect(await send(81)).toMatchObject({ name: 'IdempotencyKeyReused' });
+});
+
+test('only keepers take in files, and only members see them', async () => {
+  const lines = [`90;4.3.24;Ott;${await yard.material()};5`];
+  expect(await upload(lines, '', {}, yard.mara)).toMatchObject({ name: 'MayNotTakeInFile' });
+  const path = `GET /ticket-files/${(await upload(lines))['file'] as string}/tickets`;
+  expect([(await yard.tries(yard.mara, path)).status, (await yard.tries(yard.rana, path)).status]).toEqual([200, 404]);
+  expect(await yard.reads(yard.rana, '/ticket-files')).toMatchObject({ rows: [] });
+});
