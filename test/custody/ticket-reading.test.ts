@@ -68,6 +68,11 @@ test('a cancellation takes its ticket along, and leaves the replacement', async 
   expect((await read(lines)).amounts).toEqual(['60 KGM']);
 });
 
+test('a ticket number is the same however a spreadsheet formats it, and a placeholder is no number', async () => {
+  const lines = ['7204', '007204', '7 204', '7,204.00', 'n/a', 'n/a'].map((ticket) => `${ticket};4.3.24;5`);
+  expect((await read(['Ticket;Date;Net kg', ...lines])).skipped).toEqual({ repeated: [3, 4, 5] });
+});
+
 test('two weighings make one load, and a lone one is never taken for a load', async () => {
   const [head, full] = ['Ticket,Time,Truck,Weight (kg),Material', '5,2024-03-04 23:50,T1,9000,Sand'];
   expect(await read([head, '5,2024-03-05 00:10,T1,6500,', full, '6,2024-03-05 08:00,T1,9100,Sand'])).toMatchObject({

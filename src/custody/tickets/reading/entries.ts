@@ -45,7 +45,9 @@ export class EntryReader {
     const state = this.stateOf(row);
     if (!state) return undefined;
     if (state === 'open' || state === 'outgoing') return this.findings.skip(state, line);
-    const names = { ticket: cell('ticket'), material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
+    // "0" and "n/a" stand for a missing number.
+    const ticket = /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';
+    const names = { ticket, material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
     const damaged = Object.values(names).find((text) => DAMAGED.test(text));
     if (damaged) return this.findings.fault('text', line, damaged);
     const day = this.choose({ about: 'dates', line, text: cell('date') || cell('time'), readings: date.readings });

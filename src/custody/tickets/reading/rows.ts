@@ -98,7 +98,8 @@ function rowOf({ line, cells }: Line, headings: Headings, findings: Findings): R
 }
 
 const isHeadingLine = ({ cells }: Line): boolean => !/\d\d/.test(cells.join()) && cells.filter(headingOf).length >= 2;
-const isUnitLine = ({ cells }: Line): boolean => cells.some(Boolean) && cells.every((cell) => cell === '' || unitOf(cell));
+const isUnitLine = ({ cells }: Line, headings: Headings): boolean =>
+  cells.some(unitOf) && cells.every((cell, index) => cell === '' || !headings[index] || unitOf(cell));
 
 export function* rowsIn(bytes: Buffer, findings: Findings): Generator<void, Row[]> {
   const lines = linesIn(bytes, findings);
@@ -109,8 +110,9 @@ export function* rowsIn(bytes: Buffer, findings: Findings): Generator<void, Row[
   const rows: Row[] = [];
   for (const line of rest) {
     if (!headings) break;
-    if (isUnitLine(line)) headings = headings.map((heading, index) => heading && { ...heading, unit: line.cells[index] || heading.unit });
-    else if (isHeadingLine(line)) {
+    if (isUnitLine(line, headings)) {
+      headings = headings.map((heading, index) => heading && { ...heading, unit: line.cells[index] || heading.unit });
+    } else if (isHeadingLine(line)) {
       findings.skip('title', line.line);
       if (line.cells.join() !== headingText) headings = headingsIn(line, findings);
       headingText = line.cells.join();

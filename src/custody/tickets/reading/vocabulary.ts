@@ -7,8 +7,9 @@ const wordsIn = (text: string): string[] =>
 /** Names are compared without case, accents and punctuation. The asterisk of a hazardous waste code counts. */
 export const nameKey = (text: string): string => wordsIn(text).join(' ') + (text.includes('*') ? '*' : '');
 
-/** Spreadsheets drop leading zeros. */
-export const numberKey = (ticket: string): string => nameKey(ticket.replace(/[.,]0$/, '')).replace(/^0+(?=\d)/, '');
+/** Spreadsheets drop leading zeros and add thousands separators. */
+export const numberKey = (ticket: string): string =>
+  nameKey(ticket.replace(/[.,]00?$|(?<=\d)[.,'’ ](?=\d{3}\b)/g, '')).replace(/^0+(?=\d)/, '');
 
 function dictionary<Meaning extends string>(entries: Record<Meaning, string>): (text: string) => Meaning | undefined {
   const meanings = Object.keys(entries) as Meaning[];
