@@ -98,8 +98,11 @@ function rowOf({ line, cells }: Line, headings: Headings, findings: Findings): R
 }
 
 const isHeadingLine = ({ cells }: Line): boolean => !/\d\d/.test(cells.join()) && cells.filter(headingOf).length >= 2;
-const isUnitLine = ({ cells }: Line, headings: Headings): boolean =>
-  cells.some(unitOf) && cells.every((cell, index) => cell === '' || !headings[index] || unitOf(cell));
+
+function isUnitLine({ cells }: Line, headings: Headings): boolean {
+  const filled = (['date', 'material', ...MEASURES] as const).flatMap((column) => cells[indexOf(headings, column)] || []);
+  return filled.length > 0 && filled.every(unitOf);
+}
 
 export function* rowsIn(bytes: Buffer, findings: Findings): Generator<void, Row[]> {
   const lines = linesIn(bytes, findings);
