@@ -32,7 +32,6 @@ export function weighedIn(offered: Quantity, stated: StatedArrival): Pick<Arriva
   if (!arrived || (refused && compare(refused, arrived) >= 0)) throw rejections.NothingAccepted();
   if (compare(arrived, times(offered, 2)) > 0) throw rejections.FarMoreThanOffered({ offered });
   if (refused && compare(refused, offered) > 0) throw rejections.RefusedMoreThanOffered({ offered });
-  if (refused && stated.reason === undefined) throw rejections.RefusedPartNeedsReason();
   return { arrived, ...defined({ refused, difference: differenceBetween(offered, arrived) }) };
 }
 
@@ -48,6 +47,7 @@ export function bookArrival(movement: Movement, { lot, transfer, refusedLot }: I
   if (!stated.arrived && !stated.refused && !reason && !evidence) return undefined;
   const offered = movement.lot(lot).quantity;
   const found = weighedIn(offered, stated);
+  if (found.refused && reason === undefined) throw rejections.RefusedPartNeedsReason();
   const change = subtract(found.arrived, offered);
   if (found.difference) movement.book(lot, { cause: isNegative(change) ? 'lost' : 'found', change, partOf: { kind: 'transfer', id: transfer } });
   if (found.refused) movement.split(lot, refusedLot, found.refused);

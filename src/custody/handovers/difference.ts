@@ -8,7 +8,6 @@ import type { ExplainDifference } from './difference.commands.ts';
 import { handoverRejections } from './rejections.ts';
 
 export const DIFFERENCE_STATES = ['tolerated', 'open', 'agreed', 'disputed'] as const;
-export type DifferenceState = (typeof DIFFERENCE_STATES)[number];
 
 interface Difference {
   readonly lot: LotId;

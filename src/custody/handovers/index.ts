@@ -1,4 +1,4 @@
 // Handing over loads, as pages need it.
+export { MATERIAL_CODE } from '../lots/material.commands.ts';
 export { tolerancePercent, weighedIn } from './arrival.ts';
 export { ExplainDifference } from './difference.commands.ts';
-export type { DifferenceState } from './difference.ts';

@@ -1,11 +1,12 @@
 // Forms for what the reader can do with a lot. What waits for the reader is yellow, and comes first on the page.
 import type { ComponentChildren } from 'preact';
 import type { LotRow, RequestRow } from '../../custody/index.ts';
+import { AmountField, exactAmount } from '../kit/amount.tsx';
 import { materialWord } from '../kit/clause.ts';
 import { Field, PostForm, Select } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
-import { deadlines, type Acts } from './acts.ts';
-import { whoIs, whom } from './naming.ts';
+import { deadlines, onBehalfOf, partRequested, type Acts } from './acts.ts';
+import { quantityOf, whoIs, whom } from './naming.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -13,14 +14,11 @@ interface Props {
   readonly acts: Acts;
 }
 
-/** In whose name: nobody acts on behalf of themselves. */
-const nameOf = ({ viewer }: Visit, as: string): string | undefined => (as === viewer.person ? undefined : as);
-
 const offersOf = (row: Pick<LotRow, 'key'>, transfer?: string): string => `/lots/${row.key}/offers${transfer === undefined ? '' : `/${transfer}`}`;
 
 const Yours = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => <div class="yours deed"><h2>{title}</h2>{children}</div>;
 
-function Answer({ visit, row, acts: { may, offer, place } }: Props) {
+function Answer({ visit, row, acts: { may, offer } }: Props) {
   const { words: { materials: { answer: words }, clauses }, say } = visit;
   if (!may.answer.may || !offer) return null;
   const { as, missing } = may.answer;
@@ -28,13 +26,13 @@ function Answer({ visit, row, acts: { may, offer, place } }: Props) {
   return (
     <Yours title={words.title(whoIs(visit, as))}>
       <p>{words.terms(visit.name(offer.from), offer.passes !== 'custody', whom(visit, offer.owner))}{offer.expiresAt !== null && ` ${words.until(visit.deadline(offer.expiresAt))}`}</p>
-      {missing.length > 0 ? <p><b>{words.second(say.list(missing.map((role) => clauses.roles[role]), 'disjunction'))}</b></p> : (
-        <PostForm id="accept" action={`${to}/acceptance`} onBehalfOf={nameOf(visit, as)}>
-          <Field visit={visit} name="location" label={words.place} hint={words.placeHint(row.location)} value={place} maxLength={200} />
-        </PostForm>
-      )}
-      <PostForm id="decline" action={`${to}/refusal`} onBehalfOf={nameOf(visit, as)}><></></PostForm>
-      <div class="acts">{missing.length === 0 && <button class="btn" form="accept">{words.accept}</button>}<button class="btn line" form="decline">{words.decline}</button></div>
+      {missing.length > 0 && <p><b>{words.second(say.list(missing.map((role) => clauses.roles[role]), 'disjunction'))}</b></p>}
+      <PostForm action={`${to}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
+        <div class="acts">
+          {missing.length === 0 && <a class="btn" href={`/transfers/${offer.key}/arrival`}>{visit.words.custody.handovers.arrival.open}</a>}
+          <button class="btn line">{words.decline}</button>
+        </div>
+      </PostForm>
     </Yours>
   );
 }
@@ -77,13 +75,17 @@ export function Reply({ visit, row, acts: { may, closed }, request, isAlone = fa
       {forbidden !== undefined && <p><b>{offer.closed(forbidden)}.</b></p>}
       {forbidden === undefined && !may.offer.may && <p>{words.taken}</p>}
       {may.offer.may && offers && (
-        <PostForm id={id} action={offersOf(row)} onBehalfOf={nameOf(visit, as)}>
+        <PostForm id={id} action={offersOf(row)} onBehalfOf={onBehalfOf(visit, as)}>
           <input type="hidden" name="to" value={request.party} /><input type="hidden" name="request" value={request.key} />
           <Passes visit={visit} row={row} owned={may.offer.owned} id={id} />
         </PostForm>
       )}
-      <PostForm id={`${id}-no`} action={`/requests/${request.key}/refusal`} onBehalfOf={nameOf(visit, as)}><></></PostForm>
-      <div class="acts">{offers && <button class="btn" form={id}>{words.offer(party)}</button>}<button class="btn line" form={`${id}-no`}>{words.decline}</button></div>
+      <PostForm id={`${id}-no`} action={`/requests/${request.key}/refusal`} onBehalfOf={onBehalfOf(visit, as)}><></></PostForm>
+      <div class="acts">
+        {offers && <button class="btn" form={id}>{words.offer(party)}</button>}
+        {offers && <a class="btn line" href={`/lots/${row.key}/handover?request=${request.key}`}>{visit.words.custody.handovers.offer.part}</a>}
+        <button class="btn line" form={`${id}-no`}>{words.decline}</button>
+      </div>
     </Yours>
   );
 }
@@ -104,7 +106,7 @@ function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
       <p>{words.text(visit.name(offer.offeredBy), whom(visit, offer.to), say.dayAndTime(offer.offeredAt))}{offer.expiresAt !== null && ` ${answer.until(visit.deadline(offer.expiresAt))}`}</p>
       {seconds.length > 0 && <p>{words.confirmed(say.list(seconds))}</p>}
       {missing.length > 0 && <p><b>{answer.second(say.list(missing.map((role) => clauses.roles[role]), 'disjunction'))}</b></p>}
-      {may.withdraw.may && <PostForm action={`${offersOf(row, offer.key)}/withdrawal`} onBehalfOf={nameOf(visit, may.withdraw.as)}><div class="acts"><button class="btn line">{words.withdraw}</button></div></PostForm>}
+      {may.withdraw.may && <PostForm action={`${offersOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, may.withdraw.as)}><div class="acts"><button class="btn line">{words.withdraw}</button></div></PostForm>}
     </section>
   );
 }
@@ -124,21 +126,30 @@ function ToWhom({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) 
   );
 }
 
-function HandOver({ visit, row, acts }: Props) {
-  const { words: { materials: { offer: words } }, say } = visit;
+export function HandOver({ visit, row, acts, request }: Props & { readonly request?: RequestRow | undefined }) {
+  const { words: { materials: { offer: words }, custody: { handovers: { offer: load } } }, say } = visit;
+  const held = quantityOf(row);
   const { may, recipients, purposes } = acts;
   if (!may.offer.may) return may.offer.why === 'HeldInTrust' ? <section><h2>{words.title}</h2><p>{words.inTrust(visit.name(row.inTrustFor ?? ''))}</p></section> : null;
   return (
     <section id="hand-over"><h2>{words.title}</h2><p class="soft">{words.as(whoIs(visit, may.offer.as))}</p>
-      {recipients?.areMany && (
+      {!request && recipients?.areMany && (
         <form class="seek" action={`/lots/${row.key}#hand-over`}><div class="field"><label for="member">{words.name}</label><span class="hint" id="member-hint">{words.nameHint}</span>
           <input class="f" id="member" name="member" value={visit.query['member']} aria-describedby="member-hint" /></div><button class="btn line">{words.find}</button></form>
       )}
-      <PostForm action={offersOf(row)} onBehalfOf={nameOf(visit, may.offer.as)}>
-        <ToWhom visit={visit} acts={acts} />
+      <PostForm action={`/lots/${row.key}/handover`} onBehalfOf={onBehalfOf(visit, may.offer.as)}>
+        {request
+          ? <><input type="hidden" name="to" value={request.party} /><input type="hidden" name="request" value={request.key} /></>
+          : <ToWhom visit={visit} acts={acts} />}
+        <input type="hidden" name="unit" value={held.unit} />
+        <AmountField visit={visit} name="amount" label={load.amount} hint={load.amountHint(exactAmount(visit, held))} unit={held.unit}
+          value={partRequested(row, request)} />
         <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
         {purposes.length > 0 && <Select visit={visit} name="purpose" label={words.purpose} options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]} />}
         <Select visit={visit} name="expiresAt" label={words.expires} options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]} />
+        <details class="load-earlier" open={Boolean(visit.refused?.typed.get('when'))}><summary>{load.earlier}</summary>
+          <Field visit={visit} name="when" label={load.when} type="datetime-local" />
+        </details>
         <div class="acts"><button class="btn">{words.act}</button></div>
         <p class="soft">{words.note}</p>
       </PostForm>
@@ -146,14 +157,22 @@ function HandOver({ visit, row, acts }: Props) {
   );
 }
 
-function AskForm({ visit, lot, as }: { readonly visit: Visit; readonly lot: string; readonly as: readonly string[] }) {
+interface AskProps {
+  readonly visit: Visit;
+  readonly action: string;
+  readonly as: readonly string[];
+  readonly children?: ComponentChildren;
+}
+
+export function AskForm({ visit, action, as, children }: AskProps) {
   const { ask: words } = visit.words.materials;
   const [only, ...others] = as;
   return (
-    <PostForm action={`/lots/${lot}/requests`} onBehalfOf={others.length > 0 ? undefined : only}>
+    <PostForm action={action} onBehalfOf={others.length > 0 ? undefined : only}>
       {others.length > 0 ? <Select visit={visit} name="party" label={words.as} options={as.map((party) => [party, visit.name(party)])} /> : (
         <><p class="soft">{words.asParty(visit.name(only ?? ''))}</p><input type="hidden" name="party" value={only} /></>
       )}
+      {children}
       <Field visit={visit} name="purpose" label={words.purpose} rows={2} maxLength={1000} required />
       <div class="acts"><button class="btn">{words.act}</button></div>
       <p class="soft">{words.note}</p>
@@ -164,7 +183,7 @@ function AskForm({ visit, lot, as }: { readonly visit: Visit; readonly lot: stri
 /** For who acts for a party, may not see the lot, and stands before it with its label. */
 export function Ask({ visit, lot, acts: { may, requests } }: { readonly visit: Visit; readonly lot: string; readonly acts: Acts }) {
   const { ask: words } = visit.words.materials;
-  if (may.ask.may) return <section><h2>{words.title}</h2><AskForm visit={visit} lot={lot} as={may.ask.as} /></section>;
+  if (may.ask.may) return <section><h2>{words.title}</h2><AskForm visit={visit} action={`/lots/${lot}/requests`} as={may.ask.as} /></section>;
   const own = requests.find(({ party }) => visit.viewer.parties.includes(party));
   return own ? <section><h2>{words.title}</h2><p>{words.already}</p><p><a href={`/requests/${own.key}`}>{words.request}</a></p></section> : null;
 }
@@ -173,7 +192,7 @@ export function Ask({ visit, lot, acts: { may, requests } }: { readonly visit: V
 function AskToo({ visit, row, acts: { may } }: Props) {
   const { ask: words } = visit.words.materials;
   if (!may.ask.may || may.reply.may) return null;
-  return <section class="fold"><details open={visit.refused?.typed.has('purpose')}><summary>{words.title}</summary><AskForm visit={visit} lot={row.key} as={may.ask.as} /></details></section>;
+  return <section class="fold"><details open={visit.refused?.typed.has('purpose')}><summary>{words.title}</summary><AskForm visit={visit} action={`/lots/${row.key}/requests`} as={may.ask.as} /></details></section>;
 }
 
 /** Who else waits for it. */

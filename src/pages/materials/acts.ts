@@ -2,8 +2,9 @@
 import type { Clause, Role } from '../../community/index.ts';
 import { closedTo, lotById, mayWith, missingSeconds, requests, transferById, type CustodyTables, type LotMay, type LotRow, type RequestRow, type TransferRow } from '../../custody/index.ts';
 import type { GovernanceTables } from '../../governance/index.ts';
-import { instantOf, isUuid } from '../../kernel/index.ts';
+import { compare, convert, dimensionOf, instantOf, isUuid } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
+import { quantityOf } from './naming.ts';
 import { recipientsOf, type Recipients } from './recipients.ts';
 
 export interface Acts {
@@ -20,8 +21,6 @@ export interface Acts {
   readonly closed: ReadonlyMap<string, string>;
   /** What a clause shares the material out for. */
   readonly purposes: readonly string[];
-  /** Where the receiver has kept the last lot that it got. */
-  readonly place: string | undefined;
 }
 
 /** Requests for a lot that are looked through. */
@@ -45,7 +44,6 @@ export async function actsOf(visit: Visit, tables: CustodyTables, governance: Go
     requests: requests(tables, viewer, { lot: id, limit: MOST }).rows.filter(({ state }) => IS_WAITING.includes(state)),
     recipients: may.offer.may && row ? await recipientsOf(visit, row.custodian, closed, query['member'] || undefined) : undefined,
     purposes: row && may.offer.may && may.offer.owned && row.owner === visit.community?.community ? purposesOf(governance, row) : [],
-    place: may.answer.may ? tables.lot.list({ where: { custodian: may.answer.as }, order: 'newest', limit: 1 }).rows[0]?.location : undefined,
   };
 }
 
@@ -53,6 +51,16 @@ export async function actsOf(visit: Visit, tables: CustodyTables, governance: Go
 const purposesOf = ({ protocol }: GovernanceTables, { material }: LotRow): readonly string[] =>
   [...protocol.scan()].flatMap(({ clauses }) => (clauses as readonly Clause[]).flatMap((clause) =>
     clause.kind === 'allocation' && (clause.materials === 'all' || clause.materials.includes(material)) ? clause.shares.map(({ to }) => to).filter((to) => !isUuid(to)) : []));
+
+/** Nobody acts on behalf of themselves. */
+export const onBehalfOf = ({ viewer }: Visit, party: string): string | undefined => (party === viewer.person ? undefined : party);
+
+/** The amount requested, in the lot's unit; undefined unless it is a part of the lot. */
+export function partRequested(row: LotRow, request: RequestRow | undefined): string | undefined {
+  if (!request?.amount || !request.unit) return undefined;
+  const [held, wanted] = [quantityOf(row), quantityOf({ amount: request.amount, unit: request.unit })];
+  return dimensionOf(held.unit) === dimensionOf(wanted.unit) && compare(wanted, held) < 0 ? convert(wanted, held.unit).amount : undefined;
+}
 
 const HOUR = 3_600_000;
 

@@ -14,10 +14,17 @@ function Rule({ visit, rule: { protocol, title, says, enactedAt, vote, standing 
   );
 }
 
+interface RefusalProps {
+  readonly visit: Visit;
+  readonly refusal: RefusalExplained | undefined;
+  /** Of the form's own fields. */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
 /** Why a form came back, first on the page: a protocol's refusal with its rules, or a sentence. */
-export function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: RefusalExplained | undefined }) {
+export function Refusal({ visit, refusal, labels }: RefusalProps) {
   const { refused, offer, answer, ask } = visit.words.materials;
-  if (!refusal) return <Mend visit={visit} labels={{ to: offer.to, passes: offer.passes, expiresAt: offer.expires, location: answer.place, party: ask.as, purpose: ask.purpose }} />;
+  if (!refusal) return <Mend visit={visit} labels={{ to: offer.to, passes: offer.passes, expiresAt: offer.expires, location: answer.place, party: ask.as, purpose: ask.purpose, ...labels }} />;
   const { title, rules, barriers, ways, isOnRecord } = refusal;
   return (
     <div class="wrong barred" role="alert" tabindex={-1} id="mend" autofocus>

@@ -79,12 +79,12 @@ export class RequestPages {
     return this.forms.carryOut(command, acting, `/requests/${command.request}`);
   }
 
-  /** Letters lead here: a transfer is told on the page of its lot. Whoever is not signed in is asked to, whether there is one or not. */
+  /** Letters lead here: an offer is shown with its lot until it is accepted. Whoever is not signed in is asked to, whether there is one or not. */
   @Page('transfers/:transfer')
   async transfer(@Visiting() visit: Visit): Promise<SeeOther> {
     if (visit.viewer.person === undefined) membersOnly(visit.viewer);
     const id = visit.params['transfer'] ?? '';
-    const { lot } = transferById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('transfer', id);
-    return new SeeOther(visit.to(`/lots/${lot}`));
+    const { lot, state } = transferById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('transfer', id);
+    return new SeeOther(visit.to(state === 'accepted' ? `/transfers/${id}/arrival` : `/lots/${lot}`));
   }
 }

@@ -1,4 +1,4 @@
-import type { CustodyTables, LotRow, RequestRow } from '../../custody/index.ts';
+import { actsAs, asksFor, transferById, type CustodyTables, type LotRow, type RequestRow } from '../../custody/index.ts';
 import type { RefusedRequest } from '../../defence/index.ts';
 import type { GovernanceTables } from '../../governance/index.ts';
 import { PostForm } from '../kit/form.tsx';
@@ -9,6 +9,7 @@ import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { Acts } from './acts.ts';
 import { Reply } from './acts.page.tsx';
+import { ChooseLot } from './handovers/asking.page.tsx';
 import { quantityOf, stuffOf } from './naming.ts';
 import type { RefusalExplained } from './refusal.ts';
 import { Refusal } from './refusal.page.tsx';
@@ -57,7 +58,7 @@ function Barred({ visit, tables, governance, barred, nextBarred }: RequestsSeen)
     <section id="barred"><h2>{words.barred}</h2><p class="soft">{words.barredWhy}</p>
       <ul class="news pieces">{barred.map((row) => (
         <li><Swatch code={row.material} /><div>
-          <a href={visit.to(`/lots/${row.lot}`)}>{words.row(visit.name(row.party), materials.of(visit.amount(quantityOf(row)), stuffOf(visit, tables, row.material)))}</a>
+          <a href={visit.to(row.lot === null ? `/refused-requests/${row.key}` : `/lots/${row.lot}`)}>{words.row(visit.name(row.party), materials.of(visit.amount(quantityOf(row)), stuffOf(visit, tables, row.material)))}</a>
           <span>{say.dayAndTime(row.at)}, {words.by(rulesOf(row))}</span>
         </div></li>
       ))}</ul>
@@ -76,6 +77,9 @@ export function RequestsPage(seen: RequestsSeen) {
       <h1><Phrase of={heading} /></h1>
       <WaitingList waiting={waiting} />
       {rows.length + barred.length === 0 && <p class="big">{viewer.member ? words.none : words.ownNone}</p>}
+      {!visit.isPast && asksFor(visit).length > 0 && (
+        <p class="acts"><a class="btn" href="/requests/new">{visit.words.custody.handovers.asking.title}</a></p>
+      )}
       <div class="lead">{rows.length > 0 && <Asked {...seen} />}<Barred {...seen} /></div>
       {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
     </>
@@ -102,19 +106,21 @@ export function RequestPage({ seen }: { readonly seen: RequestSeen }) {
   const { request: words } = visit.words.materials;
   const party = visit.name(request.party);
   const steps = [{ at: request.requestedAt, text: words.asked(visit.nameOf(request.requestedBy) ?? party), isAhead: false }, ...(request.state === 'open' ? [] : [{ at: since, text: `${becameOf(visit, governance, request)}.`, isAhead: false }])];
-  const isOffered = acts?.may.answer.may === true && request.state === 'offered';
+  const lotId = (request.transfer && transferById(tables, visit.viewer, request.transfer)?.lot) ?? request.lot;
+  const isOffered = !visit.isPast && request.state === 'offered' && actsAs(visit, request.party, 'transfers');
   return (
     <>
       <h1><Phrase of={words.title(party, whatWasAsked(visit, tables, request), isWaiting(request))} /></h1>
       <p class="quote written">{visit.words.materials.quoted(request.purpose)}</p>
       <Refusal visit={visit} refusal={refusal} />
       {acts && lot && request.state === 'open' && <Reply visit={visit} row={lot} acts={acts} request={request} isAlone />}
-      {isOffered && <p class="yours row deed"><span>{becameOf(visit, governance, request)}</span><a class="btn" href={`/lots/${request.lot}`}>{words.answerOffer}</a></p>}
+      {request.lot === null && request.state === 'open' && <ChooseLot visit={visit} tables={tables} request={request} />}
+      {isOffered && <p class="yours row deed"><span>{becameOf(visit, governance, request)}</span><a class="btn" href={`/lots/${lotId}`}>{words.answerOffer}</a></p>}
       <div class="lead slim">
         <section><h2>{words.story}</h2>
           <Steps visit={visit} steps={steps} />
           {request.state === 'open' && <p class="quiet">{becameOf(visit, governance, request)}.</p>}
-          <p><a href={visit.to(`/lots/${request.lot}`)}>{words.lot}</a></p>
+          {lotId !== null && <p><a href={visit.to(`/lots/${lotId}`)}>{words.lot}</a></p>}
         </section>
         {takesBack !== undefined && (
           <section><PostForm action={`/requests/${request.key}/withdrawal`} onBehalfOf={takesBack}><button class="btn line">{words.withdraw}</button><p class="soft">{words.withdrawNote}</p></PostForm></section>

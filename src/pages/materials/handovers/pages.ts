@@ -1,4 +1,30 @@
 // The pages for handing over loads.
+import { actsAs, asksFor, materialCustody, openDifferences, transfers } from '../../../custody/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
+import { stuffOf } from '../naming.ts';
+import { HandoverPages } from './handovers.controller.ts';
+import { differenceInWords, loadOf } from './load.tsx';
+import { Handovers } from './record.page.tsx';
 
-export const handoversPages: CustodyPages = { routes: [] };
+const MOST = 20;
+
+export const handoversPages: CustodyPages = {
+  routes: [HandoverPages],
+
+  links: (visit) => (visit.isPast || asksFor(visit).length === 0 ? [] : [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }]),
+
+  async waiting(visit) {
+    const { viewer, words } = visit;
+    const tables = await visit.read(materialCustody);
+    const givers = [viewer.person ?? '', ...viewer.parties].filter((party) => actsAs(visit, party, 'transfers'));
+    return givers.flatMap((from) => openDifferences(tables, viewer, { from, limit: MOST }).rows).map((row) => {
+      const received = words.custody.handovers.record.received(visit.name(row.to), stuffOf(visit, tables, row.material));
+      return { text: `${received} ${differenceInWords(visit, loadOf(row))}`, href: `/transfers/${row.key}/arrival`, act: words.materials.waits.answer };
+    });
+  },
+
+  onLot(visit, { key: lot }, tables) {
+    const accepted = transfers(tables, visit.viewer, { lot, state: 'accepted', limit: MOST }).rows;
+    return accepted.length === 0 ? {} : { section: Handovers({ visit, accepted }) };
+  },
+};

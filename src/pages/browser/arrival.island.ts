@@ -1,0 +1,55 @@
+// While amounts are typed, shows what they come to. The service works that out, so the page and the decision cannot disagree.
+const PAUSE_MS = 250;
+
+/** Our Content-Security-Policy lets no script turn text into HTML, so the browser loads the page as a document. */
+const pageAt = (url: string) => new Promise<Document | null>((resolve) => {
+  const request = new XMLHttpRequest();
+  request.open('GET', url);
+  request.responseType = 'document';
+  request.setRequestHeader('accept', 'text/html');
+  request.addEventListener('loadend', () => resolve(request.responseXML));
+  request.send();
+});
+
+function follow(form: HTMLFormElement): void {
+  const parts = [...form.querySelectorAll<HTMLElement>('[data-preview]')];
+  const fields = [...form.querySelectorAll<HTMLInputElement>('#arrived, #refused')];
+  const amounts = (): string => new URLSearchParams(fields.map(({ name, value }) => [name, value])).toString();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  async function refresh(): Promise<void> {
+    const asked = amounts();
+    const page = await pageAt(`${form.action}?${asked}`);
+    if (asked !== amounts()) return;
+    // Without an answer, it is better to show no figures than old ones.
+    for (const part of parts) part.replaceChildren(...(page?.getElementById(part.id)?.childNodes ?? []));
+  }
+
+  function changed(): void {
+    form.querySelector('#accepted')?.replaceChildren();
+    clearTimeout(timer);
+    timer = setTimeout(() => void refresh(), PAUSE_MS);
+  }
+
+  for (const part of parts) part.hidden = false;
+  for (const field of fields) field.addEventListener('input', changed);
+  if (fields.some(({ value, defaultValue }) => value !== defaultValue)) changed();
+}
+
+/** A photo cannot be added afterwards, so the form waits for one that is on its way. */
+function awaitPhoto(form: HTMLFormElement): void {
+  const photo = form.querySelector<HTMLElement>('[data-photo]');
+  const state = photo?.querySelector('p');
+  form.addEventListener('submit', (event) => {
+    if (!state || state.textContent !== photo?.dataset['sending']) return;
+    event.preventDefault();
+    state.scrollIntoView({ block: 'center' });
+  });
+}
+
+for (const form of document.querySelectorAll<HTMLFormElement>('form#arrival')) {
+  follow(form);
+  awaitPhoto(form);
+}
+
+export {};

@@ -1,0 +1,92 @@
+// The fields of the forms for handing over, and the commands they become.
+import { OmitType, PickType } from '@nestjs/mapped-types';
+import { IsIn, Matches } from 'class-validator';
+import { AcceptOffer, OfferCustody, RequestMaterial } from '../../../custody/commands/index.ts';
+import { MATERIAL_CODE } from '../../../custody/handovers/index.ts';
+import type { TransferRow } from '../../../custody/index.ts';
+import { edgeRejections } from '../../../http/index.ts';
+import { defined, instantOf, isPositive, UNITS, type Unit } from '../../../kernel/index.ts';
+import { IsText, Optional } from '../../../validation/index.ts';
+import { exactNumber, typedQuantity } from '../../kit/amount.tsx';
+import { instantOfLocal } from '../../speech.ts';
+import type { Visit } from '../../visit.ts';
+import { quantityOf } from '../naming.ts';
+
+export class FilledOffer extends OmitType(OfferCustody, ['quantity', 'occurredAt'] as const) {
+  @Optional()
+  @IsText(40)
+  readonly amount?: string;
+
+  @IsIn(UNITS)
+  readonly unit!: Unit;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+}
+
+export class FilledArrival extends PickType(AcceptOffer, ['transfer', 'place', 'location', 'evidence'] as const) {
+  @IsText(40)
+  readonly arrived!: string;
+
+  @Optional()
+  @IsText(40)
+  readonly refused?: string;
+
+  @Optional()
+  @IsText(80)
+  readonly why?: string;
+
+  @Optional()
+  @IsText(900)
+  readonly note?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+}
+
+export class FilledRequest extends PickType(RequestMaterial, ['party', 'purpose'] as const) {
+  @Matches(MATERIAL_CODE)
+  readonly material!: string;
+
+  @IsText(40)
+  readonly amount!: string;
+
+  @IsIn(UNITS)
+  readonly unit!: Unit;
+}
+
+function typedMoment({ say }: Visit, when: string | undefined): string | undefined {
+  if (when === undefined) return undefined;
+  const ms = instantOfLocal(when, say.timeZone);
+  if (ms === undefined) throw edgeRejections.MalformedRequest({ problems: [{ property: 'when', problem: 'when must be a date and time' }] });
+  return instantOf(ms);
+}
+
+export function offerOf(visit: Visit, { amount, unit, when, ...terms }: FilledOffer): OfferCustody {
+  const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, unit);
+  return Object.assign(new OfferCustody(), terms, defined({ quantity, occurredAt: typedMoment(visit, when) }));
+}
+
+/** A field that still shows the amount offered states nothing new. */
+export function typedAmounts(visit: Visit, offer: TransferRow, arrived: string | undefined, refused: string | undefined) {
+  const { amount, unit } = quantityOf(offer);
+  const part = refused ? typedQuantity(visit, 'refused', refused, unit) : undefined;
+  return defined({
+    arrived: arrived && arrived !== exactNumber(visit, amount) ? typedQuantity(visit, 'arrived', arrived, unit) : undefined,
+    refused: part && isPositive(part) ? part : undefined,
+  });
+}
+
+export function acceptanceOf(visit: Visit, offer: TransferRow, filled: FilledArrival): AcceptOffer {
+  const { transfer, why, note, evidence, place, location, when } = filled;
+  const amounts = typedAmounts(visit, offer, filled.arrived, filled.refused);
+  const reason = [amounts.refused && why, note].filter(Boolean).join(': ') || undefined;
+  const where = location === undefined ? defined({ place }) : { location };
+  const details = defined({ reason, evidence, occurredAt: typedMoment(visit, when) });
+  return Object.assign(new AcceptOffer(), { lot: offer.lot, transfer, ...amounts, ...where, ...details });
+}
+
+export const requestOf = (visit: Visit, { amount, unit, ...asked }: FilledRequest): RequestMaterial =>
+  Object.assign(new RequestMaterial(), asked, { quantity: typedQuantity(visit, 'amount', amount, unit) });

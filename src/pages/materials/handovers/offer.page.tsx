@@ -1,0 +1,31 @@
+// Offering a lot or a part on a page of its own: to answer a request, or to correct a form that was refused.
+import type { CustodyTables, LotRow, RequestRow } from '../../../custody/index.ts';
+import type { Visit } from '../../visit.ts';
+import type { Acts } from '../acts.ts';
+import { HandOver } from '../acts.page.tsx';
+import { numberShown, what } from '../naming.ts';
+import type { RefusalExplained } from '../refusal.ts';
+import { Refusal } from '../refusal.page.tsx';
+import { whatWasAsked } from '../requests.ts';
+
+interface OfferSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly row: LotRow;
+  readonly acts: Acts | undefined;
+  readonly request: RequestRow | undefined;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferSeen) {
+  const { materials, custody: { handovers: { offer } } } = visit.words;
+  return (
+    <div class="handover">
+      <p class="when"><a href={`/lots/${row.key}`}>{materials.number(numberShown(row.number))}</a></p>
+      <h1><b>{what(visit, tables, row)}</b></h1>
+      {request && <p class="big">{materials.waits.request(visit.name(request.party), whatWasAsked(visit, tables, request))}</p>}
+      <Refusal visit={visit} refusal={refusal} labels={{ amount: offer.amount, when: offer.when }} />
+      <div class="lead near">{acts && <HandOver visit={visit} row={row} acts={acts} request={request} />}</div>
+    </div>
+  );
+}

@@ -1,0 +1,104 @@
+// A handover on record: what arrived, what was refused, and the giver's answer to a difference.
+import { tolerancePercent } from '../../../custody/handovers/index.ts';
+import { actsAs, type TransferRow } from '../../../custody/index.ts';
+import { isPictureType, type EvidenceRow } from '../../../defence/index.ts';
+import { Field, PostForm } from '../../kit/form.tsx';
+import { Steps } from '../../kit/steps.tsx';
+import type { Visit } from '../../visit.ts';
+import { onBehalfOf } from '../acts.ts';
+import { quantityOf } from '../naming.ts';
+import { Refusal } from '../refusal.page.tsx';
+import type { ArrivalSeen } from './arrival.page.tsx';
+import { differenceInWords, giverOf, LoadBar, loadOf, offerInWords, unbroken } from './load.tsx';
+
+interface RecordSeen extends ArrivalSeen {
+  readonly photos: readonly EvidenceRow[];
+}
+
+function Difference({ visit, transfer }: RecordSeen) {
+  const { record: words, load } = visit.words.custody.handovers;
+  const { key, lot, from, difference } = transfer;
+  if (difference === 'tolerated') return <p>{load.tolerated(tolerancePercent(quantityOf(transfer)))}</p>;
+  if (difference !== 'open') return null;
+  if (visit.isPast || !actsAs(visit, from, 'transfers')) return <p>{load.open(visit.name(from))}</p>;
+  return (
+    <div class="yours deed"><h2>{words.answer}</h2><p>{words.booksStay}</p>
+      <PostForm action={`/transfers/${key}/explanation`} onBehalfOf={onBehalfOf(visit, from)}>
+        <input type="hidden" name="lot" value={lot} />
+        <Field visit={visit} name="explanation" label={words.explanation} rows={2} maxLength={1000} required />
+        <div class="acts">
+          <button class="btn" name="agrees:boolean" value="true">{words.agree}</button>
+          <button class="btn line" name="agrees:boolean" value="false">{words.dispute}</button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}
+
+function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordSeen) {
+  const { materials, defence, custody: { handovers: { record: words } } } = visit.words;
+  return reason === null && photos.length === 0 ? null : (
+    <section><h2>{words.wrong}</h2>
+      {reason !== null && <p class="big written">{materials.quoted(reason)}</p>}
+      <ul class="evidence">{photos.map(({ key, mediaType }, i) => {
+        const [href, name] = [`/evidence/${key}`, defence.picture(i + 1)];
+        return <li><a href={href}>{isPictureType(mediaType) ? <img src={href} alt={name} /> : name}</a></li>;
+      })}</ul>
+      {refusedLot !== null && <p><a href={visit.to(`/lots/${refusedLot}`)}>{words.refusedLot}</a></p>}
+    </section>
+  );
+}
+
+function stepsOf(visit: Visit, transfer: TransferRow) {
+  const { materials, custody: { handovers: { record: words } } } = visit.words;
+  const { from, to, sentAt, offeredAt, arrivedAt, settledAt, explainedAt, explainedBy, explanation, difference } = transfer;
+  const answered = difference === 'agreed' ? words.agreed : words.disputed;
+  return [
+    { at: sentAt ?? offeredAt, text: words.sent(giverOf(visit, transfer), visit.name(to)) },
+    { at: arrivedAt ?? settledAt, text: words.accepted(visit.name(to), unbroken(visit, loadOf(transfer).accepted)) },
+    { at: explainedAt, text: answered(visit.nameOf(explainedBy ?? from) ?? visit.name(from), materials.quoted(explanation ?? '')) },
+  ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
+}
+
+/** An offer that was not accepted comes here only with a form that was sent too late. */
+export function RecordPage(seen: RecordSeen) {
+  const { visit, tables, transfer, refusal } = seen;
+  const { record: words } = visit.words.custody.handovers;
+  const load = loadOf(transfer);
+  return (
+    <div class="handover">
+      <h1>{offerInWords(visit, tables, transfer)} <b>{differenceInWords(visit, load)}</b></h1>
+      <Refusal visit={visit} refusal={refusal} labels={{ explanation: words.explanation }} />
+      {transfer.state === 'accepted' && (
+        <>
+          <LoadBar visit={visit} material={transfer.material} load={load} />
+          <Difference {...seen} />
+          <div class="lead">
+            <Remarks {...seen} />
+            <section><h2>{visit.words.materials.request.story}</h2><Steps visit={visit} steps={stepsOf(visit, transfer)} /></section>
+          </div>
+        </>
+      )}
+      <p><a class="btn line" href={visit.to(`/lots/${transfer.lot}`)}>{words.lot}</a></p>
+    </div>
+  );
+}
+
+/** On a lot's page. */
+export function Handovers({ visit, accepted }: { readonly visit: Visit; readonly accepted: readonly TransferRow[] }) {
+  const { record: words } = visit.words.custody.handovers;
+  return (
+    <section><h2>{words.list}</h2>
+      <ul class="news">{accepted.map((transfer) => {
+        const { key, to, arrivedAt, settledAt, offeredAt } = transfer;
+        const load = loadOf(transfer);
+        return (
+          <li>
+            <a href={visit.to(`/transfers/${key}/arrival`)}>{words.accepted(visit.name(to), unbroken(visit, load.accepted))}</a>
+            <span>{visit.say.day(arrivedAt ?? settledAt ?? offeredAt)}. {differenceInWords(visit, load)}</span>
+          </li>
+        );
+      })}</ul>
+    </section>
+  );
+}

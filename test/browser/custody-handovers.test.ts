@@ -1,0 +1,101 @@
+// Handing over on a phone: a load that arrives short and wet, and a request for an amount.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { signInUrl } from '../support/plain-browser.ts';
+import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const follow = (page: Page, name: string) => page.getByRole('link', { name }).click();
+
+async function shows(page: Page, text: string): Promise<void> {
+  await page.getByText(text).first().waitFor();
+  expect(await barriers(page)).toEqual([]);
+}
+
+inBrowser('handing over', (browser) => {
+  let yard: Yard;
+  beforeAll(async () => {
+    yard = await openYard();
+  });
+  afterAll(() => yard.close());
+
+  async function opens(who: Somebody, path: string): Promise<Page> {
+    const page = await browser.page(PHONE);
+    await page.goto(signInUrl(yard.service, who.id));
+    await press(page, 'Sign in');
+    await page.waitForURL(`${yard.service.url}/`);
+    await page.goto(new URL(path, yard.service.url).href);
+    return page;
+  }
+
+  test('a part of a heap arrives short and wet, and the giver answers for it', async () => {
+    await yard.does(yard.mara, 'POST /places', { name: 'Workshop', party: yard.mara.id });
+    const kim = await opens(yard.kim, `/lots/${await yard.lot(await yard.material('PET flakes'), 20_000)}`);
+    await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
+    await kim.getByLabel('Amount to hand over').fill('123,000');
+    await press(kim, 'Offer it');
+    await kim.getByRole('alert').waitFor();
+    await kim.getByLabel('Amount to hand over').fill('12,300');
+    await press(kim, 'Offer it');
+    await kim.getByText('offered it to Mara').waitFor();
+
+    const mara = await opens(yard.mara, kim.url());
+    await follow(mara, 'Check and accept');
+    await mara.getByLabel('The scale shows').fill('11,400');
+    await mara.getByText('Refuse a part').click();
+    await mara.getByLabel('Amount refused').fill('1,200');
+    const buffer = await mara.locator('.load-scale').screenshot();
+    await mara.getByLabel('Take a photo').setInputFiles({ name: 'wet.png', mimeType: 'image/png', buffer });
+    await mara.getByText('The file is attached.').waitFor();
+    await shows(mara, 'Accept 10,200 kg');
+    await press(mara, 'Accept 10,200 kg');
+    await mara.getByText('You have not said why').waitFor();
+    await mara.getByLabel('Wet').check();
+    await press(mara, 'Accept 10,200 kg');
+    await follow(mara, 'See the lot');
+    await shows(mara, 'Workshop');
+
+    await kim.goto(yard.service.url);
+    await kim.locator('a[href$="/arrival"]').click();
+    await kim.locator('.evidence img').waitFor();
+    await shows(kim, 'It is 900 kg short.');
+    await kim.getByLabel('What do you know about it?').fill('It was all there.');
+    await press(kim, 'Dispute it');
+    await kim.getByText('Kim disputed the amount: “It was all there.”').waitFor();
+  });
+
+  test('an outside party asks for an amount, and accepts a part of a lot without script', async () => {
+    await yard.lot(await yard.material('Cullet'), 5000);
+    const rana = await opens(yard.rana, '/lots');
+    await follow(rana, 'Ask for material');
+    await rana.getByLabel('Material', { exact: true }).selectOption({ label: 'Cullet' });
+    await rana.getByLabel('How much?').fill('1.5');
+    await rana.getByLabel('Unit', { exact: true }).selectOption('TNE');
+    await rana.getByLabel('What do you want it for?').fill('Tiles');
+    await shows(rana, 'on behalf of Meridian');
+    await press(rana, 'Ask for it');
+    await rana.getByRole('heading', { name: '1.5 tonnes of cullet' }).waitFor();
+
+    const kim = await opens(yard.kim, '/');
+    await kim.getByText('1.5 tonnes of cullet').waitFor();
+    await kim.goto(rana.url());
+    await shows(kim, 'Choose a lot.');
+    await follow(kim, 'East yard');
+    await shows(kim, 'Amount to hand over');
+    await press(kim, 'Offer it');
+    await kim.getByText('offered it to Meridian').waitFor();
+
+    const plain = await browser.page(PHONE, { scripts: false });
+    await plain.context().addCookies(await rana.context().cookies());
+    await plain.goto(rana.url());
+    await plain.locator('.deed a').click();
+    await follow(plain, 'Check and accept');
+    await plain.getByText('It arrived earlier').press('Enter');
+    await plain.getByLabel('When did it arrive?').fill('2020-01-02T08:15');
+    await plain.getByLabel('The scale shows').fill('1490');
+    await plain.getByLabel('The scale shows').press('Enter');
+    await plain.getByText('The difference is within 2%').waitFor();
+    await plain.getByText(/08:15.*Meridian accepted 1,490/).waitFor();
+  });
+});
