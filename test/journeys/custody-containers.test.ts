@@ -101,3 +101,19 @@ test('a lot that a count finds gone leaves its container', async () => {
   await yard.does(yard.mara, `POST ${await offers(path, yard.mara.id)}/acceptance`);
   expect(await yard.reads(yard.kim, path)).toMatchObject({ custodian: yard.mara.id, lots: [lots[1]] });
 });
+
+test('packing and moving are no way to get lots to an outside party’s place', async () => {
+  const { path } = await pallet();
+  const place = await yard.makes(yard.rana, 'POST /places', { name: 'Barge', party: yard.meridian });
+  expect(await refusal(yard.kim, `${path}/moves`, { place })).toBe('PlaceIsInOtherHands');
+  expect(await refusal(yard.kim, '/containers', { name: 'Crate', place, lots: [await yard.lot(glass, 1)] })).toBe('PlaceIsInOtherHands');
+});
+
+test('a lot that would draw on a share has to travel alone', async () => {
+  const board = await yard.material('Board');
+  const shares = [{ to: yard.loom, share: { n: 1, d: 1 } }];
+  await yard.commons.enacts(board, [{ kind: 'allocation', id: 'yield', materials: [board], days: 30, shares }]);
+  const { path } = await pallet(board);
+  await yard.commons.place.passes({});
+  expect(await refusal(yard.kim, `${path}/offers`, { to: yard.loom, passes: 'ownership-and-custody' })).toBe('LotMustTravelAlone');
+});

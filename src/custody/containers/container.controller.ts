@@ -23,7 +23,7 @@ const containerRow = rowOf(containersView.tables.container, {
 }, { names: namesOf(NAMED) });
 
 const IN_HAND = ['NotTheCustodian', 'InAnotherName', 'AlreadyOffered', 'HeldInTrust'] as const;
-const PACKING = ['NoLotChosen', 'NoSuchLot', 'LotIsEmpty', 'LotIsPacked', 'ContainerHasOneHolder'] as const;
+const PACKING = ['NoLotChosen', 'NoSuchLot', 'LotIsEmpty', 'LotIsPacked', 'ContainerHasOneHolder', 'PlaceIsInOtherHands'] as const;
 const ANSWERING = ['NoSuchContainer', 'NoSuchOffer', 'InAnotherName'] as const;
 const JUDGED = ['CannotHold', 'DeniedByProtocol', 'DeniedByBarrier', 'LotMustTravelAlone'] as const;
 
@@ -62,7 +62,7 @@ export class ContainerController {
   @Post(':container/moves')
   @ForLinkedPersons()
   @Describes('Move a container with all its lots', 'For anyone acting for its holder.')
-  @Rejects('NoSuchContainer', ...IN_HAND, 'NoSuchPlace')
+  @Rejects('NoSuchContainer', ...IN_HAND, 'NoSuchPlace', 'PlaceIsInOtherHands')
   move(@Command(MoveContainer) command: MoveContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -44,7 +44,11 @@ function loadKnown({ lots = [], place }: Partial<PackLots & MoveContainer>, load
 export const containerHandlings = [
   handles(packing, [RegisterContainer, PackLots, UnpackLots, MoveContainer], {
     stream: (command, act) => containerStream('container' in command ? command.container : act.newId()),
-    context: (command, load, act, state) => ('container' in command ? loadKnown(command, load, act, known(state)) : loadNew(command, load, act)),
+    context(command, load, act, state) {
+      const context = 'container' in command ? loadKnown(command, load, act, known(state)) : loadNew(command, load, act);
+      const { place, charter } = context;
+      return { ...context, host: place.status === 'absent' ? undefined : loadHolder(place.party, charter, load) };
+    },
   }),
   handles(offeringContainer, [OfferContainer], {
     stream: ({ container }) => containerStream(container),

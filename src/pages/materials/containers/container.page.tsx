@@ -4,8 +4,8 @@ import { PostForm, Select } from '../../kit/form.tsx';
 import { MaterialPatterns, Swatch } from '../../kit/material.tsx';
 import { linkTo, Phrase } from '../../kit/phrase.tsx';
 import { Qr } from '../../kit/qr.tsx';
+import { destinations, placesSeen } from '../heaps/possible.ts';
 import { what, whom } from '../naming.ts';
-import { placeOptions } from '../own-places.ts';
 import { Refusal } from '../refusal.page.tsx';
 import type { RefusalExplained } from '../refusal.ts';
 import { lotName, RefusedLot } from '../refused-lot.tsx';
@@ -55,9 +55,10 @@ function Contents(seen: Seen) {
   );
 }
 
-function Move({ visit, tables, row }: Seen) {
+function Move({ visit, tables, row, lots: [lot] }: Seen) {
   const { move: words } = visit.words.custody.containers;
-  const places = placeOptions(visit, tables, row.custodian).filter(([id]) => id !== row.place);
+  const reachable = lot ? destinations(visit, tables, lot) : placesSeen(visit, tables).filter(({ key }) => key !== row.place);
+  const places = reachable.map(({ key, name }) => [key, name] as const);
   return places.length === 0 ? null : (
     <section><h2>{words.title}</h2>
       <PostForm class="seek" action={`/containers/${row.key}/moves`}>

@@ -4,7 +4,7 @@ import { actsAs, type CustodyTables, type LotRow, type TransferRow } from '../..
 import { Field, PostForm, Select } from '../../kit/form.tsx';
 import type { Visit } from '../../visit.ts';
 import { whoIs, whom } from '../naming.ts';
-import { placeOptions } from '../own-places.ts';
+import { placeOptions } from '../place-options.ts';
 import type { Recipients } from '../recipients.ts';
 
 export interface Handover {

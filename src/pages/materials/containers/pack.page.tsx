@@ -6,7 +6,7 @@ import { MaterialPatterns, Swatch } from '../../kit/material.tsx';
 import { Phrase } from '../../kit/phrase.tsx';
 import type { Visit } from '../../visit.ts';
 import { what } from '../naming.ts';
-import { placeOptions } from '../own-places.ts';
+import { placeOptions } from '../place-options.ts';
 import { lotName, RefusedLot } from '../refused-lot.tsx';
 
 interface Packing {

@@ -10,7 +10,7 @@ import { Pages } from '../../pages.ts';
 import { Form, Page, Visiting } from '../../routing.ts';
 import { instantOfLocal } from '../../speech.ts';
 import type { Visit } from '../../visit.ts';
-import { placeOptions } from '../own-places.ts';
+import { placeOptions } from '../place-options.ts';
 import { countOf, FilledCount, LOTS_PER_SHEET } from './count.form.ts';
 import { CountPage } from './count.page.tsx';
 import { CountsPage } from './counts.page.tsx';
