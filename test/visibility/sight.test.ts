@@ -259,6 +259,7 @@ const EVENTS: readonly (
     data: { protocol: 'p', charterRevision: 2, enactedAt: 1, holdings: [{ lot: 'lot', material: 'm', party: 'holding', as: 'owner', clauses: ['c'] }], offers: [], requests: [] },
   },
   { type: 'TakingReserved', data: { party: 'party', lot: 'lot', transfer: 't', material: 'm', mass: { amount: '1', unit: 'KGM' }, until: NOON } },
+  { type: 'TakingCorrected', data: { party: 'party', lot: 'lot', transfer: 't', change: { amount: '-1', unit: 'KGM' } } },
   { type: 'TakingSettled', data: { party: 'party', lot: 'lot', transfer: 't', at: NOON } },
   { type: 'OverdueNoted', data: { party: 'party', lot: 'lot', clauses: [{ protocol: 'p', clause: 'c' }] } },
   { type: 'ReportOwed', data: { ...duty, due: NOON } },

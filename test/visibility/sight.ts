@@ -208,6 +208,7 @@ HoldingsListed               .      .      +       +       +       +        +   
 Grandfathered                .      .      +       +       +       +        +         +       +    |                      |
 TakingReserved               .      .      +       +       +       +        +         +       +    | party                |
 TakingSettled                .      .      +       +       +       +        +         +       +    | party                |
+TakingCorrected              .      .      +       +       +       +        +         +       +    | party                |
 OverdueNoted                 .      .      +       +       +       +        +         +       +    | party                |
 ReportOwed                   .      .      +       +       +       +        +         +       +    | party                |
 ReportFiled                  .      .      +       +       +       +        +         +       +    | party                |

@@ -1,12 +1,16 @@
 // What follows when an entry changes by some amount: bookings, quotas, and the acts that would then be impossible.
-import { add, defined, isNegative, massOf, negated, subtract, type Instant, type Quantity } from '../../kernel/index.ts';
+import { add, defined, isNegative, isPositive, massOf, negated, subtract, type Instant, type Quantity } from '../../kernel/index.ts';
 import type { AccountEvent } from '../limits/account.events.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';
-import type { Booking, Cause } from '../movements/movement.events.ts';
+import type { Booking } from '../movements/movement.events.ts';
+import type { EntryCause } from './correction.events.ts';
 import { correctedChanges, type Entry, type Step, type Trail } from './history.ts';
 
 export const sizeOf = (change: Quantity): Quantity => (isNegative(change) ? negated(change) : change);
+
+export const causeOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'>): EntryCause =>
+  (cause === 'taken' && isPositive(change) ? 'recovered' : cause);
 
 /** A count or a weighing on arrival found a difference: from then on, the lot's amount no longer depends on earlier entries. */
 export const isMeasurement = (step: Step): step is Entry =>
@@ -51,17 +55,27 @@ export function outflows(trail: Trail): Step[] {
   });
 }
 
+/** No more can have come back than was taken. */
+function recoveriesInTheWay({ entry, since }: Trail, change: Quantity): Step[] {
+  if (causeOf(entry) !== 'taken' || isNegative(change)) return [];
+  const bookings = [entry, ...since].filter((step) => 'cause' in step).filter(({ cause }) => cause === 'taken');
+  const surplus = bookings.map((step) => step.change).reduce(add, change);
+  return isPositive(surplus) ? bookings.filter((step) => step.corrects === undefined && isPositive(step.change)) : [];
+}
+
 /** undefined if the correction can be made. */
 export function stepsInTheWay(trail: Trail, lot: HeldLot, change: Quantity): readonly Step[] | undefined {
   const latest = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
   if (lot.offer) return latest('offered');
   if (lot.container !== undefined) return latest('packed');
+  const recoveries = recoveriesInTheWay(trail, change);
+  if (recoveries.length > 0) return recoveries;
   return !trail.since.some(isMeasurement) && isNegative(add(lot.quantity, change)) ? outflows(trail) : undefined;
 }
 
 /** An act, as a refusal names it. */
 export interface ActInTheWay {
-  readonly act: Exclude<Step['kind'], Entry['kind']> | Cause;
+  readonly act: Exclude<Step['kind'], Entry['kind']> | EntryCause;
   readonly position: number;
   readonly at: Instant;
   readonly by: string;
@@ -74,6 +88,6 @@ export interface ActInTheWay {
 export function actOf(step: Step): ActInTheWay {
   const { position, at, by, lot } = step;
   const signed = { position, at, by, lot };
-  if ('cause' in step) return { ...signed, act: step.cause, quantity: sizeOf(step.change), ...defined({ partOf: step.partOf }) };
+  if ('cause' in step) return { ...signed, act: causeOf(step), quantity: sizeOf(step.change), ...defined({ partOf: step.partOf }) };
   return { ...signed, act: step.kind, ...(step.kind === 'split' ? { lot: step.part, quantity: sizeOf(step.change) } : {}) };
 }

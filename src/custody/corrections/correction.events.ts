@@ -4,9 +4,13 @@ import { describeEvents, type Event, type Fold, type Quantity } from '../../kern
 import type { AccountEvent } from '../limits/account.events.ts';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
-import type { Cause } from '../movements/movement.events.ts';
+import { CAUSES } from '../movements/movement.events.ts';
 
 export const correctionStream = (correction: string): string => `correction-${correction}`;
+
+/** `recovered`: taken material came back, which is booked against `taken`. */
+export const ENTRY_CAUSES = [...CAUSES, 'recovered'] as const;
+export type EntryCause = (typeof ENTRY_CAUSES)[number];
 
 /** Why one person cannot make a correction alone. */
 export const GROUNDS_FOR_A_SECOND = ['large', 'relied-on', 'not-the-author'] as const;
@@ -17,7 +21,7 @@ export interface CorrectionTerms {
   readonly lot: LotId;
   /** Position of the entry. */
   readonly entry: number;
-  readonly cause: Cause;
+  readonly cause: EntryCause;
   readonly material: string;
   /** When the entry was made. */
   readonly custodian: PartyId;

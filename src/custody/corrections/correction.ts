@@ -5,13 +5,13 @@ import {
 } from '../../kernel/index.ts';
 import { denial, deniedByLimits, type Denied } from '../enforcement/denial.ts';
 import type { AccountEvent } from '../limits/account.events.ts';
-import { actsFor, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
+import { actsFor, canHold, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
 import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertFree } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../rejections.ts';
-import { actOf, bookingsFor, correctedTakings, isMeasurement, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
+import { actOf, bookingsFor, causeOf, correctedTakings, isMeasurement, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
 import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionFold, type Correction, type CorrectionEvent, type CorrectionTerms, type GroundForASecond } from './correction.events.ts';
 import { correctedChanges, type Step, type Trail } from './history.ts';
@@ -62,7 +62,9 @@ function assertPossible(change: Quantity, context: CorrectionContext): void {
     throw rejections.CorrectionBlocked({ acts: visible.slice(-MOST_NAMED).map(actOf) });
   }
   assertFree(lot);
-  const denied = isPositive(change) && !trail.since.some(isMeasurement) ? deniedMore(change, context) : undefined;
+  if (isNegative(change) || trail.since.some(isMeasurement)) return;
+  if (!canHold(context.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
+  const denied = deniedMore(change, context);
   if (denied) throw denial(denied);
 }
 
@@ -88,11 +90,13 @@ function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[
 }
 
 function termsOf({ lot, quantity: stated, reason }: CorrectEntry, { trail, newId, actor }: CorrectionContext): CorrectionTerms {
-  const { position: entry, cause, material, custodian, partOf, corrects } = trail.entry;
+  const { position: entry, material, custodian, partOf, corrects } = trail.entry;
+  const cause = causeOf(trail.entry);
   if (cause === 'made' || partOf || corrects !== undefined) throw rejections.NoEntryToCorrect();
   const was = amountOf(trail);
   const quantity = stated ? plain(stated.amount, stated.unit) : { ...was, amount: '0' };
   if (compare(quantity, was) === 0) throw rejections.EntrySaysSoAlready();
+  if (cause === 'recovered' && compare(quantity, was) > 0) throw rejections.RecoveryCannotGrow();
   if (!isPositive(quantity) && reason === undefined) throw rejections.StrikingOutNeedsReason();
   return { correction: newId(), lot, entry, cause, material, custodian, was, quantity, ...defined({ reason }), proposedBy: actor };
 }

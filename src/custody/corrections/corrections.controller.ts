@@ -24,7 +24,7 @@ class CorrectionListing extends Paging {
   readonly lot?: string;
 }
 
-const IMPOSSIBLE = ['CorrectionBlocked', 'HeldInTrust', 'DeniedByProtocol', 'DeniedByBarrier'];
+const IMPOSSIBLE = ['CorrectionBlocked', 'HeldInTrust', 'CannotHold', 'DeniedByProtocol', 'DeniedByBarrier'];
 const NOT_YOURS_TO_ANSWER = ['NoSuchCorrection', 'CorrectionSettled', 'MayNotSecondCorrection', 'InAnotherName'];
 
 @Controller()
@@ -42,7 +42,7 @@ export class CorrectionsController {
       + 'and the change is within the charter’s `largeDifference`. Otherwise it waits for a second keeper: see the correction’s `state`.',
   )
   @Rejects('NoSuchLot', 'NoEntryToCorrect', 'MayNotCorrect', 'InAnotherName', 'EntrySaysSoAlready', 'StrikingOutNeedsReason')
-  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', ...IMPOSSIBLE)
+  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', 'RecoveryCannotGrow', ...IMPOSSIBLE)
   correct(@Command(CorrectEntry) command: CorrectEntry, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -3,8 +3,7 @@ import { maySee, paging, secondsTo, visiblePage, type CommunityTables, type Page
 import type { Quantity } from '../../kernel/index.ts';
 import type { Page, ReaderOf } from '../../runtime/index.ts';
 import { membersAnd } from '../lots/lot.events.ts';
-import type { Cause } from '../movements/movement.events.ts';
-import type { GroundForASecond } from './correction.events.ts';
+import type { EntryCause, GroundForASecond } from './correction.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
 
 export const CORRECTION_STATES = ['waiting', 'made', 'dropped'] as const;
@@ -13,9 +12,9 @@ export type CorrectionState = (typeof CORRECTION_STATES)[number];
 export type CorrectionTables = ReaderOf<typeof correctionsView.tables>;
 type RowIn<T extends keyof CorrectionTables> = NonNullable<ReturnType<CorrectionTables[T]['get']>>;
 
-export type EntryRow = RowIn<'entry'> & Quantity & { readonly cause: Cause };
+export type EntryRow = RowIn<'entry'> & Quantity & { readonly cause: EntryCause };
 export type CorrectionRow = RowIn<'correction'> & {
-  readonly cause: Cause;
+  readonly cause: EntryCause;
   readonly was: Quantity;
   readonly quantity: Quantity;
   readonly state: CorrectionState;
@@ -47,7 +46,7 @@ export function correctionById({ correction }: CorrectionTables, viewer: Viewer,
   return row && maySee(viewer, ofCorrection(row)) ? row : undefined;
 }
 
-type Filter = Partial<Pick<CorrectionRow, 'state' | 'lot' | 'bookedOn'>>;
+type Filter = Partial<Pick<CorrectionRow, 'state' | 'lot' | 'entry' | 'bookedOn'>>;
 
 /** Newest first. */
 export const correctionsWhere = ({ correction }: CorrectionTables, viewer: Viewer, where: Filter, asked: PageOf = {}): Page<CorrectionRow> =>

@@ -1,8 +1,7 @@
 // Entries and corrections as the API describes them.
 import { rowOf } from '../../http/index.ts';
 import { UNITS } from '../../kernel/index.ts';
-import { CAUSES } from '../movements/movement.events.ts';
-import { GROUNDS_FOR_A_SECOND } from './correction.events.ts';
+import { ENTRY_CAUSES, GROUNDS_FOR_A_SECOND } from './correction.events.ts';
 import { CORRECTION_STATES } from './corrections.queries.ts';
 import { correctionsView } from './corrections.view.ts';
 
@@ -11,7 +10,7 @@ const quantity = { type: 'object', properties: { amount: { type: 'string' }, uni
 const about = {
   lot: 'Id of the lot that the entry was made on.',
   entry: 'The log position of the entry.',
-  cause: { enum: CAUSES, description: 'What the entry records.' },
+  cause: { enum: ENTRY_CAUSES, description: 'What the entry records.' },
   custodian: 'Id of the party that held the lot when the entry was made.',
 };
 

@@ -2,7 +2,7 @@
 import { instantOf, type Recorded } from '../../kernel/index.ts';
 import { temporal, view } from '../../runtime/index.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
-import { sizeOf } from './consequences.ts';
+import { causeOf, sizeOf } from './consequences.ts';
 import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
 
 const about = { lot: 'text', entry: 'integer', cause: 'text', material: 'text', custodian: 'text' } as const;
@@ -40,8 +40,8 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
       if (cause !== 'made') rows.entry.open(lot, { ...entered(event, event.data), cause, ...quantity });
     },
     QuantityBooked(event, rows) {
-      const { cause, change, partOf } = event.data;
-      if (!partOf) rows.entry.open(String(event.position), { ...entered(event, event.data), cause, ...sizeOf(change) });
+      const { data, position } = event;
+      if (!data.partOf) rows.entry.open(String(position), { ...entered(event, data), cause: causeOf(data), ...sizeOf(data.change) });
     },
     LotMerged({ data: { lot, into } }, rows) {
       if (rows.entry.current(lot)) rows.entry.change(lot, { listedOn: into });

@@ -9,6 +9,7 @@ export const correctionRejections = defineRejections({
   MayNotCorrect: [403, 'you cannot correct this entry', 'Ask a keeper, or someone who acts for the party that held the lot at the time.'],
   EntrySaysSoAlready: [422, 'the entry already has this amount', 'Enter the amount it should have.'],
   StrikingOutNeedsReason: [422, 'an entry can only be struck out with a reason', 'Say why it should not be on the books.'],
+  RecoveryCannotGrow: [422, 'a recovery can only be corrected downwards', 'If more has come back, record another recovery.'],
   CorrectionBlocked: [409, 'later acts stand in the way of this correction', 'Correct or undo them first, then try again.'],
   NoSuchCorrection: [404, 'this correction could not be found', 'Check the link, or look for it on the lot’s page.'],
   CorrectionSettled: [409, 'this correction is no longer waiting', 'Reload to see where things stand.'],

@@ -21,7 +21,8 @@ export class ReviseYields {
 function dayCounted({ entry, since }: Trail, sharing: Sharing, community: string): string | undefined {
   const { protocol, clause, from } = sharing;
   const isListed = entry.sharedOut?.some((one) => one.protocol === protocol && one.clause === clause.id && one.since === sharing.since);
-  if (isListed) return dayOf(entry.at);
+  // A corrected run revises the yields that it listed itself.
+  if (isListed) return entry.cause === 'made' ? undefined : dayOf(entry.at);
   return [entry, ...since].findLast(({ at }) => at < from)?.owner === community ? dayOf(from) : undefined;
 }
 

@@ -1,5 +1,5 @@
 // What protocols and measures say, in sentences for people: parties and materials by name, in the reader's language.
-import type { Clause, Rules, Untouchable } from '../../community/index.ts';
+import { USUAL_LARGE_DIFFERENCE, type Clause, type Rules, type Untouchable } from '../../community/index.ts';
 import type { Measure, SingleMeasure } from '../../governance/index.ts';
 import { isUuid, type Duration, type Quantity } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
@@ -127,7 +127,7 @@ function ruleValue(visit: Visit, value: unknown): string {
 
 export function rulesInWords(visit: Visit, measure: Measure): readonly RuleChange[] {
   if (measure.kind !== 'change-rules') return [];
-  const present = (visit.community?.rules ?? {}) as Partial<Rules>;
+  const present = { largeDifference: USUAL_LARGE_DIFFERENCE, ...visit.community?.rules } as Partial<Rules>;
   return (Object.keys(measure.rules) as (keyof Rules)[]).map((rule) => ({
     rule: visit.words.clauses.rules[rule], was: ruleValue(visit, present[rule]), becomes: ruleValue(visit, measure.rules[rule]),
   }));

@@ -1,4 +1,39 @@
 // The pages for correcting entries.
+import { correctionsView, correctionsWhere, entriesOn, mayCorrect, unreadCorrections } from '../../../custody/corrections/index.ts';
+import { materialCustody } from '../../../custody/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
+import { CorrectionPages } from './corrections.controller.ts';
+import { entryPath, isSecond, summaryOf } from './corrections.ts';
+import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 
-export const correctionsPages: CustodyPages = { routes: [] };
+const MOST_ON_A_LOT = 20;
+
+export const correctionsPages: CustodyPages = {
+  routes: [CorrectionPages],
+
+  async waiting(visit) {
+    const { viewer, words: { custody: { corrections: words } } } = visit;
+    const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustody)]);
+    const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
+    const toConfirm = isOfficer ? correctionsWhere(tables, viewer, { state: 'waiting' }).rows.filter((row) => isSecond(visit, row)) : [];
+    return [...toConfirm, ...unreadCorrections(tables, viewer)].map((row) => {
+      const [summary, href] = [summaryOf(visit, custody, row), `/corrections/${row.key}`];
+      return row.state === 'waiting'
+        ? { href, text: `${words.asks(visit.name(row.proposedBy))} ${summary}`, act: words.check }
+        : { href, text: `${words.concernsYou} ${summary}`, act: words.read };
+    });
+  },
+
+  async onLot(visit, { key: lot }, custody) {
+    const { viewer } = visit;
+    const tables = await visit.read(correctionsView);
+    const [entry, another] = entriesOn(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
+    const found = [{ lot }, { bookedOn: lot }].flatMap((where) => correctionsWhere(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows);
+    const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
+    return {
+      acts: entry ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text: visit.words.custody.corrections.correct }] : [],
+      notice: WaitingCorrections({ visit, custody, rows }),
+      section: CorrectionsOfLot({ visit, custody, rows }),
+    };
+  },
+};

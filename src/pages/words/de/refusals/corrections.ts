@@ -5,6 +5,7 @@ export const corrections = {
   MayNotCorrect: 'Sie können diesen Eintrag nicht korrigieren. Wenden Sie sich an das Lager oder an die Stelle, die den Posten damals hatte.',
   EntrySaysSoAlready: 'Diese Menge steht schon im Eintrag. Geben Sie die richtige Menge ein.',
   StrikingOutNeedsReason: 'Ein Eintrag lässt sich nur mit Begründung streichen. Schreiben Sie, warum er nicht in die Bücher gehört.',
+  RecoveryCannotGrow: 'Eine Rückgabe lässt sich nur nach unten korrigieren. Ist mehr zurückgekommen, tragen Sie eine weitere ein.',
   CorrectionBlocked: 'Spätere Vorgänge stehen dieser Korrektur im Weg. Korrigieren Sie diese zuerst oder machen Sie sie rückgängig.',
   NoSuchCorrection: 'Diese Korrektur wurde nicht gefunden. Prüfen Sie den Link oder sehen Sie auf der Seite des Postens nach.',
   CorrectionSettled: 'Diese Korrektur ist nicht mehr offen. Laden Sie die Seite neu, um den Stand zu sehen.',

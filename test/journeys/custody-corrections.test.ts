@@ -1,0 +1,201 @@
+// Correcting entries: alone or with a second person, and what follows for heaps, later holders, quotas and shares.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { charterNow } from '../support/town.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+type Rows = { readonly rows: readonly Record<string, unknown>[] };
+
+let yard: Yard;
+let glass: string;
+
+async function open(): Promise<void> {
+  yard = await openYard();
+  glass = await yard.material();
+}
+
+const to = (amount: number) => ({ quantity: kg(amount) });
+const STRIKE = { reason: 'Entered twice' };
+const corrects = (lot: string, body: object, by: Somebody = yard.kim) => yard.makes(by, `POST /lots/${lot}/corrections`, body);
+const confirms = (id: string, by: Somebody = yard.lee) => yard.does(by, `POST /corrections/${id}/confirmation`);
+const amountOf = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
+const shown = (id: string) => yard.reads(yard.kim, `/corrections/${id}`);
+const rows = async (path: string, by: Somebody = yard.kim) => (await yard.reads<Rows>(by, path)).rows;
+const books = async (lot: string, what: string, body: object) => (await yard.does(yard.kim, `POST /lots/${lot}/${what}`, body)).body['position'];
+const refusal = async (...request: Parameters<Yard['tries']>) => String((await yard.tries(...request)).body['type']).split(/[/#:]/).at(-1);
+const refused = (lot: string, body: object, by: Somebody = yard.kim) => refusal(by, `POST /lots/${lot}/corrections`, body);
+const inTheWay = async (lot: string, body: object) => (await yard.tries(yard.kim, `POST /lots/${lot}/corrections`, body)).body['details'];
+const offers = (lot: string) => yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+
+async function handedOver(material: string, amount: number, arrival: object = {}): Promise<string> {
+  const lot = await yard.lot(material, amount);
+  await yard.does(yard.rana, `POST /lots/${lot}/offers/${await offers(lot)}/acceptance`, arrival);
+  return lot;
+}
+
+async function letters(kind: string): Promise<string> {
+  await yard.commons.place.passes({ seconds: 1 });
+  const directory = join(yard.service.data, 'mail');
+  const files = readdirSync(directory).filter((file) => file.startsWith(kind));
+  return files.map((file) => readFileSync(join(directory, file), 'utf8').split('\r\n\r\n').slice(1).join().replaceAll('=\r\n', '')).join();
+}
+
+async function votesFor(rules: object): Promise<void> {
+  const { commons: { zara, oren, iva, place }, service } = yard;
+  const text = { title: 'Four eyes', prose: 'Check more.', measure: { kind: 'change-rules', rules } };
+  const proposal = await yard.makes(oren, 'POST /proposals', { ...text, writtenAgainst: await charterNow(service.url) });
+  await oren.posts(`/proposals/${proposal}/submission`);
+  for (const step of ['admission', 'freeze']) await zara.posts(`/proposals/${proposal}/${step}`);
+  await place.passes({ days: 3 });
+  for (const voter of [zara, oren, iva]) await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
+  await place.passes({ days: 7 });
+}
+
+describe('in a town with two keepers', () => {
+  beforeAll(open);
+  afterAll(() => yard.close());
+
+  test('the author corrects a small slip alone, and the past stays as it was known', async () => {
+    const lot = await yard.lot(glass, 125);
+    const before = await yard.commons.place.head();
+    await corrects(lot, { quantity: { amount: '0.0125', unit: 'TNE' } });
+    expect(await amountOf(lot)).toBe('12.5');
+    expect(await yard.reads(yard.kim, `/lots/${lot}?asOf=${before}`)).toMatchObject(kg(125));
+  });
+
+  test('12,500,000 kg become 12.5 once a second keeper confirms, and only once', async () => {
+    const { kim, lee, zara, mara } = yard;
+    const material = await yard.material();
+    const lot = await yard.lot(material, 12_500_000);
+    const [id, again] = [await corrects(lot, to(12.5)), await corrects(lot, to(12.5))];
+    expect(await amountOf(lot)).toBe('12500000');
+    for (const who of [kim, zara, mara]) expect(await refusal(who, `POST /corrections/${id}/confirmation`)).toBe('MayNotSecondCorrection');
+    await confirms(id);
+    expect(await refusal(lee, `POST /corrections/${id}/confirmation`)).toBe('CorrectionSettled');
+    expect(await refusal(lee, `POST /corrections/${again}/confirmation`)).toBe('CorrectionOvertaken');
+    expect(await yard.reads(kim, `/balances?material=${material}`)).toMatchObject({ balanced: [to(12.5)] });
+  });
+
+  test('small corrections cannot add up to a large one', async () => {
+    const lot = await yard.lot(glass, 2000);
+    expect(await shown(await corrects(lot, to(1500)))).toMatchObject({ state: 'made' });
+    expect(await shown(await corrects(lot, to(1499)))).toMatchObject({ state: 'waiting', because: 'large' });
+  });
+
+  test('a correction of somebody else’s entry waits, and changes nothing if it is declined', async () => {
+    const lot = await yard.lot(glass, 20);
+    const id = await corrects(lot, to(2), yard.lee);
+    expect(await refusal(yard.mara, `POST /corrections/${id}/refusal`)).toBe('MayNotSecondCorrection');
+    await yard.does(yard.kim, `POST /corrections/${id}/refusal`);
+    expect([await shown(id), await amountOf(lot)]).toMatchObject([{ state: 'dropped', because: 'not-the-author' }, '20']);
+    expect([await rows(`/corrections?lot=${lot}`, yard.rana), await rows(`/lots/${lot}/entries`, yard.rana)]).toEqual([[], []]);
+  });
+
+  test('what makes no sense is refused by name', async () => {
+    const lot = await yard.lot(glass, 20);
+    expect(await refused(lot, to(2), yard.mara)).toBe('MayNotCorrect');
+    expect(await refused(lot, to(20))).toBe('EntrySaysSoAlready');
+    expect(await refused(lot, to(0))).toBe('StrikingOutNeedsReason');
+    expect(await refused(lot, { ...to(2), entry: 1 })).toBe('NoEntryToCorrect');
+    expect(await refused(lot, { quantity: { amount: '2', unit: 'LTR' } })).toBe('UnitsDoNotAgree');
+    expect(await refused(yard.place, to(2))).toBe('NoSuchLot');
+  });
+
+  test('a load is corrected, struck out and restored in the heap that it ended up in', async () => {
+    const [load, small, heap] = [await yard.lot(glass, 90), await yard.lot(glass, 100), await yard.lot(glass, 1000)];
+    await books(small, 'merges', { lots: [load] });
+    await books(heap, 'merges', { lots: [small] });
+    for (const [body, total] of [[to(9), '1109'], [STRIKE, '1100'], [to(19), '1119']] as const) {
+      await corrects(load, body);
+      expect(await amountOf(heap)).toBe(total);
+    }
+    expect(await rows(`/lots/${small}/entries`)).toMatchObject([{ lot: load, amount: '19' }, { lot: small }]);
+  });
+
+  test('a refusal names the acts in the way, and the correction works once they are corrected', async () => {
+    const lot = await yard.lot(glass, 100);
+    const find = await books(lot, 'finds', { ...to(10), reason: 'Behind the shed' });
+    await corrects(lot, { entry: find, ...to(1) });
+    const entry = await books(lot, 'write-offs', { cause: 'used', ...to(80) });
+    expect(await inTheWay(lot, to(10))).toMatchObject({ acts: [{ act: 'used', position: entry, ...to(80) }] });
+    await corrects(lot, { entry, ...to(8) });
+    await confirms(await corrects(lot, to(10)));
+    expect(await amountOf(lot)).toBe('3');
+    await offers(lot);
+    expect(await inTheWay(lot, to(11))).toMatchObject({ acts: [{ act: 'offered' }] });
+  });
+
+  test('taken material cannot come back twice', async () => {
+    const lot = await yard.lot(glass, 50);
+    const entry = await books(lot, 'write-offs', { cause: 'taken', reason: 'The gate was open' });
+    const recovery = await books(lot, 'recoveries', to(30));
+    expect(await inTheWay(lot, { entry, ...STRIKE })).toMatchObject({ acts: [{ act: 'recovered' }] });
+    expect(await refused(lot, { entry: recovery, ...to(60) })).toBe('RecoveryCannotGrow');
+    for (const one of [recovery, entry]) await corrects(lot, { entry: one, ...STRIKE });
+    expect(await amountOf(lot)).toBe('50');
+  });
+
+  test('a lot that was weighed on arrival keeps that weight, and the supposed loss goes', async () => {
+    const lot = await handedOver(glass, 1000, { arrived: kg(102), reason: 'Far less' });
+    const { position } = yard.service.service.stores.log.head();
+    await confirms(await corrects(lot, to(100)));
+    const booked = yard.service.service.stores.log.readAll(position).filter(({ type }) => type === 'custody.quantity-booked.v1');
+    expect(booked.map(({ data }) => data)).toMatchObject([
+      { cause: 'lost', change: kg(898) }, { cause: 'found', change: kg(2) }, { cause: 'intake', change: kg(-900), left: kg(102) },
+    ]);
+  });
+
+  test('a later holder gets a letter, and can read the correction', async () => {
+    const { rana, meridian, does } = yard;
+    await does(rana, 'PUT /my-page/contact', { address: 'rana@meridian.example' });
+    await does(rana, 'POST /my-page/contact/confirmation', { code: /[0-9a-f]{12}/.exec(await letters('confirmation'))?.[0] });
+    const id = await corrects(await handedOver(glass, 90), to(9));
+    await confirms(id);
+    expect(await letters('correction')).toContain(`/corrections/${id}`);
+    expect(await yard.reads(rana, `/corrections/${id}`)).toMatchObject({ because: 'relied-on', told: [meridian] });
+  });
+
+  test('a quota counts the corrected amount, and no correction exceeds it', async () => {
+    const silk = await yard.material('Silk');
+    const quotas = [{ party: yard.meridian, quantity: kg(100), window: { days: 120 } }];
+    const older = await handedOver(silk, 5);
+    await yard.commons.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external', quotas }]);
+    const lot = await handedOver(silk, 90);
+    await confirms(await corrects(lot, to(9)));
+    await handedOver(silk, 80);
+    expect([await refused(lot, to(21)), await refused(older, to(6))]).toEqual(['DeniedByProtocol', 'DeniedByProtocol']);
+    await confirms(await corrects(lot, to(20)));
+    expect(await rows('/quotas')).toMatchObject([{ taken: kg(100) }]);
+  });
+
+  test('shares follow, whether the lot came before the clause, after it or from a run', async () => {
+    const compost = await yard.material('Compost');
+    const [older, maras] = [await yard.lot(compost, 300), await yard.lot(compost, 70, { owner: yard.mara.id })];
+    const shares = [{ to: 'gardens', share: { n: 1, d: 1 } }];
+    await yard.commons.enacts('compost', [{ kind: 'allocation', id: 'all', materials: [compost], days: 30, shares }]);
+    for (const lot of [older, maras, await yard.lot(compost, 200)]) await corrects(lot, to(20));
+    expect(await rows('/shares')).toMatchObject([{ yielded: kg(40) }]);
+
+    const { kim, loom: facility, does, makes } = yard;
+    await does(kim, `PUT /facilities/${facility}`, { type: 'bioreactor', state: 'in-use' });
+    const input = await yard.lot(glass, 100, { custodian: facility });
+    const run = await makes(kim, 'POST /runs', { facility, inputs: [{ lot: input }], outputs: [{ material: compost, ...to(100) }], losses: [] });
+    const [output] = await rows(`/lots?material=${compost}&custodian=${facility}`);
+    await does(kim, `POST /runs/${run}/corrections`, { lots: [input, output?.['key']].map((lot) => ({ lot, ...to(90) })), reason: 'Misread' });
+    expect(await rows('/shares')).toMatchObject([{ yielded: kg(130) }]);
+  });
+});
+
+describe('in a town with one keeper', () => {
+  beforeAll(open);
+  afterAll(() => yard.close());
+
+  test('a steward confirms what is above the threshold that the town voted for', async () => {
+    await yard.does(yard.lee, 'POST /roles/keeper/resignation');
+    await votesFor({ largeDifference: 5 });
+    const id = await corrects(await yard.lot(glass, 20), to(14));
+    await confirms(id, yard.zara);
+    expect(await shown(id)).toMatchObject({ state: 'made', because: 'large', settledBy: yard.zara.id });
+  });
+});
