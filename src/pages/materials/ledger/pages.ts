@@ -1,4 +1,28 @@
 // The pages for tracing and adding up.
+import { entries, ledgerView } from '../../../custody/ledger/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
+import { askedIn } from '../stock.ts';
+import { EntriesOfLot } from './entries.page.tsx';
+import { LedgerPages } from './ledger.controller.ts';
+import { address } from './links.tsx';
 
-export const ledgerPages: CustodyPages = { routes: [] };
+const ENTRIES_ON_A_LOT = 8;
+
+export const ledgerPages: CustodyPages = {
+  routes: [LedgerPages],
+
+  links(visit) {
+    const { books, movements, labels } = visit.words.custody.ledger;
+    const asked = askedIn(visit);
+    return visit.viewer.person === undefined ? [] : [
+      { href: address(visit, '/ledger', { material: asked.material, owner: asked.owner }), text: books.title },
+      { href: address(visit, '/movements', { material: asked.material, party: asked.custodian ?? asked.owner }), text: movements.title },
+      { href: address(visit, '/labels', { ...asked }), text: labels.title },
+    ];
+  },
+
+  async onLot(visit, { key: lot }) {
+    const page = entries(await visit.read(ledgerView), visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
+    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, lot, page }) };
+  },
+};

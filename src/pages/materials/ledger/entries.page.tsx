@@ -1,0 +1,123 @@
+// Entries as a statement: what happened, how much, and what was in the lot afterwards.
+import { amountIn, type EntryFilter, type EntryKind, type EntryRow } from '../../../custody/ledger/index.ts';
+import type { Page } from '../../../runtime/index.ts';
+import { exactAmount } from '../../kit/amount.tsx';
+import { SpreadsheetLink } from '../../kit/spreadsheet-link.tsx';
+import type { Visit } from '../../visit.ts';
+import { whom } from '../naming.ts';
+import { address, lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
+
+interface OfEntry {
+  readonly visit: Visit;
+  readonly row: EntryRow;
+}
+
+function Happened({ visit, row }: OfEntry) {
+  const { kinds, steps, movements } = visit.words.custody.ledger;
+  const kind = row.kind as EntryKind;
+  const side = row.amount.startsWith('-') ? 'down' : 'up';
+  if (kind === 'split' || kind === 'merged') {
+    return <a href={visit.to(`/lots/${row.otherLot}`)}>{steps[side][kind](lotNumber(row.otherLot ?? ''))}</a>;
+  }
+  const plain = row.run === null ? kinds[kind] : kind === 'used' ? steps.down.used() : steps.up.made();
+  const text = row.corrects === null ? plain : movements.corrected(plain);
+  return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
+}
+
+function detailsOf({ visit, row }: OfEntry): string {
+  const { words: { custody: { ledger }, materials }, say } = visit;
+  return [
+    say.dayAndTime(row.at),
+    visit.nameOf(row.by),
+    row.formerCustodian && ledger.heldBy(visit.name(row.custodian)),
+    row.formerOwner && ledger.ownedBy(visit.name(row.owner)),
+    row.kind === 'moved' && row.location,
+    row.provenance,
+    row.operation,
+    row.reason && materials.quoted(row.reason),
+  ].filter(Boolean).join(' · ');
+}
+
+function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
+  return amount === '0' ? '' : `${amount.startsWith('-') ? '−' : '+'}${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
+}
+
+/** With `custody`, each entry also names its lot. */
+function Entries({ visit, custody, rows }: Pick<Reader, 'visit'> & Partial<Reader> & Page<EntryRow>) {
+  const { movements } = visit.words.custody.ledger;
+  return (
+    <ol class="statement">
+      {rows.map((row) => (
+        <li>
+          {custody && (
+            <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>{materialName(custody, row.material)}, {lotNumber(row.lot)}</a>
+          )}
+          <div><Happened visit={visit} row={row} /><small>{detailsOf({ visit, row })}</small></div>
+          <div class="n">
+            <b>{changeOf({ visit, row })}</b>
+            <small>{movements.balance(exactAmount(visit, amountIn(row.unit, row.balance)))}</small>
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+export function EntriesOfLot({ visit, lot, page }: { readonly visit: Visit; readonly lot: string; readonly page: Page<EntryRow> }) {
+  const { movements, trace } = visit.words.custody.ledger;
+  return (
+    <section><h2>{movements.ofLot}</h2>
+      <Entries visit={visit} rows={page.rows} />
+      <p class="foot">
+        <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
+        <a href={address(visit, '/movements', { lot })}>{page.next === undefined ? movements.download : movements.all}</a>
+      </p>
+    </section>
+  );
+}
+
+function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFilter }) {
+  const { words: { materials: { stock }, custody: { ledger } }, people, community, viewer } = visit;
+  const registered = [...people.party.scan()].map(({ key }) => key);
+  const parties = [...new Set([community?.community, viewer.person, ...registered, filter.party].filter((id) => id !== undefined))];
+  return (
+    <form class="statement-filters" action="/movements" role="search">
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      <div class="field"><label for="material">{stock.material}</label>
+        <select class="f" id="material" name="material">
+          <option value="">{stock.any}</option>
+          {[...custody.material.scan()].map(({ key, name }) => <option value={key} selected={key === filter.material}>{name}</option>)}
+        </select>
+      </div>
+      <div class="field"><label for="party">{ledger.movements.party}</label>
+        <select class="f" id="party" name="party">
+          <option value="">{stock.anybody}</option>
+          {parties.map((id) => <option value={id} selected={id === filter.party}>{whom(visit, id)}</option>)}
+        </select>
+      </div>
+      <button class="btn">{stock.find}</button>
+    </form>
+  );
+}
+
+export function MovementsPage({ visit, custody, filter, page }: Reader & { readonly filter: EntryFilter; readonly page: Page<EntryRow> }) {
+  const { movements } = visit.words.custody.ledger;
+  const { lot, party } = filter;
+  const subject = lot ? `/lots/${lot}` : party && `/parties/${party}`;
+  return (
+    <>
+      {lot && <p class="when"><a href={visit.to(`/lots/${lot}`)}>{lotName(visit, lot)}</a></p>}
+      <h1><b>{lot ? movements.ofLot : movements.title}</b></h1>
+      <p class="quote">{page.rows.length === 0 ? movements.none : movements.order}</p>
+      {!lot && <Filters visit={visit} custody={custody} filter={filter} />}
+      {page.rows.length > 0 && (
+        <>
+          <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
+          {subject && <p class="foot no-print"><a href={visit.to(`${subject}/epcis.json`)} download>{movements.epcis}</a></p>}
+          <section class="lead"><Entries visit={visit} rows={page.rows} {...(!lot && { custody })} /></section>
+        </>
+      )}
+      <NextPage visit={visit} page={page} />
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+// The trace, the accounts, the list of movements and sheets of labels.
+import { Controller } from '@nestjs/common';
+import type { VNode } from 'preact';
+import { lotsFound, materialCustody } from '../../../custody/index.ts';
+import { allPages, entries, ledgerAccounts, ledgerView, tracing } from '../../../custody/ledger/index.ts';
+import { inTurns, PublicUrl, SeeOther, type Html } from '../../../http/index.ts';
+import { isUuid } from '../../../kernel/index.ts';
+import { Pages } from '../../pages.ts';
+import { Page, Visiting } from '../../routing.ts';
+import type { Visit } from '../../visit.ts';
+import { askedIn } from '../stock.ts';
+import { BooksPage } from './books.page.tsx';
+import { MovementsPage } from './entries.page.tsx';
+import { LABELS_ON_A_SHEET, LabelsPage } from './labels.page.tsx';
+import type { Reader } from './links.tsx';
+import { TracePage } from './trace.page.tsx';
+
+const idIn = ({ query }: Visit, name: string): string | undefined => (isUuid(query[name]) ? query[name] : undefined);
+const cursorIn = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
+
+@Controller()
+export class LedgerPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly publicUrl: PublicUrl,
+  ) {}
+
+  @Page('lots/:lot/trace')
+  trace(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.show(visit, visit.words.custody.ledger.trace.title, async (reader) => {
+      const lot = visit.params['lot'] ?? '';
+      const trace = await inTurns(tracing(await visit.read(ledgerView), visit.viewer, lot));
+      // The lot's own page says why there is nothing to see.
+      return trace ? TracePage({ ...reader, trace }) : new SeeOther(visit.to(`/lots/${encodeURIComponent(lot)}`));
+    });
+  }
+
+  @Page('ledger')
+  books(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.show(visit, visit.words.custody.ledger.books.title, async (reader) => {
+      const [tables, filter] = [await visit.read(ledgerView), askedIn(visit)];
+      const accounts = await inTurns(allPages((page) => ledgerAccounts(tables, visit.viewer, { ...filter, ...page })));
+      return BooksPage({ ...reader, accounts, filter });
+    });
+  }
+
+  @Page('movements')
+  movements(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.show(visit, visit.words.custody.ledger.movements.title, async (reader) => {
+      const filter = { lot: idIn(visit, 'lot'), party: idIn(visit, 'party'), material: askedIn(visit).material };
+      const page = entries(await visit.read(ledgerView), visit.viewer, { ...filter, after: cursorIn(visit) });
+      return MovementsPage({ ...reader, filter, page });
+    });
+  }
+
+  @Page('labels')
+  labels(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.show(visit, visit.words.custody.ledger.labels.title, async (reader) => {
+      const page = lotsFound(reader.custody, visit.viewer, { ...askedIn(visit), limit: LABELS_ON_A_SHEET, after: cursorIn(visit) });
+      return LabelsPage({ ...reader, page, url: this.publicUrl.url });
+    });
+  }
+
+  private async show(visit: Visit, title: string, draw: (reader: Reader) => Promise<VNode | SeeOther>): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const main = await draw({ visit, custody: await visit.read(materialCustody) });
+    return main instanceof SeeOther ? main : this.pages.show(visit, { title, section: 'materials', main });
+  }
+}
