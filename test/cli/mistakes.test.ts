@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { begin, biolithic, STACK } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 
-const COMMANDS = ['start', 'token', 'play', 'rebuild', 'status', 'log', 'verify', 'verify log', 'verify views', 'backup', 'restore', 'recount', 'ballot', 'trustee', 'trustee bring', 'trustee release', 'story'];
+const COMMANDS = ['start', 'token', 'play', 'rebuild', 'status', 'log', 'verify', 'verify log', 'verify views', 'verify custody', 'backup', 'restore', 'recount', 'ballot', 'trustee', 'trustee bring', 'trustee release', 'story'];
 
 /** A port on which nothing listens. */
 const NOBODY = ['--url', 'http://127.0.0.1:9'];

@@ -56,9 +56,7 @@ export class Flows {
     for (const { lot, key } of lines.every((line) => seesEntry(this.viewer, line)) ? lines : []) {
       yield* this.ofLot(lot);
       const flow = this.byEntry.get(key);
-      if (!flow) continue;
-      const mass = flow.quantity.unit === 'KGM' ? flow.quantity : amountIn('KGM', this.tables.mass.get(`${run} ${lot}`)?.kilograms);
-      flows.push({ ...flow, mass });
+      if (flow) flows.push({ ...flow, mass: amountIn('KGM', this.tables.mass.get(`${run} ${lot}`)?.kilograms) });
     }
     this.runs.set(run, flows);
     return flows;

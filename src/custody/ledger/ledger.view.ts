@@ -2,6 +2,7 @@
 import { inBaseUnit, instantOf, negated, type Recorded } from '../../kernel/index.ts';
 import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '../../runtime/index.ts';
 import type { QuantityBooked } from '../movements/movement.events.ts';
+import type { Figures, OfRun, RunEvent } from '../runs/recording/run.ts';
 import { amountIn, entriesOf, type Entry, type LedgerEvent } from './entries.ts';
 import { accountKey, posted, postingsOf } from './equation.ts';
 
@@ -103,14 +104,24 @@ function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }
   for (const amendment of amendments) rows.amendment.add({ ...amendment, owner, custodian });
 }
 
-export const ledgerView = view<LedgerEvent>()({
+function noteMasses({ run, inputs, outputs }: OfRun & Figures, rows: Rows): void {
+  for (const { lot, mass } of [...inputs, ...outputs]) {
+    const key = `${run} ${lot}`;
+    rows.mass[rows.mass.current(key) ? 'change' : 'open'](key, { kilograms: inBaseUnit(mass).amount });
+  }
+}
+
+export const ledgerView = view<LedgerEvent | RunEvent>()({
   name: 'ledger',
   version: 1,
   tables,
   project: {
+    RunRecorded({ data, commandId }, rows) {
+      rows.run.open(commandId, { run: data.run });
+      noteMasses(data, rows);
+    },
+    RunCorrected: ({ data }, rows) => noteMasses(data, rows),
     QuantityBooked(event, rows) {
-      const { commandId, data: { partOf } } = event;
-      if (partOf?.kind === 'run' && !rows.run.current(commandId)) rows.run.open(commandId, { run: partOf.id });
       enter(event, rows);
       amend(event, rows);
     },

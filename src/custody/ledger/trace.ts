@@ -60,6 +60,8 @@ const portion = (of: Quantity, part: Quantity, whole: Quantity): Quantity =>
 
 function endKind({ entry, way }: Flow): TraceEnd['kind'] {
   if (entry.corrects !== null) return 'corrected';
+  // A correction can turn a count's shortfall into a surplus, or the other way round.
+  if (entry.kind === 'lost' || entry.kind === 'found') return way === 'in' ? 'found' : 'lost';
   return END_KINDS.find((kind) => kind === entry.kind) ?? (way === 'in' ? 'received' : 'given');
 }
 

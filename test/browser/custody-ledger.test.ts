@@ -1,0 +1,47 @@
+// On a phone, a member follows a lot to its sources, checks the books and prints labels.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { signInUrl } from '../support/plain-browser.ts';
+import { kg, openYard, type Yard } from '../support/yard.ts';
+
+inBrowser('the ledger', (browser) => {
+  let yard: Yard;
+  let part: string;
+  beforeAll(async () => {
+    yard = await openYard();
+    const glass = await yard.material();
+    const load = (provenance: string, amount: number) => yard.lot(glass, amount, { provenance, custodian: yard.loom });
+    const heap = await load('Harbour', 720);
+    const lots = await Promise.all([1, 2, 3, 4, 5, 6, 7].map((n) => load(`District ${n}`, 10 * n)));
+    await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots });
+    part = await yard.makes(yard.kim, `POST /lots/${heap}/splits`, { parts: [kg(500), ...Array.from({ length: 19 }, () => kg(10))] });
+    await yard.reads(yard.mara, '/ledger');
+  });
+  afterAll(() => yard.close());
+
+  test('leads from a lot to its sources, its entries, the accounts and one full sheet of labels', async () => {
+    const page = await browser.page(PHONE);
+    const open = (path: string) => page.goto(yard.service.url + path);
+    async function follow(link: string, text: string): Promise<void> {
+      await page.getByRole('link', { name: link }).last().click();
+      await page.getByText(text).first().waitFor();
+      expect(await barriers(page)).toEqual([]);
+      expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
+    }
+    await page.goto(signInUrl(yard.service, yard.mara.id));
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await page.waitForURL(`${yard.service.url}/`);
+
+    await open(`/lots/${part}`);
+    await follow('Where it came from and went', 'Harbour, 360 kg');
+    await follow('2 more: 15 kg', 'District 1, 5 kg');
+    await open('/lots');
+    await follow('Does it add up?', 'Everything that came in is accounted for.');
+    await follow('Movements', '−500 kg');
+    await open('/lots');
+    await follow('Print labels', 'A sheet has 21 labels');
+    expect(await page.getByRole('img', { name: /^Lot / }).count()).toBe(21);
+    const printed = await page.pdf({ preferCSSPageSize: true });
+    expect(printed.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+  });
+});

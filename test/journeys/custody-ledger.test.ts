@@ -1,0 +1,111 @@
+// Two loads make a heap, half of it goes through a run, and a buyer gets a product. Then everybody asks what happened.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { parse } from 'csv-parse/sync';
+import { checkCustody, type Trace, type TraceSide } from '../../src/custody/ledger/index.ts';
+import { catalogue } from '../../src/registry.ts';
+import { recordedOf } from '../../src/runtime/index.ts';
+import { dataOf, positionOf } from '../support/town.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+let fibre: string, heap: string, load: string, boards: string, run: string;
+let asRecorded: number;
+
+beforeAll(async () => {
+  yard = await openYard();
+  const { kim, rana, loom, meridian, does, makes } = yard;
+  fibre = await yard.material('Fibre');
+  heap = await yard.lot(fibre, 60, { custodian: loom, provenance: 'Harbour' });
+  load = await yard.lot(fibre, 40, { custodian: loom, provenance: '=Market' });
+  await does(kim, `POST /lots/${heap}/merges`, { lots: [load] });
+  await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
+  const outputs = [
+    { material: await yard.material('Board'), quantity: { amount: '10', unit: 'H87' }, mass: kg(30) },
+    { material: await yard.material('Felt'), quantity: kg(10) },
+  ];
+  const inputs = [{ lot: heap, quantity: kg(50) }];
+  const recorded = await does(kim, 'POST /runs', { facility: loom, inputs, outputs, losses: [{ name: 'Water', mass: kg(10) }] });
+  ({ run, outputs: [{ lot: boards }] } = dataOf(recorded) as { run: string; outputs: [{ lot: string }] });
+  asRecorded = positionOf(recorded);
+  const figures = { lots: [{ lot: heap, quantity: kg(40) }], losses: [], reason: 'It was dry.' };
+  await does(kim, `POST /runs/${run}/corrections`, figures);
+  const transfer = await makes(kim, `POST /lots/${boards}/offers`, { to: meridian, passes: 'ownership-and-custody' });
+  await does(rana, `POST /lots/${boards}/offers/${transfer}/acceptance`);
+  await does(kim, `POST /lots/${heap}/write-offs`, { cause: 'lost', quantity: kg(2.5), reason: 'Wind' });
+  await yard.reads(kim, '/ledger');
+});
+afterAll(() => yard.close());
+
+const traceOf = (lot: string, query = '') => yard.reads<Trace>(yard.mara, `/lots/${lot}/trace${query}`);
+const endsOf = ({ ends }: TraceSide) => ends.map(({ kind, provenance, share }) => `${provenance ?? kind} ${share.amount} ${share.unit}`);
+const eventsOf = async (who: Somebody, path: string) =>
+  (await yard.reads<{ epcisBody: { eventList: Record<string, unknown>[] } }>(who, path)).epcisBody.eventList;
+const textOf = async ({ token }: Somebody, path: string, headers: object) =>
+  (await fetch(yard.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } })).text();
+
+test('a run passes material on by mass, even into counted products', async () => {
+  expect(endsOf((await traceOf(boards, `?asOf=${asRecorded}`)).up)).toEqual(['=Market 15 KGM', 'Harbour 22.5 KGM']);
+  expect(endsOf((await traceOf(load, `?asOf=${asRecorded}`)).down)).toEqual(['run-loss 4 KGM', 'held 20 KGM', 'held 4 H87', 'held 4 KGM']);
+});
+
+test('the trace follows a corrected run', async () => {
+  expect((await traceOf(boards)).up.steps).toMatchObject([
+    { kind: 'made', from: run, to: boards },
+    { kind: 'used', from: heap, to: run, quantity: kg(40), share: kg(30) },
+    { kind: 'merged', from: load, to: heap, quantity: kg(40), share: kg(12) },
+  ]);
+});
+
+test('the accounts are those that the log alone gives, at every position', async () => {
+  const events = yard.service.service.stores.log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  for (const { position } of events.slice(-20)) {
+    const { accounts, fault } = checkCustody(events.filter((event) => event.position <= position));
+    expect(fault).toBeUndefined();
+    expect(await yard.reads(yard.mara, `/ledger?asOf=${position}`)).toMatchObject({ rows: accounts });
+  }
+  const account = { intake: '100', used: '40', lost: '2.5', held: '57.5', difference: '0' };
+  expect(await yard.reads(yard.mara, `/ledger?material=${fibre}`)).toMatchObject({ rows: [account] });
+});
+
+test('the buyer learns nothing of what went before, by route or by page', async () => {
+  const { rana, meridian, community, reads, tries } = yard;
+  expect(await reads(rana, '/ledger')).toMatchObject({ rows: [{ owner: meridian, received: '10', held: '10' }] });
+  expect(await reads(rana, '/movements')).toMatchObject({ rows: [{ kind: 'handed-over' }] });
+  expect(await eventsOf(rana, `/parties/${community}/epcis`)).toHaveLength(1);
+  for (const path of ['trace', 'epcis']) expect((await tries(rana, `GET /lots/${heap}/${path}`)).status).toBe(404);
+  for (const path of [`/lots/${boards}/trace`, '/movements', '/labels']) {
+    const page = await textOf(rana, path, { accept: 'text/html' });
+    expect(page).toContain(boards.slice(4, 8));
+    expect(page).not.toMatch(new RegExp(`Harbour|${heap}|${run}`));
+  }
+});
+
+test('spreadsheets have signed numbers in the reader’s notation, and no formulas', async () => {
+  const sheet = async (list: string) =>
+    parse(await textOf(yard.mara, `/${list}.csv?material=${fibre}`, { 'accept-language': 'de' }), { bom: true, columns: true, delimiter: ';' });
+  const movements = await sheet('movements');
+  expect(movements[0]).toMatchObject({ Kind: 'lost', Amount: '-2,5', Balance: '57,5', Custodian: 'Loom', By: 'Kim' });
+  expect(movements).toContainEqual(expect.objectContaining({ Provenance: "'=Market" }));
+  expect(await sheet('ledger')).toMatchObject([{ Held: '57,5' }]);
+  expect(await sheet('lots')).toMatchObject([{ Amount: '57,5' }]);
+});
+
+test('EPCIS tells a product’s run, its correction and its handover', async () => {
+  const transformation = { type: 'TransformationEvent', transformationID: `urn:uuid:${run}` };
+  const events = await eventsOf(yard.mara, `/lots/${boards}/epcis`);
+  const destination = `urn:uuid:${yard.meridian}`;
+  expect(events).toMatchObject([
+    { ...transformation, inputQuantityList: [{ quantity: 50, uom: 'KGM' }] },
+    transformation,
+    transformation,
+    { action: 'ADD', quantityList: [{ quantity: 10 }], 'biolithic:corrects': events[0]?.['biolithic:position'] },
+    { action: 'OBSERVE', destinationList: [{ type: 'possessing_party', destination }, { type: 'owning_party', destination }] },
+  ]);
+  expect(events[1]?.['outputQuantityList']).toEqual([{ epcClass: expect.stringContaining(`/lots/${boards}`), quantity: 10 }]);
+  expect(await eventsOf(yard.mara, `/parties/${yard.loom}/epcis?after=${asRecorded}`)).toHaveLength(3);
+});
+
+test('a merge is the same EPCIS event in the histories of both lots', async () => {
+  const [, merge] = await eventsOf(yard.mara, `/lots/${load}/epcis`);
+  expect(await eventsOf(yard.mara, `/lots/${heap}/epcis`)).toContainEqual(merge);
+});
