@@ -34,7 +34,7 @@ inBrowser('the ledger', (browser) => {
 
     await open(`/lots/${part}`);
     await follow('Where it came from and went', 'Harbour, 360 kg');
-    await follow('2 more: 15 kg', 'District 1, 5 kg');
+    await follow('2 more: 15 kg', 'out of 10 kg · District 1');
     await open('/lots');
     await follow('Does it add up?', 'Everything that came in is accounted for.');
     await follow('Movements', '−500 kg');

@@ -11,13 +11,15 @@ import { farEnd, largestFirst, nearEnd, outline, summed, summedEnds, type Direct
 const DIRECTIONS = ['up', 'down'] as const;
 const MOST_ENDS = 6;
 const ON_A_PAGE = 100;
-const DIGITS = 5;
 
 type Side = Reader & { readonly trace: Trace; readonly direction: Direction };
 type Of<P = object> = P & { readonly side: Side };
 
-const rounded = ({ words, say }: Visit, { amount, unit }: Quantity): string =>
-  words.units[unit](say.decimal(amount, DIGITS), amount !== '1');
+/** To one decimal place, or two significant digits for what is less than one. */
+function rounded({ words, say }: Visit, { amount, unit }: Quantity): string {
+  const digits = String(Math.trunc(Number(amount))).length + 1;
+  return words.units[unit](say.decimal(amount, digits), amount !== '1');
+}
 
 /** Names the material where it is not that of the traced lot. */
 function amountOf({ visit, custody, trace }: Side, { material, share }: Part): string {
@@ -26,7 +28,8 @@ function amountOf({ visit, custody, trace }: Side, { material, share }: Part): s
 }
 
 function endName(visit: Visit, { kind, provenance, party }: TraceEnd): string {
-  const { kinds, trace: words } = visit.words.custody.ledger;
+  const { kinds, heldBy, trace: words } = visit.words.custody.ledger;
+  if (kind === 'held') return heldBy(visit.name(party));
   if (kind === 'received' || kind === 'given') return words[kind](visit.name(party));
   return kind === 'intake' && provenance !== null ? provenance : `${kinds[kind]}: ${provenance ?? visit.name(party)}`;
 }
@@ -40,16 +43,18 @@ function More({ side, rest, list }: Of<{ readonly rest: readonly Part[]; readonl
 }
 
 function Ends({ side, ends, rest = [] }: Of<{ readonly ends: readonly TraceEnd[]; readonly rest?: readonly TraceEnd[] }>) {
-  // Bars compare only what has the same unit.
-  const widthOf = ({ amount, unit }: Quantity) => Number(amount) / Number(ends.find(({ share }) => share.unit === unit)?.share.amount);
+  const largest = ends[0]?.share;
+  const widthOf = ({ amount }: Quantity) => `${Math.max(1, Math.round((100 * Number(amount)) / Number(largest?.amount)))}%`;
   return (
     <ul class="trace-ends">
       {ends.map((end) => (
         <li>
           <span>{endName(side.visit, end)}</span><b>{amountOf(side, end)}</b>
-          <svg height="18" width="100%" aria-hidden="true">
-            <rect width={`${Math.max(1, Math.round(widthOf(end.share) * 100))}%`} height="18" fill={patternOf(end.material)} />
-          </svg>
+          {end.share.unit === largest?.unit && (
+            <svg height="22" width="100%" aria-hidden="true">
+              <rect width={widthOf(end.share)} height="22" fill={patternOf(end.material)} />
+            </svg>
+          )}
         </li>
       ))}
       <More side={side} rest={rest} list="ends" />
@@ -64,22 +69,18 @@ function Step({ side, step }: Of<{ readonly step: TraceStep }>) {
   const words = visit.words.custody.ledger;
   const far = farEnd(step, direction);
   const href = visit.to(leadsToRun(step, direction) ? `/runs/${far}` : `/lots/${far}/trace`);
+  const ends = far === trace.lot ? [] : summedEnds(trace[direction].ends.filter(({ lot, kind }) => lot === far && kind !== 'run-loss'));
   const details = [
     visit.say.day(step.at),
     step.share.amount !== step.quantity.amount && words.trace.outOf(rounded(visit, step.quantity)),
+    ...ends.map((end) => endName(visit, end) + (end.share.amount === step.share.amount ? '' : `, ${rounded(visit, end.share)}`)),
   ];
   return (
     <div>
       <p><a href={href}>{words.steps[direction][step.kind](lotNumber(far))}</a><b>{amountOf(side, step)}</b></p>
       <small>{details.filter(Boolean).join(' · ')}</small>
-      {far !== trace.lot && <EndsAt side={side} lot={far} />}
     </div>
   );
-}
-
-function EndsAt({ side, lot }: Of<{ readonly lot: string }>) {
-  const ends = summedEnds(side.trace[side.direction].ends.filter((end) => end.lot === lot && end.kind !== 'run-loss'));
-  return <>{ends.map((end) => <small>{endName(side.visit, end)}, {rounded(side.visit, end.share)}</small>)}</>;
 }
 
 function Branches({ side, fork: { branches, rest } }: Of<{ readonly fork: Fork }>) {
