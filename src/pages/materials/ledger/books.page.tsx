@@ -14,7 +14,10 @@ type Books = Reader & { readonly accounts: readonly CheckedAccount[] };
 const isOut = ({ difference }: CheckedAccount): boolean => difference !== '0';
 
 function Side({ visit, accounts, title, terms }: Books & { readonly title: string; readonly terms: readonly Term[] }) {
-  const lines = terms.map((term) => ({ term, sum: accounts.map((account) => sumOf(account, [term])).reduce(add) }));
+  // Over all owners, what they gave each other cancels out.
+  const isEverybody = accounts.length > 1 && seesBooksOf(visit.viewer);
+  const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
+  const lines = shown.map((term) => ({ term, sum: accounts.map((account) => sumOf(account, [term])).reduce(add) }));
   return (
     <dl>
       <div><dt>{title}</dt><dd class="n">{exactAmount(visit, lines.map(({ sum }) => sum).reduce(add))}</dd></div>
