@@ -39,7 +39,7 @@ function detailsOf({ visit, row }: OfEntry): string {
 }
 
 function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
-  return amount === '0' ? '' : `${amount.startsWith('-') ? '−' : '+'}${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
+  return amount === '0' ? '' : `${amount.startsWith('-') ? '−' : '+'} ${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
 }
 
 /** With `custody`, each entry also names its lot. */
