@@ -14,8 +14,14 @@ interface OnMaterials {
   readonly materials: readonly string[] | 'all';
 }
 
+/** A clause on who may get the materials. It also binds whatever is made of them. */
+interface Restriction extends OnMaterials {
+  /** It binds only the materials that it names. */
+  readonly freesProducts?: boolean;
+}
+
 /** Materials that external parties may not acquire, be it as owner or as custodian. */
-export interface Untouchable extends Of<'untouchable'>, OnMaterials {
+export interface Untouchable extends Of<'untouchable'>, Restriction {
   /** PartyIds that it binds, or every party outside the community. */
   readonly parties: readonly string[] | 'all-external';
   /** PartyIds that this clause, and only this one, leaves free. */
@@ -43,14 +49,14 @@ export interface Mandate {
 }
 
 /** Who may take the materials over: persons with one of these roles. */
-export interface CertifiedKeeper extends Of<'certified-keeper'>, OnMaterials {
+export interface CertifiedKeeper extends Of<'certified-keeper'>, Restriction {
   readonly roles: readonly Role[];
   /** PartyIds that take over through whom they like. */
   readonly exceptions?: readonly string[];
 }
 
 /** What passes from hand to hand does so before a second person. */
-export interface TwoPerson extends Of<'two-person'>, OnMaterials {
+export interface TwoPerson extends Of<'two-person'>, Restriction {
   /** What the second person has to be. */
   readonly second: Role;
 }
@@ -78,7 +84,7 @@ export interface Closure {
 }
 
 /** How the materials are closed when somebody tries to get them out. */
-export interface BarrierResponse extends Of<'barrier-response'>, OnMaterials {
+export interface BarrierResponse extends Of<'barrier-response'>, Restriction {
   readonly closes?: Closure;
   /** While a barrier keeps the materials in, who takes them over has one of these roles. */
   readonly hands?: readonly Role[];
@@ -129,6 +135,24 @@ export function partiesIn(clause: Clause): readonly string[] {
 
 export const isAbout = ({ materials }: Clause, material: string): boolean => materials === 'all' || materials.includes(material);
 
+export const freesProducts = (clause: Clause): boolean => 'freesProducts' in clause && clause.freesProducts === true;
+
+/** Time limits, reports and shares are about a material as it is, and end when it is used up. */
+const RESTRICTIONS: readonly ClauseKind[] = ['untouchable', 'certified-keeper', 'two-person', 'barrier-response'];
+
+export const bindsProducts = (clause: Clause): boolean => RESTRICTIONS.includes(clause.kind) && !freesProducts(clause);
+
+/** A material, and all the materials that went into it. */
+export interface Composition {
+  readonly material: string;
+  readonly madeOf?: readonly string[] | undefined;
+}
+
+export const materialsWithin = ({ material, madeOf = [] }: Composition): readonly string[] => [material, ...madeOf];
+
+export const appliesTo = (clause: Clause, { material, madeOf = [] }: Composition): boolean =>
+  isAbout(clause, material) || (bindsProducts(clause) && madeOf.some((input) => isAbout(clause, input)));
+
 /** Quotas that clauses give on a material. */
 export const quotasIn = (clauses: readonly Clause[], material: string): readonly Quota[] =>
   clauses.flatMap((clause) => (clause.kind === 'untouchable' && isAbout(clause, material) ? (clause.quotas ?? []) : []));
@@ -168,4 +192,5 @@ function said(clause: Clause): string {
 }
 
 /** The clause as a sentence for people; parties stay opaque ids. */
-export const wordsOf = (clause: Clause, title: string): string => `${said(clause)} (“${title}”, clause ${clause.id}).`;
+export const wordsOf = (clause: Clause, title: string): string =>
+  `${said(clause)}${freesProducts(clause) ? '; products made of it are exempt' : ''} (“${title}”, clause ${clause.id}).`;

@@ -1,6 +1,9 @@
 // Evaluation: what the clauses in force say to something that somebody is about to do. Pure; it names all clauses that deny it.
 import { add, compare, instantOf, msOf, msOfDuration, subtract, times, type Instant, type Quantity } from '../../kernel/index.ts';
-import { isAbout, lasting, wordsOf, type Allocation, type BarrierResponse, type Binding, type Clause, type Closure, type Quota, type Untouchable } from './clause.ts';
+import {
+  appliesTo, isAbout, lasting, wordsOf,
+  type Allocation, type BarrierResponse, type Binding, type Clause, type Closure, type Composition, type Quota, type Untouchable,
+} from './clause.ts';
 import type { Role } from '../membership/membership.ts';
 
 /** As what a party gets a material: responsible for it, with the right to it, or both. */
@@ -26,9 +29,8 @@ export interface Allotted {
 }
 
 /** A material is about to come to a party, or is wished to. */
-export interface Movement {
+export interface Movement extends Composition {
   readonly act: 'intake' | 'request' | 'offer' | 'acceptance';
-  readonly material: string;
   /** PartyId of who would get it. */
   readonly party: string;
   /** Whether that party is outside the community (`isExternal`). */
@@ -92,9 +94,9 @@ const isTakenOver = ({ act, gets }: Movement): boolean => (act === 'intake' || a
 
 const past = (since: Instant, by: Parameters<typeof msOfDuration>[0]): number => msOf(since) + msOfDuration(by);
 
-/** The quotas of a clause that a movement can draw on: an intake on none, nor what has no mass. */
-const quotasFor = ({ quotas = [] }: Untouchable, { act, mass, takings = {} }: Movement): readonly Quota[] =>
-  act === 'intake' || mass === undefined ? [] : quotas.filter(({ party }) => Object.hasOwn(takings, party));
+/** The quotas of a clause that a movement can draw on. There are none for an intake, without a mass, or for a product of its materials. */
+const quotasFor = (clause: Untouchable, { act, material, mass, takings = {} }: Movement): readonly Quota[] =>
+  act === 'intake' || mass === undefined || !isAbout(clause, material) ? [] : (clause.quotas ?? []).filter(({ party }) => Object.hasOwn(takings, party));
 
 /** What counts towards a quota, in its unit: everything on its way, and what was taken within the window that ends now. */
 export function takenUnder({ window, quantity }: Quota, clause: Untouchable, takings: readonly Taking[], at: Instant): Quantity {
@@ -119,7 +121,8 @@ function lifts(clause: Untouchable, movement: Movement, protocols: readonly Bind
 
 /** The clause as a sentence, and what is left of the quotas that did not suffice. */
 function saidTo(judged: Judged, clause: Clause, { protocol, title }: Binding): string {
-  const words = wordsOf(clause, title);
+  const inherited = 'material' in judged && !isAbout(clause, judged.material) ? ` This also binds ${judged.material} made of it.` : '';
+  const words = wordsOf(clause, title) + inherited;
   if (clause.kind === 'dwell' && judged.act !== 'stay') return `${words} The party has had some for longer, and gets no more until that is handed over.`;
   if (clause.kind === 'reporting' && judged.act !== 'due') return `${words} The party is overdue with it, and gets no more until it has reported.`;
   if (clause.kind === 'barrier-response' && 'attempts' in judged) {
@@ -197,7 +200,7 @@ function denies(clause: Clause, { protocol, since = {} }: Binding, judged: Judge
   if (judged.act === 'due') {
     return clause.kind === 'reporting' && judged.protocol === protocol && judged.clause === clause.id && msOf(judged.at) >= past(judged.last, clause.every);
   }
-  if (!isAbout(clause, judged.material)) return false;
+  if (!appliesTo(clause, judged)) return false;
   if (judged.act === 'stay') {
     const from = since[clause.id];
     const counted = from !== undefined && from > judged.since ? from : judged.since;
@@ -208,7 +211,7 @@ function denies(clause: Clause, { protocol, since = {} }: Binding, judged: Judge
 
 /** A suspended clause binds nobody; but by a suspension nothing untouchable gets out: until there is a vote, all that is said of it binds everybody outside. */
 const bindThough = (protocols: readonly Binding[], judged: Judged): boolean =>
-  'external' in judged && judged.external && protocols.some(({ clauses }) => clauses.some((clause) => clause.kind === 'untouchable' && isAbout(clause, judged.material)));
+  'external' in judged && judged.external && protocols.some(({ clauses }) => clauses.some((clause) => clause.kind === 'untouchable' && appliesTo(clause, judged)));
 
 /** Deny wins; an exception lifts only its own clause. All clauses that deny are named. */
 export function evaluate(protocols: readonly Binding[], judged: Judged): Verdict {

@@ -1,6 +1,7 @@
 // Denial by protocol: the question put to the protocols in force, the refusal with the clauses that decided, and its record.
 import {
-  barriersRaised, bindingsOf, clausesOn, evaluate, holdsRole, inForceAs, keepsIn, ROLES, stops, wordsOfBarrier,
+  appliesTo, barriersRaised, bindingsOf, bindsProducts, evaluate, holdsRole, inForceAs, isAbout, keepsIn, materialsWithin, ROLES, stops,
+  wordsOfBarrier, type BarrierResponse,
   type Allotted, type Binding, type Charter, type Clause, type ClauseKind, type Closure, type Denial, type Membership, type Movement, type Role, type Takings,
 } from '../../community/index.ts';
 import type { AttemptEvent, DecidingBarrier } from '../../defence/index.ts';
@@ -20,10 +21,8 @@ export interface Denied {
 }
 
 /** What would come to whom, by whose hands. */
-export interface Asked extends Pick<Movement, 'act' | 'material' | 'gets'> {
+export interface Asked extends Pick<Movement, 'act' | 'material' | 'madeOf' | 'gets'> {
   readonly holder: Holder;
-  /** Materials that went into it, whose restrictions it carries. */
-  readonly madeOf?: readonly string[] | undefined;
   /** Standing of the person who takes it over. */
   readonly taker?: Membership;
   /** Standing of each other person who has confirmed it. */
@@ -51,10 +50,10 @@ export function leaving({ heldSince }: HeldLot, { custodian, owner }: { readonly
 const rolesOf = (standing: Membership | undefined): readonly Role[] => (standing ? ROLES.filter((role) => holdsRole(standing, role)) : []);
 
 /** The question as clauses are asked it. */
-export function movement({ act, material, gets, holder, taker, seconds = [], quantity, takings, overdue, attempts = [], allotted }: Asked, at: Instant, keptIn = false): Movement {
+export function movement({ act, material, madeOf, gets, holder, taker, seconds = [], quantity, takings, overdue, attempts = [], allotted }: Asked, at: Instant, keptIn = false): Movement {
   const mass = quantity && massOf(quantity);
   const limited = { ...(mass ? { mass } : {}), ...(takings ? { takings } : {}), ...(overdue ? { overdue } : {}), ...(allotted ? { allotted } : {}) };
-  return { act, material, gets, party: holder.id, external: isOutside(holder), roles: rolesOf(taker), seconded: seconds.map(rolesOf), attempts, ...(keptIn ? { keptIn } : {}), ...limited, at };
+  return { act, material, madeOf, gets, party: holder.id, external: isOutside(holder), roles: rolesOf(taker), seconded: seconds.map(rolesOf), attempts, ...(keptIn ? { keptIn } : {}), ...limited, at };
 }
 
 function deniedBy(bindings: readonly Binding[], charter: Charter, at: Instant, asked: readonly Asked[]): Denied | undefined {
@@ -62,11 +61,12 @@ function deniedBy(bindings: readonly Binding[], charter: Charter, at: Instant, a
   const found = new Map<string, Denial>();
   const raised = barriersRaised(charter, at);
   for (const one of asked) {
-    const verdict = evaluate(bindings, movement(one, at, raised.some((barrier) => keepsIn(barrier, one.material))));
+    const keptIn = raised.some((barrier) => materialsWithin(one).some((material) => keepsIn(barrier, material)));
+    const verdict = evaluate(bindings, movement(one, at, keptIn));
     if (!verdict.allowed) for (const denial of verdict.denied) found.set(`${denial.protocol} ${denial.clause}`, denial);
   }
   const barriers = raised.filter((barrier) =>
-    asked.some(({ material, holder, leaves }) => leaves !== undefined && stops(barrier, { material, party: holder.id, ...leaves })),
+    asked.some((one) => one.leaves && materialsWithin(one).some((material) => stops(barrier, { material, party: one.holder.id, ...one.leaves }))),
   );
   if (found.size === 0 && barriers.length === 0) return undefined;
   const standing = barriers.map((one) => ({ barrier: one.barrier, words: wordsOfBarrier(one) }));
@@ -104,16 +104,25 @@ const refused = ({ lot, material, quantity }: HeldLot, by: Denied, { commandId, 
   actor,
 });
 
-export const countsAttempts = (charter: Charter, material: string): boolean =>
-  clausesOn(charter, material).some((clause) => clause.kind === 'barrier-response' && clause.closes !== undefined);
+const closingClauses = (charter: Charter): readonly BarrierResponse[] =>
+  (charter.status === 'absent' ? [] : charter.protocols)
+    .flatMap(({ clauses }) => clauses.flatMap((clause) => (clause.kind === 'barrier-response' && clause.closes ? clause : [])));
+
+export const countsAttempts = (charter: Charter, material: string, madeOf?: readonly string[]): boolean =>
+  closingClauses(charter).some((clause) => appliesTo(clause, { material, madeOf }));
+
+/** Whether refused requests can close a lot of this material, whatever it is made of. */
+export const canBeClosed = (charter: Charter, material: string): boolean =>
+  closingClauses(charter).some((clause) => isAbout(clause, material) || bindsProducts(clause));
 
 /** How the clauses in force count refused requests. */
-export const closuresIn = (charter: Charter): readonly Closure[] =>
-  charter.status === 'absent' ? [] : charter.protocols.flatMap(({ clauses }) => clauses.flatMap((clause) => (clause.kind === 'barrier-response' && clause.closes ? [clause.closes] : [])));
+export const closuresIn = (charter: Charter): readonly Closure[] => closingClauses(charter).flatMap(({ closes }) => closes ?? []);
 
 /** What every attempt says of itself. */
 const attempted = (lot: HeldLot, by: Denied, act: Act & { readonly charter: Charter }) => ({
-  ...refused(lot, by, act), ...(countsAttempts(act.charter, lot.material) ? { counts: true as const } : {}), kind: 'automatic' as const,
+  ...refused(lot, by, act),
+  ...(countsAttempts(act.charter, lot.material, lot.madeOf) ? { counts: true as const } : {}),
+  kind: 'automatic' as const,
 });
 
 /** A party asked for what it may not have. */

@@ -1,7 +1,7 @@
 // Grandfathering: when a protocol comes into force, what stands against it is listed: holdings stay where they are, open offers and
 // requests lapse.
 import {
-  evaluate, inForceAs, leaveBy, materialsIn, quotasIn,
+  bindsProducts, evaluate, inForceAs, leaveBy, materialsIn, quotasIn,
   type Acquired, type Binding, type CharterInForce, type Clause, type ClauseKind,
 } from '../../community/index.ts';
 import {
@@ -120,6 +120,19 @@ function keepingOut(state: CharterInForce, protocol: string): readonly Binding[]
   return state.protocols.map(({ protocol: code, title }) => ({ protocol: code, title, clauses: code === protocol ? untouchable : [] }));
 }
 
+/** Finds the protocol's clauses that would keep a lot from a party. Nothing counts as taken yet, so only a lot larger than a quota breaks it. */
+function denyingUnder({ isExternal, affiliatesOf }: Omit<Stock, 'tables'>, state: CharterInForce, protocol: string, at: Instant) {
+  const [bindings, reviewed] = [keepingOut(state, protocol), clausesOf(state, protocol)];
+  return (act: 'request' | 'offer' | 'acceptance', { material, madeOf, amount, unit }: LotRow, party: string, gets: Acquired): string[] => {
+    const mass = massOf({ amount, unit: unit as Unit });
+    const takings = takingsUnder(quotasIn(reviewed, material), party, affiliatesOf, () => []);
+    const composition = { material, madeOf: (madeOf ?? []) as readonly string[] };
+    const asked = { act, ...composition, party, external: isExternal(party), gets, roles: [], seconded: [], attempts: [], takings, at };
+    const verdict = evaluate(bindings, mass ? { ...asked, mass } : asked);
+    return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
+  };
+}
+
 /** Lots looked at between two steps: about a millisecond. */
 const STEP = 100;
 
@@ -127,8 +140,8 @@ const STEP = 100;
  * Everything of the stock that a protocol in force is to be held against, lot by lot after one, as much as one event lists. In steps between
  * which others may have their turn.
  */
-export function* findingsIn({ tables, isExternal, affiliatesOf }: Stock, state: CharterInForce, protocol: string, at: Instant, after?: LotId): Generator<void, Findings> {
-  const bindings = keepingOut(state, protocol);
+export function* findingsIn({ tables, ...parties }: Stock, state: CharterInForce, protocol: string, at: Instant, after?: LotId): Generator<void, Findings> {
+  const denying = denyingUnder(parties, state, protocol, at);
   const reviewed = clausesOf(state, protocol);
   const holdings: Holding[] = [];
   const offers: Findings['offers'][number][] = [];
@@ -139,14 +152,6 @@ export function* findingsIn({ tables, isExternal, affiliatesOf }: Stock, state: 
   const stock = new Map<string, { readonly mass: Quantity; readonly day: string }>();
   const listed = (): Pick<Findings, 'stock'> => (stock.size === 0 ? {} : { stock: [...stock].map(([clause, one]) => ({ clause, ...one, since: revision })) });
   const found = (): Findings => ({ ...listed(), holdings, offers, requests, ...(stays.length === 0 ? {} : { stays }), ...(reporters.size === 0 ? {} : { reporters: [...reporters.values()] }) });
-  /** Of quotas nothing is taken yet: what is larger than one by itself stands against it. */
-  const denying = (act: 'request' | 'offer' | 'acceptance', { material, amount, unit }: LotRow, party: string, gets: Acquired): string[] => {
-    const mass = massOf({ amount, unit: unit as Unit });
-    const takings = takingsUnder(quotasIn(reviewed, material), party, affiliatesOf, () => []);
-    const asked = { act, material, party, external: isExternal(party), gets, roles: [], seconded: [], attempts: [], takings, at };
-    const verdict = evaluate(bindings, mass ? { ...asked, mass } : asked);
-    return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
-  };
   const hold = (row: LotRow, party: string, as: Holding['as']): void => {
     const { key: lot, material } = row;
     const clauses = denying('acceptance', row, party, as === 'owner' ? 'ownership' : as === 'custodian' ? 'custody' : 'ownership-and-custody');
@@ -156,6 +161,7 @@ export function* findingsIn({ tables, isExternal, affiliatesOf }: Stock, state: 
   let read = 0;
   for (const row of lotsOf(tables, reviewed, after)) {
     if (++read % STEP === 0) yield;
+    if (!row) continue;
     if (holdings.length + offers.length + requests.length + stays.length + reporters.size >= MOST_LISTED) return { ...found(), ...(last === undefined ? {} : { next: last }) };
     const { key: lot, material, owner, custodian, transfer, heldFrom } = row;
     if (owner === custodian) hold(row, owner, 'owner-and-custodian');
@@ -191,10 +197,14 @@ export function* findingsIn({ tables, isExternal, affiliatesOf }: Stock, state: 
   return found();
 }
 
-/** Lots of the materials that the clauses are about, from one on. */
-function* lotsOf({ lot }: Stock['tables'], clauses: readonly Reviewed[], after: LotId | undefined): Generator<LotRow> {
+/** Lots of the materials that the clauses are about, then products, from one on. Gives undefined for a lot that it passes over. */
+function* lotsOf({ lot }: Stock['tables'], clauses: readonly Reviewed[], after: LotId | undefined): Generator<LotRow | undefined> {
   if (clauses.some(({ materials }) => materials === 'all')) return yield* lot.scan({}, after);
   const materials = [...new Set(clauses.flatMap(materialsIn))];
   const reached = after === undefined ? undefined : lot.get(after)?.material;
-  for (const material of reached === undefined ? materials : materials.slice(materials.indexOf(reached))) yield* lot.scan({ material }, material === reached ? after : undefined);
+  const isAtProducts = reached !== undefined && !materials.includes(reached);
+  const remaining = isAtProducts ? [] : materials.slice(reached === undefined ? 0 : materials.indexOf(reached));
+  for (const material of remaining) yield* lot.scan({ material }, material === reached ? after : undefined);
+  if (!clauses.some(bindsProducts)) return;
+  for (const row of lot.scan({}, isAtProducts ? after : undefined)) yield row.madeOf && !materials.includes(row.material) ? row : undefined;
 }

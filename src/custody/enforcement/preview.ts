@@ -108,6 +108,7 @@ class Ground {
   /** Who has confirmed an open offer. */
   private readonly confirmed = new Map<string, string[]>();
   private readonly quantities = new Map<string, Quantity>();
+  private readonly madeOf = new Map<string, readonly string[] | undefined>();
   /** By LotId: who has it, and since when. */
   readonly stays = new Map<string, Held>();
   /** By PartyId: what it would have taken under the proposed quotas. */
@@ -158,6 +159,7 @@ class Ground {
 
   private resized(event: Recorded<QuantityEvent>): void {
     const { material, custodian: party } = event.data;
+    if (event.type !== 'QuantityBooked') this.madeOf.set(event.type === 'LotSplit' ? event.data.part : event.data.into, event.data.madeOf);
     for (const [lot, quantity] of quantitiesAfter(event)) {
       const since = event.type === 'QuantityBooked' ? (this.stays.get(lot)?.since ?? instantOf(event.time)) : event.data.heldFrom;
       this.quantities.set(lot, quantity);
@@ -169,10 +171,11 @@ class Ground {
   private moved(event: Recorded<LotEvent | Moves>) {
     switch (event.type) {
       case 'LotRegistered': {
-        const { lot, owner, custodian, material, quantity } = event.data;
+        const { lot, owner, custodian, material, quantity, madeOf } = event.data;
+        if (madeOf) this.madeOf.set(lot, madeOf);
         this.quantities.set(lot, quantity);
         this.stays.set(lot, { material, party: custodian, since: instantOf(event.time) });
-        const taken = (id: string, gets: Acquired): Asked => ({ act: 'intake', material, gets, holder: this.holder(id), taker: this.member(event.actor) });
+        const taken = (id: string, gets: Acquired): Asked => ({ act: 'intake', material, madeOf, gets, holder: this.holder(id), taker: this.member(event.actor) });
         const asked = owner === custodian ? [taken(owner, 'ownership-and-custody')] : [taken(custodian, 'custody'), taken(owner, 'ownership')];
         return { act: 'intake' as const, moves: event, asked };
       }
@@ -211,10 +214,11 @@ class Ground {
     }
   }
 
-  private lot(of: { readonly lot?: string; readonly material: string; readonly quantity?: Quantity }): Pick<Asked, 'material' | 'quantity'> {
+  private lot(of: { readonly lot?: string; readonly material: string; readonly quantity?: Quantity }): Pick<Asked, 'material' | 'madeOf' | 'quantity'> {
     const { lot, material } = of;
     const quantity = lot === undefined ? of.quantity : this.quantities.get(lot);
-    return quantity ? { material, quantity } : { material };
+    const madeOf = lot === undefined ? undefined : this.madeOf.get(lot);
+    return quantity ? { material, madeOf, quantity } : { material, madeOf };
   }
 
   private member(person: string): Membership {

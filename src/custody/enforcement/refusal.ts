@@ -1,5 +1,5 @@
 // Why something was refused: a refusal on record, explained by the texts that were in force at its own place of the log.
-import { lasting, wordsOf, type Clause, type Viewer } from '../../community/index.ts';
+import { isAbout, lasting, wordsOf, type Clause, type Viewer } from '../../community/index.ts';
 import { deniedOffer, refusedRequest, type DecidingBarrier, type DecidingClause, type DefenceTables } from '../../defence/index.ts';
 import type { GovernanceTables } from '../../governance/index.ts';
 import type { Instant } from '../../kernel/index.ts';
@@ -70,12 +70,20 @@ export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecor
   }
 }
 
+/** A quota on an input does not cover the product. */
+const neededForProduct = (clause: Clause, refusal: Pick<RefusalOnRecord, 'party' | 'passes'>): string[] => [
+  ...neededFor(clause.kind === 'untouchable' ? { ...clause, quotas: [] } : clause, refusal),
+  'The clause frees products made of its materials.',
+];
+
 /** `governance`: as of the position before the refusal. */
 export function explained({ clauses, ...refusal }: RefusalOnRecord, governance: Pick<GovernanceTables, 'protocol'>): Explained {
   const told = clauses.flatMap((one): ExplainedClause[] => {
     const text = governance.protocol.get(one.protocol);
     const clause = (text?.clauses as readonly Clause[] | undefined)?.find(({ id }) => id === one.clause);
-    return text && clause ? [{ ...one, words: wordsOf(clause, text.title), proposal: text.proposal, needed: neededFor(clause, refusal) }] : [];
+    if (!text || !clause) return [];
+    const needed = isAbout(clause, refusal.material) ? neededFor(clause, refusal) : neededForProduct(clause, refusal);
+    return [{ ...one, words: wordsOf(clause, text.title), proposal: text.proposal, needed }];
   });
   return { ...refusal, clauses: told };
 }

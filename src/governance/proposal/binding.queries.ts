@@ -1,5 +1,5 @@
 // What binds a material: the protocols in force that say something about it, and the barriers that keep it in.
-import { isAbout, keepsIn, type BarrierScope, type Clause } from '../../community/index.ts';
+import { appliesTo, keepsIn, type BarrierScope, type Clause } from '../../community/index.ts';
 import type { Instant } from '../../kernel/index.ts';
 import type { ReaderOf } from '../../runtime/index.ts';
 import type { mandatesView } from '../session/mandates.view.ts';
@@ -20,9 +20,11 @@ export interface BindingProtocol {
   readonly suspended: readonly Clause[];
 }
 
-export function bindingOn({ protocol }: Pick<GovernanceTables, 'protocol'>, material: string, now: Instant): BindingProtocol[] {
+export function bindingOn(
+  { protocol }: Pick<GovernanceTables, 'protocol'>, material: string, now: Instant, madeOf: readonly string[] = [],
+): BindingProtocol[] {
   return [...protocol.scan()].flatMap(({ key, title, proposal, enactedAt, until, clauses, suspended }): BindingProtocol[] => {
-    const about = (clauses as readonly Clause[]).filter((clause) => isAbout(clause, material));
+    const about = (clauses as readonly Clause[]).filter((clause) => appliesTo(clause, { material, madeOf }));
     const resting = new Set((suspended as readonly SuspendedClause[]).flatMap((one) => (now < one.until ? one.clause : [])));
     if (about.length === 0) return [];
     const bound = { clauses: about.filter(({ id }) => !resting.has(id)), suspended: about.filter(({ id }) => resting.has(id)) };
@@ -42,8 +44,11 @@ export interface StandingBarrier {
 
 type MandateTables = ReaderOf<(typeof mandatesView)['tables']>;
 
-export function barriersOn({ barrier }: Pick<MandateTables, 'barrier'>, material: string, now: Instant): StandingBarrier[] {
+export function barriersOn(
+  { barrier }: Pick<MandateTables, 'barrier'>, material: string, now: Instant, madeOf: readonly string[] = [],
+): StandingBarrier[] {
+  const covers = (scope: BarrierScope) => [material, ...madeOf].some((one) => keepsIn({ scope }, one));
   return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
-    now < until && keepsIn({ scope: scope as BarrierScope }, material) ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }] : [],
+    now < until && covers(scope as BarrierScope) ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }] : [],
   );
 }

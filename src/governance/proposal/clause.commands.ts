@@ -49,6 +49,13 @@ class OnMaterials {
   readonly materials!: readonly string[] | 'all';
 }
 
+class Restriction extends OnMaterials {
+  @Doc('Exempts products made of the materials. By default the clause binds them too.')
+  @Optional()
+  @IsBoolean()
+  readonly freesProducts?: boolean;
+}
+
 export class StatedMandate implements Mandate {
   @Doc('Id of the exempt party.')
   @IsUUID()
@@ -98,7 +105,7 @@ export class StatedQuota implements Quota {
   readonly window!: StatedDuration;
 }
 
-export class UntouchableClause extends OnMaterials implements Untouchable {
+export class UntouchableClause extends Restriction implements Untouchable {
   @Doc('Keeps the materials from going to certain parties.')
   @Equals('untouchable')
   readonly kind!: 'untouchable';
@@ -128,7 +135,7 @@ export class UntouchableClause extends OnMaterials implements Untouchable {
   readonly quotas?: readonly StatedQuota[];
 }
 
-export class CertifiedKeeperClause extends OnMaterials implements CertifiedKeeper {
+export class CertifiedKeeperClause extends Restriction implements CertifiedKeeper {
   @Doc('Lets only people with certain roles receive the materials, at intake or by transfer.')
   @Equals('certified-keeper')
   readonly kind!: 'certified-keeper';
@@ -146,7 +153,7 @@ export class CertifiedKeeperClause extends OnMaterials implements CertifiedKeepe
   readonly exceptions?: readonly string[];
 }
 
-export class TwoPersonClause extends OnMaterials implements TwoPerson {
+export class TwoPersonClause extends Restriction implements TwoPerson {
   @Doc('Requires a second person to confirm each transfer.')
   @Equals('two-person')
   readonly kind!: 'two-person';
@@ -246,7 +253,7 @@ const SaysSomething = (): PropertyDecorator =>
     },
   });
 
-export class BarrierResponseClause extends OnMaterials implements BarrierResponse {
+export class BarrierResponseClause extends Restriction implements BarrierResponse {
   @Doc('Tightens access when someone tries to get the materials out. Give `closes`, `hands` or both.')
   @Equals('barrier-response')
   @SaysSomething()

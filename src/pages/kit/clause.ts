@@ -1,5 +1,5 @@
 // What protocols and measures say, in sentences for people: parties and materials by name, in the reader's language.
-import { USUAL_LARGE_DIFFERENCE, type Clause, type Rules, type Untouchable } from '../../community/index.ts';
+import { freesProducts, isAbout, USUAL_LARGE_DIFFERENCE, type Clause, type Rules, type Untouchable } from '../../community/index.ts';
 import type { Measure, SingleMeasure } from '../../governance/index.ts';
 import { isUuid, type Duration, type Quantity } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
@@ -39,6 +39,19 @@ function untouchable(visit: Visit, clause: Untouchable, materials: string): stri
 
 /** @param before the same clause as it is in force: what is new in it is marked */
 export function clauseInWords(visit: Visit, clause: Clause, before?: Clause): string {
+  const rule = ruleInWords(visit, clause, before);
+  return freesProducts(clause) ? `${rule} ${visit.words.clauses.freesProducts}` : rule;
+}
+
+/** A clause as it applies to one lot. An inherited one names the inputs that it comes from, and its quotas do not apply. */
+export function clauseOnLot(visit: Visit, clause: Clause, material: string, madeOf: readonly string[]): string {
+  if (isAbout(clause, material)) return clauseInWords(visit, { ...clause, materials: [material] });
+  const materials = madeOf.filter((input) => isAbout(clause, input));
+  const rule = ruleInWords(visit, clause.kind === 'untouchable' ? { ...clause, materials, quotas: [] } : { ...clause, materials });
+  return `${rule} ${visit.words.clauses.inherited(visit.say.list(materials.map(materialWord)))}`;
+}
+
+function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
   const { words: { clauses }, say } = visit;
   const materials = materialsOf(visit, clause, before);
   const rolesIn = (roles: readonly (keyof typeof clauses.roles)[]): string => say.list(roles.map((role) => clauses.roles[role]), 'disjunction');

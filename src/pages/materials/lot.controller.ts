@@ -14,7 +14,7 @@ import { actsOf } from './acts.ts';
 import { partsOfLot } from './capabilities.ts';
 import { marksOf, type Present } from './lot.ts';
 import { LotPage } from './lot.page.tsx';
-import { numberShown } from './naming.ts';
+import { inputsOf, numberShown } from './naming.ts';
 import { explainedRefusal } from './refusal.ts';
 import { NotYetPage, ToldPage } from './told.page.tsx';
 
@@ -93,8 +93,8 @@ export class LotPages {
     const seen = {
       visit, tables, row, chain,
       parts: await partsOfLot(visit, row, tables),
-      bindings: bindingOn(governance, row.material, now),
-      barriers: barriersOn(mandates, row.material, now),
+      bindings: bindingOn(governance, row.material, now, inputsOf(row)),
+      barriers: barriersOn(mandates, row.material, now, inputsOf(row)),
       votes: votesOn(visit, governance, row.material),
       acts: await actsOf(visit, tables, governance, row.key),
       refusal: explainedRefusal(visit, governance, mandates),
@@ -105,12 +105,12 @@ export class LotPages {
     return this.pages.show(visit, { title: materials.number(numberShown(row.number)), section: 'materials', marks, main: LotPage({ seen }) });
   }
 
-  private async present({ viewer, say }: Visit, { key, material }: LotRow): Promise<Present> {
+  private async present({ viewer, say }: Visit, lot: LotRow): Promise<Present> {
     const [custody, governance] = await Promise.all([this.views.read(materialCustody), this.views.read(protocolStatus)]);
     return {
-      row: lotById(custody.tables, viewer, key),
-      chain: chainOf(custody.tables, viewer, key),
-      bindings: bindingOn(governance.tables, material, instantOf(say.now)),
+      row: lotById(custody.tables, viewer, lot.key),
+      chain: chainOf(custody.tables, viewer, lot.key),
+      bindings: bindingOn(governance.tables, lot.material, instantOf(say.now), inputsOf(lot)),
     };
   }
 

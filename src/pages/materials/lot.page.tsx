@@ -1,7 +1,7 @@
 import type { CustodyTables, LinkRow, LotRow } from '../../custody/index.ts';
 import type { BindingProtocol, StandingBarrier } from '../../governance/index.ts';
 import { exactAmount } from '../kit/amount.tsx';
-import { clauseInWords } from '../kit/clause.ts';
+import { clauseOnLot } from '../kit/clause.ts';
 import { linkTo, Phrase } from '../kit/phrase.tsx';
 import { Qr } from '../kit/qr.tsx';
 import { Steps } from '../kit/steps.tsx';
@@ -11,7 +11,7 @@ import { Awaited, Possible } from './acts.page.tsx';
 import type { LotParts } from './custody-pages.ts';
 import { Hands } from './hands.page.tsx';
 import { changesSince, differencesSince, headingOf, originOf, rulesGone, signatures, type Method, type Present } from './lot.ts';
-import { numberShown, quantityOf, stuffOf } from './naming.ts';
+import { inputsOf, numberShown, quantityOf, stuffOf } from './naming.ts';
 import type { RefusalExplained } from './refusal.ts';
 import { Refusal } from './refusal.page.tsx';
 
@@ -44,7 +44,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes } }: { re
         const link = linkTo(visit.to(`/protocols/${protocol}`));
         return (
           <>
-            {clauses.map((clause) => <p class="big">{clauseInWords(visit, { ...clause, materials: [row.material] })}</p>)}
+            {clauses.map((clause) => <p class="big">{clauseOnLot(visit, clause, row.material, inputsOf(row))}</p>)}
             <p><Phrase of={clauses.length > 0 ? rules.saysSo(link, title, say.day(enactedAt), until === null ? undefined : say.end.day(until)) : rules.suspended(link, title)} /></p>
             {clauses.length > 0 && suspended.length > 0 && <p><Phrase of={rules.suspended(link, title)} /></p>}
           </>

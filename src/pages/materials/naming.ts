@@ -19,6 +19,9 @@ export function stuffOf({ words }: Visit, { material }: { readonly material: { g
 
 export const quantityOf = ({ amount, unit }: Pick<LotRow, 'amount' | 'unit'>): Quantity => ({ amount, unit: unit as Unit });
 
+/** Codes of the materials that went into a lot. */
+export const inputsOf = ({ madeOf }: LotRow): readonly string[] => (madeOf ?? []) as readonly string[];
+
 /** `4.3 tonnes of glass cullet`. */
 export const what = (visit: Visit, tables: Parameters<typeof stuffOf>[1], row: Pick<LotRow, 'amount' | 'unit' | 'material'>): string =>
   visit.words.materials.of(visit.amount(quantityOf(row)), stuffOf(visit, tables, row.material));

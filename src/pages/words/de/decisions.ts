@@ -29,6 +29,8 @@ export const clauses: Words['clauses'] = {
   anyMaterial: 'Material jeder Art',
   untouchable: (materials, except) => `Niemand von außen darf ${materials} bekommen, weder als Eigentum noch in Verwahrung${except === '' ? '' : `, ausgenommen ${except}`}.`,
   untouchableFor: (parties, materials) => `Für ${parties} gilt: kein Zugriff auf ${materials}, weder als Eigentum noch in Verwahrung.`,
+  freesProducts: 'Daraus hergestellte Erzeugnisse sind ausgenommen.',
+  inherited: (inputs) => `Die Regel gilt auch hier, weil dieses Material aus ${inputs} hergestellt wurde.`,
   carriers: (parties) => `Befördern dürfen es ${parties}.`,
   quota: (party, amount, time) => `${party}: höchstens ${amount} innerhalb von ${time}.`,
   mandate: (party, protocol) => `${party} ist ausgenommen, solange „${protocol}“ gilt.`,

@@ -33,6 +33,8 @@ export const clauses = {
   anyMaterial: 'any material',
   untouchable: (materials: string, except: string) => `Nobody from outside may take ${materials}, to own or to hold${except === '' ? '' : `, except ${except}`}.`,
   untouchableFor: (parties: string, materials: string) => `${parties} may not take ${materials}, to own or to hold.`,
+  freesProducts: 'Products made of it are exempt.',
+  inherited: (inputs: string) => `This lot was made from ${inputs}, so the rule applies to it too.`,
   carriers: (parties: string) => `${parties} may carry it.`,
   quota: (party: string, amount: string, time: string) => `${party} may take ${amount} within ${time}.`,
   mandate: (party: string, protocol: string) => `${party} is exempt while “${protocol}” is in force.`,

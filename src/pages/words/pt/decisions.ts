@@ -29,6 +29,8 @@ export const clauses: Words['clauses'] = {
   anyMaterial: 'qualquer material',
   untouchable: (materials, except) => `Ninguém de fora pode adquirir nem guardar ${materials}${except === '' ? '' : `, exceto ${except}`}.`,
   untouchableFor: (parties, materials) => `É proibido a ${parties} adquirir ou guardar ${materials}.`,
+  freesProducts: 'Os produtos derivados ficam isentos.',
+  inherited: (inputs) => `Este lote foi feito de ${inputs}, por isso a regra também se lhe aplica.`,
   carriers: (parties) => `O transporte pode ser feito por ${parties}.`,
   quota: (party, amount, time) => `${party} pode levar ${amount} num período de ${time}.`,
   mandate: (party, protocol) => `${party} tem isenção enquanto «${protocol}» estiver em vigor.`,
