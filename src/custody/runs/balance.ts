@@ -1,6 +1,6 @@
 // The mass balance of a run, and how it compares with a recipe. Every mass is in kilograms.
 import {
-  add, compare, inProportion, isNegative, isPositive, massOf, negated, quantity, subtract, times, type Quantity,
+  add, compare, dimensionOf, inProportion, isNegative, isPositive, massOf, negated, quantity, subtract, times, type Quantity,
 } from '../../kernel/index.ts';
 import { runRejections } from './rejections.ts';
 
@@ -73,4 +73,15 @@ export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boo
     const materials = [...new Set([...batch[side], ...recipe[side]].map(({ material }) => material))];
     return materials.every((material) => isSmall(subtract(massOfMaterial(batch[side], material), proposedMass(recipe, batch, side, material))));
   });
+}
+
+/** One line for each material and kind of unit. Empty lines are left out. */
+export function byMaterial(lines: readonly Line[]): Line[] {
+  const sums = new Map<string, Line>();
+  for (const { material, quantity: amount, mass } of lines.filter((line) => isPositive(line.mass))) {
+    const key = `${material} ${dimensionOf(amount.unit)}`;
+    const sum = sums.get(key);
+    sums.set(key, { material, quantity: sum ? add(sum.quantity, amount) : amount, mass: add(sum?.mass ?? NO_MASS, mass) });
+  }
+  return [...sums.values()];
 }

@@ -10,3 +10,4 @@ export * from './recording/run.ts';
 export * from './rejections.ts';
 export * from './yields/yields.queries.ts';
 export type { Obstacle } from './recording/correcting.ts';
+export { MOST_LOTS } from '../movements/movement.ts';

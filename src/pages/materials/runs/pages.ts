@@ -1,4 +1,36 @@
 // The pages for facilities, runs and yields.
+import { production, runById, runsShown } from '../../../custody/runs/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
+import { FacilityPages } from './facilities/facility.controller.ts';
+import { maySecond } from './may.ts';
+import { RunPages } from './recording/run.controller.ts';
+import { MadeIn } from './recording/run.page.tsx';
+import { YieldPages } from './yields/yields.controller.ts';
 
-export const runsPages: CustodyPages = { routes: [] };
+export const runsPages: CustodyPages = {
+  routes: [FacilityPages, RunPages, YieldPages],
+
+  links(visit) {
+    const { facilities, yields } = visit.words.custody.runs;
+    return visit.viewer.member ? [{ href: visit.to('/facilities'), text: facilities.title }, { href: visit.to('/yields'), text: yields.title }] : [];
+  },
+
+  async waiting(visit) {
+    const { viewer, words: { custody: { runs: { waiting } } } } = visit;
+    if (!viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { rows } = runsShown(await visit.read(production), viewer, { needsSecond: true }, { limit: 20 });
+    return rows.filter((run) => maySecond(visit, run)).map((run) => ({
+      text: (run.waiting ? waiting.correction : waiting.unusual)(visit.name(run.facility)),
+      href: `/runs/${run.run}`,
+      act: waiting.act,
+    }));
+  },
+
+  async onLot(visit, { key: lot, madeOf }) {
+    if (madeOf === null) return {};
+    const tables = await visit.read(production);
+    const [product] = tables.product.scan({ lot });
+    const run = product && runById(tables, visit.viewer, product.run);
+    return { notice: run && MadeIn({ visit, run }) };
+  },
+};

@@ -1,0 +1,47 @@
+import { FACILITY_TYPES, runRejections, statesAfter } from '../../../../custody/runs/index.ts';
+import { inBaseUnit } from '../../../../kernel/index.ts';
+import { AmountField } from '../../../kit/amount.tsx';
+import { Mend, PostForm, Select } from '../../../kit/form.tsx';
+import { mayManage } from '../may.ts';
+import { catalogueOf, isTicked, NotYours } from '../shared.tsx';
+import type { FacilitySeen } from './facility.page.tsx';
+
+export function DescriptionPage(seen: FacilitySeen) {
+  const { visit, custody, facility: { facility, name, description } } = seen;
+  const { facilities: words, types, states } = visit.words.custody.runs;
+  const { type, state, place, takes = [], capacity } = description ?? {};
+  const isOurs = (party: string) => party === facility || (party === visit.community?.community && visit.viewer.member);
+  const places = [...custody.place.scan()].filter(({ key, party }) => key === place || isOurs(party)).map((one) => [one.key, one.name] as const);
+  return (
+    <>
+      <a class="back" href={visit.to(`/facilities/${facility}`)}>{name}</a>
+      <h1>{words.edit}: <b>{name}</b></h1>
+      <Mend visit={visit} labels={{ capacity: words.capacity }} />
+      {!mayManage(visit, facility) ? <NotYours visit={visit} refusal={runRejections.MayNotManageFacility()} /> : (
+        <PostForm action={visit.path} class="proposing">
+          <Select visit={visit} name="type" label={words.type} value={type} options={FACILITY_TYPES.map((one) => [one, types[one]])} />
+          <Select
+            visit={visit} name="state" label={words.state} hint={words.stateHint} value={state ?? 'in-use'}
+            options={statesAfter(state).map((one) => [one, states[one]])}
+          />
+          <Select visit={visit} name="place" label={words.place} value={place} options={description ? places : [['', words.ownPlace], ...places]} />
+          <AmountField
+            visit={visit} name="capacity" unit="KGM" label={words.capacity} hint={words.capacityHint} value={capacity && inBaseUnit(capacity).amount}
+          />
+          <fieldset class="field">
+            <legend>{words.takes}</legend>
+            <p class="hint">{words.takesHint}</p>
+            <div class="ticks">
+              {catalogueOf(seen).map(([code, label]) => (
+                <label class="tick-box">
+                  <input type="checkbox" name={`takes.${code}`} checked={isTicked(visit, `takes.${code}`, takes.includes(code))} />{label}
+                </label>
+              ))}
+            </div>
+          </fieldset>
+          <div class="acts"><button class="btn">{words.save}</button></div>
+        </PostForm>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+// A facility's description, as its page sends it.
+import { Transform } from 'class-transformer';
+import { ArrayMaxSize, IsIn, IsUUID, Matches } from 'class-validator';
+import { DescribeFacility, FACILITY_STATES, FACILITY_TYPES, OnFacility, type FacilityState, type FacilityType } from '../../../../custody/runs/index.ts';
+import { defined } from '../../../../kernel/index.ts';
+import { IsText, Optional } from '../../../../validation/index.ts';
+import { typedQuantity } from '../../../kit/amount.tsx';
+import type { Visit } from '../../../visit.ts';
+
+export class FilledFacility extends OnFacility {
+  @IsIn(FACILITY_TYPES)
+  readonly type!: FacilityType;
+
+  @IsIn(FACILITY_STATES)
+  readonly state!: FacilityState;
+
+  @Optional()
+  @IsUUID()
+  readonly place?: string;
+
+  /** One tick box for each material: `takes.glass`. */
+  @Optional()
+  @Transform(({ value }: { readonly value: object }) => Object.keys(value))
+  @ArrayMaxSize(200)
+  @Matches(/^[a-z0-9-]{1,64}$/, { each: true })
+  readonly takes?: readonly string[];
+
+  @Optional()
+  @IsText(40)
+  readonly capacity?: string;
+}
+
+export function descriptionOf(visit: Visit, { capacity, ...rest }: FilledFacility): DescribeFacility {
+  const mass = capacity === undefined ? undefined : typedQuantity(visit, 'capacity', capacity, 'KGM');
+  return Object.assign(new DescribeFacility(), defined({ ...rest, capacity: mass }));
+}

@@ -1,0 +1,16 @@
+// What the reader can do at a facility. The deciders have the last word.
+import { secondsTo } from '../../../community/index.ts';
+import { actsAs } from '../../../custody/index.ts';
+import type { RunShown } from '../../../custody/runs/index.ts';
+import type { Visit } from '../../visit.ts';
+
+export const mayMove = (visit: Visit, party: string): boolean => !visit.isPast && actsAs(visit, party, 'transfers');
+
+export const mayManage = (visit: Visit, facility: string): boolean =>
+  mayMove(visit, facility) || (!visit.isPast && visit.viewer.roles.includes('steward'));
+
+export function maySecond({ isPast, viewer, people }: Visit, run: RunShown): boolean {
+  const holdersOf = (role: string) =>
+    [...people.role.scan({ role })].map(({ person }) => person).filter((person) => people.member.get(person)?.status === 'member');
+  return !isPast && secondsTo((run.waiting ?? run).by, holdersOf).includes(viewer.person ?? '');
+}

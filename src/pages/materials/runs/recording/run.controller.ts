@@ -1,0 +1,88 @@
+// Pages of runs: recording one, reading its balance, and taking a second look.
+import { Controller } from '@nestjs/common';
+import { materialCustody } from '../../../../custody/index.ts';
+import {
+  AddRecipe, byMaterial, ConfirmRunCorrection, DropRunCorrection, production, ReviewRun, runById, StrikeOutRun,
+} from '../../../../custody/runs/index.ts';
+import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '../../../../http/index.ts';
+import { Forms } from '../../../forms.ts';
+import { Pages } from '../../../pages.ts';
+import { Form, Page, Visiting } from '../../../routing.ts';
+import type { Visit } from '../../../visit.ts';
+import { facilitySeen } from '../facilities/facility.controller.ts';
+import { refusalOf } from '../refusal.tsx';
+import { NewRunPage, RunCorrectionPage } from './entry.page.tsx';
+import { correctionOf, FilledRecipe, FilledRun, FilledRunCorrection, runOf } from './run.form.ts';
+import { RunPage, type RunSeen } from './run.page.tsx';
+
+async function runSeen(visit: Visit): Promise<RunSeen> {
+  const id = visit.params['run'] ?? '';
+  const tables = await visit.read(production);
+  const run = runById(tables, visit.viewer, id) ?? notFound('run', id);
+  return { visit, run, tables, custody: await visit.read(materialCustody), refusal: await refusalOf(visit) };
+}
+
+@Controller()
+export class RunPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('facilities/:facility/runs/new')
+  async newRun(@Visiting() visit: Visit): Promise<Html> {
+    const main = NewRunPage({ ...(await facilitySeen(visit)), refusal: await refusalOf(visit) });
+    return this.pages.show(visit, { title: visit.words.custody.runs.form.title, section: 'materials', alone: true, main });
+  }
+
+  @Form('facilities/:facility/runs', 'newRun')
+  @ForLinkedPersons()
+  record(@Command(FilledRun) filled: FilledRun, @Acting() acting: Acting, @Visiting() visit: Visit): Promise<SeeOther> {
+    return this.forms.carryOut(runOf(visit, filled), acting, ({ id }) => `/runs/${id as string}`);
+  }
+
+  @Page('runs/:run')
+  async run(@Visiting() visit: Visit): Promise<Html> {
+    return this.pages.show(visit, { title: visit.words.custody.runs.run.title, section: 'materials', main: RunPage(await runSeen(visit)) });
+  }
+
+  @Form('runs/:run/review', 'run')
+  @ForLinkedPersons()
+  review(@Command(ReviewRun) command: ReviewRun, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/runs/${command.run}`);
+  }
+
+  @Form('runs/:run/recipe', 'run')
+  @ForLinkedPersons()
+  async keep(@Command(FilledRecipe) filled: FilledRecipe, @Acting() acting: Acting, @Visiting() visit: Visit): Promise<SeeOther> {
+    const { facility, name, tolerance } = filled;
+    const { inputs, outputs, losses } = (await runSeen(visit)).run;
+    const recipe = { facility, name, tolerance, inputs: byMaterial(inputs), outputs: byMaterial(outputs), losses };
+    return this.forms.carryOut(Object.assign(new AddRecipe(), recipe), acting, `/facilities/${facility}`);
+  }
+
+  @Page('runs/:run/corrections/new')
+  async correction(@Visiting() visit: Visit): Promise<Html> {
+    const main = RunCorrectionPage(await runSeen(visit));
+    return this.pages.show(visit, { title: visit.words.custody.runs.correction.title, section: 'materials', alone: true, main });
+  }
+
+  @Form('runs/:run/corrections', 'correction')
+  @ForLinkedPersons()
+  correct(@Command(FilledRunCorrection) filled: FilledRunCorrection, @Acting() acting: Acting, @Visiting() visit: Visit): Promise<SeeOther> {
+    const { run, reason, strike } = filled;
+    return this.forms.carryOut(strike ? Object.assign(new StrikeOutRun(), { run, reason }) : correctionOf(visit, filled), acting, `/runs/${run}`);
+  }
+
+  @Form('runs/:run/corrections/:correction/confirmation', 'run')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmRunCorrection) command: ConfirmRunCorrection, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/runs/${command.run}`);
+  }
+
+  @Form('runs/:run/corrections/:correction/refusal', 'run')
+  @ForLinkedPersons()
+  drop(@Command(DropRunCorrection) command: DropRunCorrection, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/runs/${command.run}`);
+  }
+}

@@ -1,0 +1,112 @@
+// Runs and their corrections, as pages send them. A line's fields are named by its lot or its number: `inputs.<lot>.amount`.
+import { applyDecorators } from '@nestjs/common';
+import { plainToInstance, Transform } from 'class-transformer';
+import { ArrayMaxSize, IsBoolean, IsIn, IsUUID, Matches, ValidateNested } from 'class-validator';
+import { CorrectRun, MOST_LINES, MOST_LOTS, NamedRecipe, OnFacility, RecordRun, RunMistake } from '../../../../custody/runs/index.ts';
+import { edgeRejections } from '../../../../http/index.ts';
+import { defined, UNITS, type Unit } from '../../../../kernel/index.ts';
+import { IsText, Optional } from '../../../../validation/index.ts';
+import { typedQuantity } from '../../../kit/amount.tsx';
+import type { Visit } from '../../../visit.ts';
+
+class FilledLine {
+  @Matches(/^[0-9a-f-]{1,36}$/)
+  readonly key!: string;
+
+  @Optional()
+  @Matches(/^[a-z0-9-]{1,64}$/)
+  readonly material?: string;
+
+  @Optional()
+  @IsText(100)
+  readonly name?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly amount?: string;
+
+  @IsIn(UNITS)
+  readonly unit: Unit = 'KGM';
+
+  @Optional()
+  @IsText(40)
+  readonly mass?: string;
+
+  @Optional()
+  @IsBoolean()
+  readonly all?: boolean;
+}
+
+const listed = ({ value }: { readonly value: Readonly<Record<string, object>> }): FilledLine[] =>
+  Object.entries(value).map(([key, line]) => plainToInstance(FilledLine, { ...line, key }));
+
+const Lines = (most: number) => applyDecorators(Transform(listed), ArrayMaxSize(most), ValidateNested({ each: true }));
+
+export class FilledRun extends OnFacility {
+  @Optional()
+  @IsUUID()
+  readonly recipe?: string;
+
+  @Lines(MOST_LOTS)
+  readonly inputs: readonly FilledLine[] = [];
+
+  @Lines(MOST_LINES)
+  readonly outputs: readonly FilledLine[] = [];
+
+  @Lines(MOST_LINES)
+  readonly losses: readonly FilledLine[] = [];
+}
+
+export class FilledRunCorrection extends RunMistake {
+  @Lines(MOST_LOTS + MOST_LINES)
+  readonly lots: readonly FilledLine[] = [];
+
+  @Lines(MOST_LINES)
+  readonly losses: readonly FilledLine[] = [];
+
+  @Optional()
+  @IsBoolean()
+  readonly strike?: boolean;
+}
+
+/** A run that is kept as a recipe. */
+export class FilledRecipe extends NamedRecipe {
+  @IsUUID()
+  readonly run!: string;
+}
+
+function missing(property: string): never {
+  throw edgeRejections.MalformedRequest({ problems: [{ property, problem: `${property} is missing`, code: 'missing' }] });
+}
+
+/** An amount that was typed counts, even if "all of it" is ticked too. */
+function amounts(visit: Visit, list: string, { key, amount, unit, mass, all }: FilledLine) {
+  const quantity = all && amount === undefined ? undefined : typedQuantity(visit, `${list}.${key}.amount`, amount ?? '', unit);
+  const isWeighed = mass !== undefined && quantity?.amount !== '0';
+  return defined({ quantity, mass: isWeighed ? typedQuantity(visit, `${list}.${key}.mass`, mass, 'KGM') : undefined });
+}
+
+const isFilled = ({ amount = '0', mass, all = false }: FilledLine): boolean => amount !== '0' || mass !== undefined || all;
+
+const lossesOf = (visit: Visit, lines: readonly FilledLine[]) => lines.filter(isFilled).map(({ key, name, amount = '' }) => ({
+  name: name ?? missing(`losses.${key}.name`),
+  mass: typedQuantity(visit, `losses.${key}.amount`, amount, 'KGM'),
+}));
+
+export const runOf = (visit: Visit, { facility, recipe, inputs, outputs, losses }: FilledRun): RecordRun => Object.assign(new RecordRun(), {
+  facility,
+  ...defined({ recipe }),
+  inputs: inputs.filter(isFilled).map((line) => ({ lot: line.key, ...amounts(visit, 'inputs', line) })),
+  outputs: outputs.filter(isFilled).map((line) => ({
+    material: line.material ?? missing(`outputs.${line.key}.material`),
+    ...amounts(visit, 'outputs', { ...line, all: false }),
+  })),
+  losses: lossesOf(visit, losses),
+});
+
+export const correctionOf = (visit: Visit, { run, reason, lots, losses }: FilledRunCorrection): CorrectRun => Object.assign(new CorrectRun(), {
+  run,
+  reason,
+  lots: lots.map((line) => ({ lot: line.key, ...amounts(visit, 'lots', { ...line, all: false }) })),
+  losses: lossesOf(visit, losses),
+});

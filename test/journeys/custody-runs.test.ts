@@ -1,0 +1,171 @@
+// Facilities turn lots into products, restrictions follow the material, and districts get their shares.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import type { RunShown, YieldShare } from '../../src/custody/runs/index.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+beforeAll(async () => {
+  yard = await openYard();
+});
+afterAll(() => yard.close());
+
+/** The refusal's name, or the type of the first event. */
+async function outcome(request: string, body?: object, who: Somebody = yard.kim) {
+  const { status, body: answer } = await yard.tries(who, request, body);
+  return status < 300 ? (answer['events'] as { type: string }[])[0]?.type : answer['name'];
+}
+
+const amountIn = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
+const shown = (run: string) => yard.reads<RunShown>(yard.mara, `/runs/${run}`);
+const offer = (lot: string, to: string, more = {}) => [`POST /lots/${lot}/offers`, { to, passes: 'ownership-and-custody', ...more }] as const;
+const keptHere = (material: string, more = {}) => ({ kind: 'untouchable', id: material, materials: [material], parties: 'all-external', ...more });
+
+/** A facility of its own with 1,000 kg of pellets. Its usual run turns 100 kg into 80 kg of silk and 20 kg of water. */
+async function workshop(ofLot = {}) {
+  const { commons, zara, kim } = yard;
+  const facility = await commons.town.party('facility', 'Workshop');
+  const { body: seat } = await zara.posts(`/parties/${facility}/invitations`, { scope: ['transfers'], until: commons.place.in({ days: 300 }) });
+  await kim.accepts(seat.invitation, seat.code, 'Kim');
+  await commons.place.passes({});
+  const [pellets, silk] = [await yard.material('Pellets'), await yard.material('Silk')];
+  const lot = await yard.lot(pellets, 1000, { custodian: facility, ...ofLot });
+  const making = (made: number, lost: number) => ({ outputs: [{ material: silk, quantity: kg(made) }], losses: [{ name: 'Water', mass: kg(lost) }] });
+  const usual = { facility, inputs: [{ lot, quantity: kg(100) }], ...making(80, 20) };
+  return {
+    facility, pellets, silk, lot, making,
+    describes: (more: object, who?: Somebody) => outcome(`PUT /facilities/${facility}`, { type: 'bioloom', state: 'in-use', ...more }, who),
+    tries: (more = {}, who?: Somebody) => outcome('POST /runs', { ...usual, ...more }, who),
+    async runs(more = {}) {
+      const run = await shown(await yard.makes(kim, 'POST /runs', { ...usual, ...more }));
+      return { ...run, product: run.outputs[0]?.lot ?? '' };
+    },
+  };
+}
+
+describe('a facility', () => {
+  test('runs only while in use, on what it takes and what fits, and stays closed', async () => {
+    const { describes, tries, silk } = await workshop();
+    expect(await describes({}, yard.mara)).toBe('MayNotManageFacility');
+    for (const [description, expected] of [
+      [{ state: 'planned' }, 'FacilityNotInUse'], [{ takes: [silk] }, 'FacilityDoesNotTake'], [{ capacity: kg(99) }, 'MoreThanFits'],
+      [{ state: 'resting' }, 'FacilityNotInUse'], [{ capacity: kg(100) }, 'RunRecorded'], [{ state: 'closed' }, 'FacilityNotInUse'],
+    ] as const) {
+      await describes(description);
+      expect(await tries()).toBe(expected);
+    }
+    expect(await describes({})).toBe('FacilityStateOutOfOrder');
+  });
+});
+
+describe('a run', () => {
+  test('changes nothing unless it balances and all its lots are at hand', async () => {
+    const { tries, making, lot, pellets, silk, facility } = await workshop();
+    const beside = async (more: object) => ({ inputs: [{ lot }, { lot: await yard.lot(pellets, 5, more) }] });
+    expect(await tries({}, yard.lee)).toBe('MayNotRun');
+    expect(await tries(making(81, 20))).toBe('MoreOutThanIn');
+    expect(await tries({ inputs: [] })).toBe('RunIsIncomplete');
+    expect(await tries({ inputs: [{ lot }, { lot }] })).toBe('MalformedRequest');
+    expect(await tries({ inputs: [{ lot, quantity: kg(1), mass: kg(100) }] })).toBe('MassContradictsQuantity');
+    expect(await tries({ outputs: [{ material: silk, quantity: { amount: '4', unit: 'H87' } }] })).toBe('MassNeeded');
+    expect(await tries(await beside({}))).toBe('NotAtFacility');
+    expect(await tries(await beside({ custodian: facility, owner: yard.mara.id }))).toBe('InputsOfSeveralOwners');
+    expect(await amountIn(lot)).toBe('1000');
+  });
+
+  test('takes 200 lots at once, and is hidden from outsiders', async () => {
+    const { runs, making, pellets, facility } = await workshop();
+    const inputs = [];
+    while (inputs.length < 200) inputs.push({ lot: await yard.lot(pellets, 1, { custodian: facility }) });
+    const { run, state, product } = await runs({ inputs, ...making(150, 50) });
+    expect([state, await amountIn(product), await amountIn(inputs[199]?.lot ?? '')]).toEqual(['balanced', '150', '0']);
+    expect((await yard.tries(yard.rana, `GET /runs/${run}`)).status).toBe(404);
+  });
+
+  test('outside its recipe’s tolerance waits for a second person', async () => {
+    const { runs, making, pellets, facility } = await workshop();
+    const model = { name: 'Silk', tolerance: 3, inputs: [{ material: pellets, quantity: kg(10) }], ...making(8, 2) };
+    const recipe = await yard.makes(yard.kim, `POST /facilities/${facility}/recipes`, model);
+    expect((await runs({ recipe, ...making(77, 23) })).state).toBe('balanced');
+    const { run, state } = await runs({ recipe, ...making(76, 24) });
+    expect(state).toBe('unusual');
+    expect(await outcome(`POST /runs/${run}/review`, { note: 'Wet.' })).toBe('NotASecondForRun');
+    await yard.does(yard.lee, `POST /runs/${run}/review`, { note: 'Wet.' });
+    expect((await shown(run)).state).toBe('reviewed');
+  });
+
+  test('is corrected alone for a small slip, and struck out with a second keeper later on', async () => {
+    const { runs, making, lot } = await workshop();
+    const { run, product } = await runs({ inputs: [{ lot }], ...making(800, 200) });
+    const slip = { lots: [{ lot: product, quantity: kg(790) }], reason: 'Tare.' };
+    expect(await outcome(`POST /runs/${run}/corrections`, slip)).toBe('RunCorrected');
+    expect(await outcome(`POST /runs/${run}/corrections`, slip)).toBe('RunUnchanged');
+    await yard.does(yard.kim, `POST /lots/${product}/finds`, { quantity: kg(1), reason: 'On the spindle.' });
+    const striking = await yard.makes(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
+    expect(await outcome(`POST /runs/${run}/corrections/${striking}/confirmation`)).toBe('NotASecondForRun');
+    expect(await amountIn(lot)).toBe('0');
+    await yard.does(yard.lee, `POST /runs/${run}/corrections/${striking}/confirmation`);
+    expect([await amountIn(lot), await amountIn(product), (await shown(run)).state]).toEqual(['1000', '1', 'struck-out']);
+  });
+
+  test('cannot be struck out once its product has left, and says which lot is in the way', async () => {
+    const { run, product } = await (await workshop()).runs();
+    await yard.does(yard.mara, `POST /lots/${product}/offers/${await yard.makes(yard.kim, ...offer(product, yard.mara.id))}/acceptance`, {});
+    const { body } = await yard.tries(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
+    expect(body).toMatchObject({ name: 'RunIsBuiltOn', details: { obstacles: [{ lot: product, act: 'handed-over' }] } });
+  });
+});
+
+describe('restrictions on an input', () => {
+  test('bind products of products, end open offers, and are not lifted by a quota on the input', async () => {
+    const { runs, pellets, silk, lot } = await workshop();
+    const cloth = { outputs: [{ material: await yard.material('Cloth'), quantity: kg(60) }] };
+    const { product } = await runs({ inputs: [{ lot: (await runs()).product }], ...cloth });
+    await yard.does(yard.kim, ...offer(product, yard.meridian));
+    const quotas = [{ party: yard.meridian, quantity: kg(5000), window: { days: 30 } }];
+    await yard.commons.enacts(pellets, [keptHere(pellets, { quotas }), keptHere(silk, { quotas, freesProducts: true })]);
+    expect(await yard.reads(yard.kim, `/lots/${product}`)).toMatchObject({ transfer: null });
+    expect(await outcome(...offer(product, yard.meridian))).toBe('DeniedByProtocol');
+    expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('DeniedByProtocol');
+    expect(await outcome(...offer(lot, yard.meridian))).toBe('CustodyOffered');
+  });
+
+  test('end at a product that the clause frees, but a barrier still holds it', async () => {
+    const { runs, pellets } = await workshop();
+    await yard.commons.enacts(pellets, [keptHere(pellets, { freesProducts: true })]);
+    expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('CustodyOffered');
+    const scope = { materials: [pellets], parties: 'all-external' };
+    await yard.commons.decides({ kind: 'raise-barrier', scope, reasons: 'Shortage.', until: yard.commons.place.in({ days: 30 }) });
+    expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('DeniedByBarrier');
+  });
+
+  test('keep an outsider from owning a protected product, by a run or by its correction', async () => {
+    const { runs, tries, silk } = await workshop({ owner: yard.meridian });
+    const { run, product } = await runs();
+    await yard.commons.enacts(silk, [keptHere(silk)]);
+    expect(await tries()).toBe('DeniedByProtocol');
+    const more = { lots: [{ lot: product, quantity: kg(100) }], losses: [], reason: 'Nothing was lost.' };
+    expect(await outcome(`POST /runs/${run}/corrections`, more)).toBe('DeniedByProtocol');
+  });
+});
+
+test('a share follows what is made and corrected, and is claimed, delivered or back', async () => {
+  const { kim, mara, rana, does, makes, reads } = yard;
+  const { runs, making, silk } = await workshop();
+  const shares = [{ to: 'clinic', share: { n: 1, d: 2 } }];
+  await yard.commons.enacts(silk, [{ kind: 'allocation', id: 'silk', materials: [silk], days: 30, shares }]);
+  const { run, product } = await runs();
+  await does(kim, `POST /runs/${run}/corrections`, { lots: [{ lot: product, quantity: kg(78) }], reason: 'Tare.' });
+  // Spinning silk again adds nothing to share out.
+  await runs({ inputs: [{ lot: product, quantity: kg(10) }], ...making(10, 0) });
+  for (const [amount, answer] of [[20, 'acceptance'], [7, 'refusal'], [5]] as const) {
+    const transfer = await makes(kim, ...offer(product, mara.id, { purpose: 'clinic', quantity: kg(amount) }));
+    const { lot } = await reads<{ lot: string }>(kim, `/transfers/${transfer}`);
+    if (answer) await does(mara, `POST /lots/${lot}/offers/${transfer}/${answer}`, {});
+  }
+  expect((await reads<{ rows: YieldShare[] }>(mara, '/yields')).rows).toMatchObject([{ due: kg(39), delivered: kg(20), claimed: kg(5), left: kg(14) }]);
+  expect((await reads(mara, '/yields/clinic'))['rows']).toMatchObject([
+    { state: 'claimed', quantity: kg(5) }, { state: 'back', quantity: kg(7) }, { state: 'delivered', quantity: kg(20) },
+  ]);
+  expect(await outcome(...offer(product, mara.id, { purpose: 'clinic', quantity: kg(20) }))).toBe('DeniedByProtocol');
+  for (const path of ['/yields', '/yields/clinic']) expect((await reads(rana, path))['rows']).toEqual([]);
+});
