@@ -11,6 +11,6 @@ export const mayManage = (visit: Visit, facility: string): boolean =>
 
 export function maySecond({ isPast, viewer, people }: Visit, run: RunShown): boolean {
   const holdersOf = (role: string) =>
-    [...people.role.scan({ role })].map(({ person }) => person).filter((person) => people.member.get(person)?.status === 'member');
+    [...people.role.scan({ role })].flatMap(({ resting, person }) => (resting ? [] : person));
   return !isPast && secondsTo((run.waiting ?? run).by, holdersOf).includes(viewer.person ?? '');
 }

@@ -71,7 +71,8 @@ function Products({ recipe, ...seen }: Seen & { readonly recipe: Recipe | undefi
       <Select visit={visit} name={`${at}.material`} label={fields.material} options={materials} />
       <Field visit={visit} name={`${at}.amount`} label={fields.amount} inputMode="decimal" autocomplete="off" />
       <Select visit={visit} name={`${at}.unit`} label={fields.unit} options={UNITS.map((unit) => [unit, unitName(visit, unit)])} />
-      <AmountField visit={visit} name={`${at}.mass`} label={fields.mass} hint={form.massHint} unit="KGM" />
+      <AmountField visit={visit} name={`${at}.mass`} label={fields.mass} unit="KGM" />
+      <p class="hint">{form.massHint}</p>
     </fieldset>
   ));
   return <Lines visit={visit} list="outputs" known={recipe?.outputs.length ?? 0} line={line} />;

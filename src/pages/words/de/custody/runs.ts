@@ -96,7 +96,7 @@ export const runs: Words['custody']['runs'] = {
     product: (n) => `Erzeugnis ${n}`,
     loss: (n) => `Verlust ${n}`,
     lostAs: 'Art (Wasser, Abgas …)',
-    massHint: 'Nur bei Stück und Volumen',
+    massHint: 'Nur Stückzahlen und Volumen brauchen ein Gewicht.',
     proposes: (amount, input) => `Das Rezept erwartet ${amount} je ${input} Einsatz.`,
     more: {
       outputs: 'Weitere Erzeugnisse',

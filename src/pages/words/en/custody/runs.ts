@@ -94,7 +94,7 @@ export const runs = {
     product: (n: number) => `Product ${n}`,
     loss: (n: number) => `Loss ${n}`,
     lostAs: 'Lost as (water, off-gas…)',
-    massHint: 'Only for pieces and volumes',
+    massHint: 'Only pieces and volumes need a weight.',
     proposes: (amount: string, input: string) => `The recipe expects ${amount} for every ${input} that goes in.`,
     more: {
       outputs: 'More products',

@@ -96,7 +96,7 @@ export const runs: Words['custody']['runs'] = {
     product: (n) => `Produto ${n}`,
     loss: (n) => `Perda ${n}`,
     lostAs: 'Tipo (água, gases…)',
-    massHint: 'Só para unidades e volumes',
+    massHint: 'Só unidades e volumes precisam de peso.',
     proposes: (amount, input) => `A receita prevê ${amount} por cada ${input} que entram.`,
     more: {
       outputs: 'Mais produtos',
