@@ -38,7 +38,7 @@ const assets = (): ReturnType<typeof load> => (loaded ??= load());
 export const assetPath = (name: string): string => `/assets/${assets().version}/${name}`;
 
 const FOR_GOOD = 'public, max-age=31536000, immutable';
-/** A shared worker loads and connects by the policy of its own file. */
+/** A worker loads and connects by the policy of its own file. */
 const WORKER_POLICY = "default-src 'none'; connect-src 'self'";
 
 export function serveAssets(server: FastifyInstance): void {
@@ -47,6 +47,7 @@ export function serveAssets(server: FastifyInstance): void {
     const asset = assets().files.get(name);
     if (!asset) return reply.callNotFound();
     void reply.headers({ 'content-type': asset.type, 'cache-control': version === assets().version ? FOR_GOOD : 'no-store', vary: 'accept-encoding', 'content-security-policy': WORKER_POLICY });
+    if (name === 'yard.worker.js') void reply.header('service-worker-allowed', '/yard');
     const compressed = /\bbr\b/.test(String(request.headers['accept-encoding'])) ? asset.brotli : undefined;
     if (compressed) void reply.header('content-encoding', 'br');
     return reply.send(compressed ?? asset.bytes);

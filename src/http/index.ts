@@ -81,6 +81,7 @@ export { LocalIssuer, type MintedToken } from './local-issuer.ts';
 export { issuerRejections, OpenIdIssuer } from './openid-issuer.ts';
 export { Backups, Blobs, EvidenceLimit, ExampleCast, type ExamplePart, Inquiries, LogReader, Obligations, Post, PublicUrl, Secrets, ServiceClock, timeOfPosition, Views } from './ports.ts';
 export { BrowserPages, Html, SeeOther } from './pages.ts';
+export { checked } from './validation.ts';
 export { rejectionOf } from './problem.ts';
 export { bodyOf, typedIn } from './form-body.ts';
 export { asksForPage, FormRoute, PageRoute } from './representation.ts';

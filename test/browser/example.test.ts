@@ -322,11 +322,14 @@ inBrowser('the example', (browser) => {
     await type(page.getByLabel('What is it called?'), 'Brass fittings');
     await type(page.getByLabel('Waste code, if it is waste'), '17 04 01');
     await press(page.getByRole('button', { name: 'Add it' }));
-    await type(page.getByLabel('How much?'), '12,5');
-    await type(page.getByLabel('Where is it from?'), 'Old harbour');
-    await type(page.getByLabel('Where is it?'), 'Shed 2');
+    await type(page.getByLabel('The scale shows'), '12,5');
+    const takeIn = page.getByRole('button', { name: 'Take in 12.5 kg of brass fittings' });
+    await takeIn.waitFor();
+    // Source and place are asked for only if the keeper has none to go by.
+    for (const asked of await page.getByRole('textbox', { name: /Where|called/ }).all()) await type(asked, 'Old harbour');
     expect(await barriers(page)).toEqual([]);
-    await press(page.getByRole('button', { name: 'Take it in' }));
+    await press(takeIn);
+    await press(page.getByRole('link', { name: '12.5 kg of brass fittings' }));
     await page.getByRole('heading', { name: '12.5 kg of brass fittings, held and owned by all of us' }).waitFor();
     await type(page.getByLabel('To whom?'), 'Rosa Quispe');
     await press(page.getByRole('button', { name: 'Offer it' }));

@@ -25,7 +25,7 @@ const tables = {
       resolution: 'text?',
       resolvedBy: 'text?',
     },
-    [['state']],
+    [['state'], ['lot', 'state']],
   ),
 } as const;
 

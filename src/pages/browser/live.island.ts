@@ -1,5 +1,7 @@
 // Keeps a page up with the log. What is new waits for a tap, since nothing may move under a finger; the wall changes by itself.
 import { follow } from './feed.ts';
+import { workerAddress } from './worker-address.ts';
+import { forgetCopiesExcept } from './yard/copy.ts';
 
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
@@ -43,16 +45,10 @@ function arrived(position: number): void {
   timer = setTimeout(tell, CALM);
 }
 
-interface TrustedTypes {
-  createPolicy(name: string, rules: { createScriptURL(url: string): string }): { createScriptURL(url: string): string };
-}
-
 /** Browsers open six connections to a service at most: with a feed for each tab, the seventh page would not load. Phones that cannot share one keep it while the page is seen. */
 function listen(): void {
   if ('SharedWorker' in window) {
-    const policy = (window as { readonly trustedTypes?: TrustedTypes }).trustedTypes?.createPolicy('biolithic', { createScriptURL: (url) => url });
-    const address = new URL('feed.worker.js', import.meta.url).href;
-    const { port } = new SharedWorker(policy?.createScriptURL(address) ?? address);
+    const { port } = new SharedWorker(workerAddress('feed'));
     port.onmessage = ({ data }: MessageEvent<number>) => arrived(data);
     return;
   }
@@ -72,6 +68,9 @@ document.addEventListener('input', () => {
 
 // What was refused is read out, and mended from there.
 document.getElementById('mend')?.focus();
+
+// An error page may not know who is signed in, and then names no reader.
+if ('reader' in body.dataset) void forgetCopiesExcept(body.dataset['reader']);
 
 if (!isPast && shown > 0) listen();
 

@@ -5,7 +5,7 @@ import { Drill, Patterns, Plug, type Mark } from './core.tsx';
 import type { Strata } from './strata.ts';
 
 /** Parts of the navigation, with the address that each begins at. */
-export const SECTIONS = { today: '/', decisions: '/proposals', materials: '/lots', defence: '/defence', people: '/members' } as const;
+export const SECTIONS = { today: '/', yard: '/yard', decisions: '/proposals', materials: '/lots', defence: '/defence', people: '/members' } as const;
 export type Section = keyof typeof SECTIONS;
 
 export interface Shown {
@@ -22,6 +22,8 @@ export interface Shown {
   readonly status?: number;
   /** Scripts that it is quicker with, by their names in `browser/`: without them it works as well. */
   readonly scripts?: readonly string[];
+  /** Its own script keeps it up to date, so it does not follow the feed. */
+  readonly refreshesItself?: boolean;
 }
 
 export interface Around {
@@ -36,6 +38,7 @@ const WALL_AGE = 60;
 
 function Head({ visit, shown, asset }: { readonly visit: Visit; readonly shown: Shown; readonly asset: Around['asset'] }) {
   const { community } = visit;
+  const scripts = [...(shown.refreshesItself ? [] : ['live']), ...(shown.scripts ?? [])];
   return (
     <head>
       <meta charset="utf-8" />
@@ -47,7 +50,7 @@ function Head({ visit, shown, asset }: { readonly visit: Visit; readonly shown: 
       <link rel="icon" href={asset('icon.svg')} />
       <link rel="preload" href={asset('latin.woff2')} as="font" type="font/woff2" crossorigin="anonymous" />
       <link rel="stylesheet" href={asset('style.css')} />
-      {['live', ...(shown.scripts ?? [])].map((name) => <script type="module" src={asset(`${name}.island.js`)} />)}
+      {scripts.map((name) => <script type="module" src={asset(`${name}.island.js`)} />)}
     </head>
   );
 }
@@ -96,7 +99,9 @@ function PastBar({ visit, marks }: { readonly visit: Visit; readonly marks: read
 function Navigation({ visit, section }: { readonly visit: Visit; readonly section: Section | undefined }) {
   const { words: { frame }, viewer } = visit;
   const me = viewer.person === undefined ? undefined : (visit.nameOf(viewer.person) ?? frame.me);
-  const parts = (Object.keys(SECTIONS) as Section[]).map((one) => <a href={visit.to(SECTIONS[one])} aria-current={one === section ? 'page' : undefined}>{frame[one]}</a>);
+  const labels = { ...frame, yard: visit.words.custody.intake.title };
+  const sections = (Object.keys(SECTIONS) as Section[]).filter((one) => one !== 'yard' || one === section || viewer.roles.includes('keeper'));
+  const parts = sections.map((one) => <a href={visit.to(SECTIONS[one])} aria-current={one === section ? 'page' : undefined}>{labels[one]}</a>);
   const own = me === undefined ? <a class="me" href={visit.signInPath}>{frame.signIn}</a> : <a class="me" href="/my-page">{me}</a>;
   return (
     <>
@@ -109,10 +114,11 @@ function Navigation({ visit, section }: { readonly visit: Visit; readonly sectio
 export function Document({ visit, shown, around: { strata, asset, top } }: { readonly visit: Visit; readonly shown: Shown; readonly around: Around }) {
   const { words: { frame }, say, isPast, community } = visit;
   const { marks = [], wall = false, alone = false, section, main } = shown;
+  const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
   return (
     <html lang={say.language} class={[isPast && 'then', wall && 'wall', alone && 'alone'].filter(Boolean).join(' ') || undefined}>
       <Head visit={visit} shown={shown} asset={asset} />
-      <body data-position={visit.position} data-news={frame.news('#')}>
+      <body data-position={visit.position} data-reader={reader} data-news={frame.news('#')}>
         <a class="skip" href="#main">{frame.skip}</a>
         {!wall && top}
         <Patterns />

@@ -261,14 +261,9 @@ export const materials: Words['materials'] = {
 
   intake: {
     title: 'Etwas aufnehmen',
-    headline: ['Was ist', 'gekommen?'],
-    membersOnly: 'Lagerhalter nehmen auf, was kommt. Melden Sie sich an, wenn Sie einer sind.',
-    noMaterial: 'Im Katalog steht noch kein Material.',
     newMaterial: 'Ein Material in den Katalog aufnehmen',
     us: 'Wir alle', me: 'Ich',
-    material: 'Material', choose: 'Material wählen', amount: 'Wie viel?', unit: 'Einheit', provenance: 'Woher kommt es?', provenanceHint: 'Alter Hafen, Haussammlung …',
-    custodian: 'Wer hat es?', location: 'Wo ist es?', locationHint: 'Schuppen 2, Osthof …', owner: 'Wem gehört es?',
-    act: 'Aufnehmen', next: 'Es bekommt dann ein Etikett. Fehlt das Material in der Liste?',
+    material: 'Material', choose: 'Material wählen', amount: 'Wie viel?', unit: 'Einheit',
     name: 'Wie heißt es?', wasteCode: 'Abfallschlüssel, wenn es Abfall ist', wasteCodeHint: 'Sechs Ziffern des europäischen Abfallverzeichnisses, etwa 15 01 07 für Glasverpackungen.', enter: 'Aufnehmen',
   },
   catalogue: {

@@ -271,14 +271,9 @@ export const materials = {
 
   intake: {
     title: 'Take something in',
-    headline: ['What has', 'come in?'],
-    membersOnly: 'Keepers record incoming material. Sign in first, if you are one.',
-    noMaterial: 'The catalogue has no material yet.',
     newMaterial: 'Add a material to the catalogue',
     us: 'All of us', me: 'Me',
-    material: 'Material', choose: 'Choose a material', amount: 'How much?', unit: 'Unit', provenance: 'Where is it from?', provenanceHint: 'Old harbour, door-to-door collection …',
-    custodian: 'Who has it?', location: 'Where is it?', locationHint: 'Shed 2, east yard …', owner: 'Who owns it?',
-    act: 'Take it in', next: 'It will get a label. Is the material not listed?',
+    material: 'Material', choose: 'Choose a material', amount: 'How much?', unit: 'Unit',
     name: 'What is it called?', wasteCode: 'Waste code, if it is waste', wasteCodeHint: 'Six digits of the European list of waste, such as 15 01 07 for glass packaging.', enter: 'Add it',
   },
   catalogue: {

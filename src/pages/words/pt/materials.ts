@@ -250,15 +250,9 @@ export const materials: Words['materials'] = {
 
   intake: {
     title: 'Dar entrada de material',
-    headline: ['O que', 'chegou?'],
-    membersOnly: 'Só os fiéis de armazém dão entrada de material. Se tem esse cargo, inicie sessão.',
-    noMaterial: 'O catálogo ainda não tem materiais.',
     newMaterial: 'Adicionar um material ao catálogo',
     us: 'Todos nós', me: 'Eu',
     material: 'Material', choose: 'Escolha um material', amount: 'Quantidade', unit: 'Unidade',
-    provenance: 'De onde vem?', provenanceHint: 'Porto velho, recolha porta a porta…',
-    custodian: 'Quem o guarda?', location: 'Onde está?', locationHint: 'Armazém 2, pátio nascente…', owner: 'Quem é o proprietário?',
-    act: 'Dar entrada', next: 'O lote recebe depois uma etiqueta. É um material novo?',
     name: 'Como se chama?', wasteCode: 'Código LER, se for um resíduo',
     wasteCodeHint: 'Seis algarismos da Lista Europeia de Resíduos, como 15 01 07 para embalagens de vidro.', enter: 'Adicionar',
   },

@@ -1,0 +1,93 @@
+// The entries in this phone, each with its state.
+import { Swatch } from '../../kit/material.tsx';
+import { isChangeable, isPending, type Entry, type Screen } from '../../materials/intake/screens/index.ts';
+import { currentId, isHeldUp } from './expected.ts';
+import type { Outbox } from './outbox.ts';
+
+interface Props extends Screen {
+  readonly outbox: Outbox;
+  /** Stores a change, and returns to the first screen. */
+  readonly commit: (change: () => Promise<boolean | void>) => void;
+}
+
+type OfEntry = Props & { readonly entry: Entry };
+
+const did = ({ say, entry: { draft, at } }: OfEntry): string => `${say.words.did[draft.kind](say.name(draft.party))}, ${say.time(at)}`;
+
+function remark({ yard, say: { words: { entries: words } }, outbox, entry }: OfEntry): string | undefined {
+  const { status } = entry;
+  if (isHeldUp(entry, outbox.entries)) return words.heldUp;
+  if (status.state === 'sent') return words.sent;
+  if (status.state === 'needs-second') return words.needsSecond;
+  if (status.state === 'open-matter') return status.why;
+  const offer = status.state === 'recorded' ? yard.offers.find(({ transfer }) => transfer === status.id) : undefined;
+  return offer && (offer.needsSecond ? words.needsSecond : words.notAccepted);
+}
+
+/** The page of what an entry put on record. */
+function pageOf({ yard, outbox, entry: { status, draft } }: OfEntry): string | undefined {
+  if (outbox.connection !== 'online') return undefined;
+  if (status.state !== 'recorded') return status.state === 'open-matter' ? '/open-matters' : undefined;
+  if (draft.kind === 'intake') return `/lots/${status.id}`;
+  return `/lots/${yard.offers.find(({ transfer }) => transfer === status.id)?.id ?? currentId(draft.lot ?? '', outbox.entries)}`;
+}
+
+function Row(props: OfEntry) {
+  const { say, entry } = props;
+  const href = pageOf(props);
+  const text = <><b>{say.what(entry.draft)}</b> {did(props)} <em>{remark(props)}</em></>;
+  return (
+    <li>
+      <Swatch code={entry.draft.material} />
+      {href ? <a href={href}>{text}</a> : <span>{text}</span>}
+      {isChangeable(entry) && <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>}
+    </li>
+  );
+}
+
+export function Drop({ say, outbox, commit, entry }: Omit<OfEntry, 'yard'>) {
+  const { drop, reallyDrop } = say.words.entries;
+  const ask = () => confirm(reallyDrop(say.what(entry.draft))) && commit(() => outbox.change(entry, null));
+  return <button class="as-link" onClick={ask}>{drop}</button>;
+}
+
+function Refusal(props: OfEntry) {
+  const { say, outbox, commit, entry } = props;
+  const { entries: words } = say.words;
+  if (entry.status.state !== 'refused') return null;
+  return (
+    <div class="yours yard-refused" role="alert">
+      <svg aria-hidden="true"><rect width="100%" height="100%" fill="url(#p-no)" /></svg>
+      <h2>{words.refused(say.what(entry.draft))}</h2>
+      <p>{did(props)}</p>
+      <p>{entry.status.why}</p>
+      <div class="acts">
+        <a class="btn" href={`/yard?entry=${entry.order}`}>{words.change}</a>
+        {!entry.draft.hasMoved && <button class="btn line" onClick={() => commit(() => outbox.insist(entry))}>{words.hasMoved}</button>}
+        <Drop {...props} />
+      </div>
+    </div>
+  );
+}
+
+export function Entries(props: Props) {
+  const { outbox: { entries, ofOthers, opensOffline }, say: { words: { entries: words } } } = props;
+  const list = (title: string, belongs: (entry: Entry) => boolean) => entries.some(belongs) && (
+    <>
+      <h2>{title}</h2>
+      <ul class="yard-rows" aria-label={title} aria-live="polite">
+        {entries.filter(belongs).toReversed().map((entry) => <Row key={entry.order} {...props} entry={entry} />)}
+      </ul>
+    </>
+  );
+  return (
+    <>
+      {entries.map((entry) => <Refusal key={entry.order} {...props} entry={entry} />)}
+      {list(words.waiting, isPending)}
+      {list(words.openMatters, ({ status }) => status.state === 'open-matter')}
+      {list(words.recorded, ({ status }) => status.state === 'recorded')}
+      {ofOthers > 0 && <p class="yard-note">{words.ofOthers(ofOthers)}</p>}
+      {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
+    </>
+  );
+}

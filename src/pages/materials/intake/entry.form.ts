@@ -1,0 +1,27 @@
+// An entry as a keeper's phone sends it.
+import { PickType } from '@nestjs/mapped-types';
+import { IsBoolean, IsObject, IsUUID } from 'class-validator';
+import { OpenMatter } from '../../../custody/intake/index.ts';
+import { IsText, Optional } from '../../../validation/index.ts';
+import type { Draft } from './screens/index.ts';
+
+export class SentEntry extends PickType(OpenMatter, ['kind', 'material', 'quantity', 'party', 'occurredAt'] as const) implements Draft {
+  /** Who made the entry. On a shared phone, somebody else may be signed in by now. */
+  @IsUUID()
+  readonly keeper!: string;
+
+  @Optional()
+  @IsText(64)
+  readonly lot?: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+
+  @Optional()
+  @IsBoolean()
+  readonly hasMoved?: boolean;
+
+  @IsObject()
+  readonly body!: Readonly<Record<string, unknown>>;
+}

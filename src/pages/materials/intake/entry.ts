@@ -1,0 +1,84 @@
+// Turns an entry into ordinary commands. Their ids all derive from its key, so sending it again does nothing twice.
+import type { Clause, Denial } from '../../../community/index.ts';
+import { AcceptOffer, OfferCustody, RegisterPlace } from '../../../custody/commands/index.ts';
+import { materialCustody } from '../../../custody/index.ts';
+import { OpenMatter, TakeInLoad, yardView } from '../../../custody/intake/index.ts';
+import { protocolStatus } from '../../../governance/index.ts';
+import { checked, type Acting, type Commands } from '../../../http/index.ts';
+import { commandIdOfRequest, defined, derivedId, Rejection } from '../../../kernel/index.ts';
+import { refusalText } from '../../frame/refused.tsx';
+import { clauseInWords } from '../../kit/clause.ts';
+import type { Visit } from '../../visit.ts';
+import type { Visits } from '../../visits.ts';
+import { BEGUN_BY, type Draft, type Outcome } from './screens/index.ts';
+
+export interface Recording {
+  readonly visit: Visit;
+  readonly acting: Acting;
+  readonly commands: Commands;
+  readonly visits: Visits;
+}
+
+type Dated = Draft & { readonly occurredAt?: string };
+
+const COMMANDS = { intake: TakeInLoad, offer: OfferCustody, acceptance: AcceptOffer };
+
+async function run(of: new () => object, body: object, { acting, commands, visits }: Recording, commandId = acting.commandId) {
+  const command: object = await checked(of).transform(defined(body), { type: 'custom' });
+  const { position } = await commands.run(command, { ...acting, commandId });
+  await visits.shown({ position });
+  return { id: derivedId(commandId), position };
+}
+
+const lotIdOf = ({ lot }: Draft, { actor }: Acting): string | undefined =>
+  lot?.startsWith(BEGUN_BY) ? derivedId(commandIdOfRequest(actor, lot.slice(BEGUN_BY.length))) : lot;
+
+/** Several entries may name the same new place before the first of them has left the phone. */
+async function placeNamed(name: string, party: unknown, recording: Recording): Promise<string> {
+  const { place } = await recording.visit.read(materialCustody);
+  const own = typeof party === 'string' ? [...place.scan({ party })] : [];
+  const known = own.find((one) => one.name.toLowerCase() === name.toLowerCase());
+  return known?.key ?? (await run(RegisterPlace, { name, party }, recording, derivedId(recording.acting.commandId, 'place'))).id;
+}
+
+/** @throws Rejection the command's */
+export async function record(entry: Dated, recording: Recording) {
+  const { kind, body, newPlace, occurredAt } = entry;
+  const lot = lotIdOf(entry, recording.acting);
+  const place = newPlace === undefined ? body['place'] : await placeNamed(newPlace, body['custodian'], recording);
+  return run(COMMANDS[kind], { ...body, place, occurredAt, ...(kind === 'intake' ? { into: lot } : { lot }) }, recording);
+}
+
+async function clausesBehind({ details }: Rejection, visit: Visit): Promise<Clause[]> {
+  const texts = (await visit.read(protocolStatus)).protocol;
+  return ((details['clauses'] ?? []) as readonly Denial[]).flatMap(({ protocol, clause }) =>
+    ((texts.get(protocol)?.clauses ?? []) as readonly Clause[]).filter(({ id }) => id === clause));
+}
+
+const matterCommandId = ({ commandId }: Acting): string => derivedId(commandId, 'matter');
+
+async function afterRefusal(entry: Dated, rejection: Rejection, recording: Recording): Promise<Outcome> {
+  const { visit, acting } = recording;
+  const clauses = await clausesBehind(rejection, visit);
+  if (clauses.length > 0 && clauses.every(({ kind }) => kind === 'two-person')) return { state: 'needs-second' };
+  const why = clauses.map((clause) => clauseInWords(visit, clause)).join(' ') || refusalText(visit, rejection);
+  if (!entry.hasMoved || !visit.viewer.member) return { state: 'refused', why };
+  const { kind, material, quantity, party, occurredAt } = entry;
+  const matter = { kind, material, quantity, party, occurredAt, lot: lotIdOf(entry, acting), refusal: rejection.name };
+  await run(OpenMatter, matter, recording, matterCommandId(acting));
+  return { state: 'open-matter', why };
+}
+
+/** @throws Rejection when the service cannot decide now, so that the phone tries again */
+export async function outcomeOf(entry: Dated, recording: Recording): Promise<Outcome> {
+  const { visit, acting } = recording;
+  // Somebody may be putting the books right already, so an entry that became an open matter is never tried again.
+  const matter = (await visit.read(yardView)).matter.get(derivedId(matterCommandId(acting)));
+  if (matter) return { state: 'open-matter', why: visit.words.refusals(matter.refusal) ?? matter.refusal };
+  try {
+    return { state: 'recorded', ...(await record(entry, recording)) };
+  } catch (error) {
+    if (!(error instanceof Rejection) || error.status >= 500) throw error;
+    return afterRefusal(entry, error, recording);
+  }
+}

@@ -1,0 +1,52 @@
+// The yard as the service sends it. It works as it is, and carries what the script needs to go on without a network.
+import { randomUUID } from 'node:crypto';
+import { Mend } from '../../kit/form.tsx';
+import { MaterialPatterns } from '../../kit/material.tsx';
+import type { Visit } from '../../visit.ts';
+import { FindLot, Home, TakeIn, voiceOf, YARD_DATA, type Yard } from './screens/index.ts';
+
+export type ScreenName = 'home' | 'takeIn' | 'offer' | 'scan';
+
+interface Props {
+  readonly visit: Visit;
+  readonly yard: Yard;
+  readonly screen: ScreenName;
+}
+
+function Shown({ visit, yard, screen }: Props) {
+  const say = voiceOf(yard, visit.words.custody.intake);
+  const listing = { yard, say, hrefOf: (lot: string) => `/lots/${lot}` };
+  if (screen === 'home') return <Home {...listing} />;
+  if (screen !== 'takeIn') return <FindLot {...listing} title={say.words[screen].title} />;
+  const { refused, query: { material, into } } = visit;
+  const { source, place, material: what, tare, into: heap } = say.words.takeIn;
+  const labels = { amount: say.words.scale, material: what, newSource: source, newPlace: place, tare, otherTare: tare, into: heap };
+  return (
+    <TakeIn yard={yard} say={say} typed={refused ? Object.fromEntries(refused.typed) : { material, into }} cameBack={refused !== undefined}>
+      <input type="hidden" name="idempotency-key" value={randomUUID()} />
+      <Mend visit={visit} labels={labels} />
+    </TakeIn>
+  );
+}
+
+export function YardPage(props: Props) {
+  // With every < escaped, nothing that people wrote can end the element.
+  const json = JSON.stringify(props.yard).replaceAll('<', '\\u003c');
+  return (
+    <>
+      <div class="yard"><MaterialPatterns codes={props.yard.materials.map(({ id }) => id)} /><Shown {...props} /></div>
+      <script type="application/json" id={YARD_DATA} dangerouslySetInnerHTML={{ __html: json }} />
+    </>
+  );
+}
+
+export function MembersOnly({ visit, title }: { readonly visit: Visit; readonly title: string }) {
+  const { words: { custody: { intake }, frame }, viewer } = visit;
+  return (
+    <>
+      <h1><b>{title}</b></h1>
+      <p class="big">{viewer.member ? intake.presentOnly : intake.membersOnly}</p>
+      {viewer.person === undefined && <p><a class="btn" href={visit.signInPath}>{frame.signIn}</a></p>}
+    </>
+  );
+}

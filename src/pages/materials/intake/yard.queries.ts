@@ -1,0 +1,96 @@
+// Gathers what a keeper's phone takes along. Every list is bounded, whatever the size of the stock.
+import { actsAs, anyLot, materialCustody, mayWith, missingSeconds, type Asking, type CustodyTables, type LotRow } from '../../../custody/index.ts';
+import { loadLimit, usualLoad, yardView, type YardTables } from '../../../custody/intake/index.ts';
+import { protocolStatus } from '../../../governance/index.ts';
+import { massOf, UNITS } from '../../../kernel/index.ts';
+import { unitName } from '../../kit/amount.tsx';
+import { partiesNamed } from '../../kit/members.ts';
+import type { Visit } from '../../visit.ts';
+import { quantityOf, stuffOf } from '../naming.ts';
+import { recipientsOf } from '../recipients.ts';
+import { INTAKE_UNITS, type Yard, type YardLot, type YardMaterial, type YardOffer } from './screens/index.ts';
+
+/** For each party that the keeper acts for. */
+const NEWEST_LOTS = 200;
+const OLDEST_LOTS = 50;
+const MOST_OFFERS = 50;
+export const MOST_LISTED = 500;
+
+const distinct = <Row extends { readonly key: string }>(rows: readonly Row[]): Row[] => [...new Map(rows.map((row) => [row.key, row])).values()];
+
+/** Weights are in kilograms, as scales show them. */
+const lotOf = ({ key: id, material, location, owner, custodian, ...row }: LotRow): YardLot =>
+  ({ id, material, quantity: massOf(quantityOf(row)) ?? quantityOf(row), location, owner, custodian });
+
+/** A heap keeps its id, so the oldest lots are often the most used. */
+function lotsAtHand(tables: CustodyTables, parties: readonly string[], heaps: readonly string[]): YardLot[] {
+  const held = parties.flatMap((custodian) => [
+    ...tables.lot.list({ where: { custodian }, order: 'newest', limit: NEWEST_LOTS }).rows,
+    ...tables.lot.list({ where: { custodian }, limit: OLDEST_LOTS }).rows,
+  ]);
+  const isFree = ({ transfer, container, mergedInto }: LotRow) => transfer === null && container === null && mergedInto === null;
+  const all = distinct([...heaps.flatMap((id) => anyLot(tables, id) ?? []), ...held]);
+  return all.filter((row) => isFree(row) && parties.includes(row.custodian)).map(lotOf);
+}
+
+function openOffers(visit: Visit, tables: CustodyTables, asking: Asking, parties: readonly string[]): YardOffer[] {
+  const ends = parties.flatMap((party) => [{ to: party }, { from: party }]);
+  const open = ends.flatMap((end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MOST_OFFERS }).rows);
+  return distinct(open).flatMap((offer) => {
+    const [row, may] = [tables.lot.get(offer.lot), mayWith(tables, asking, offer.lot)];
+    if (!row || !may) return [];
+    return {
+      ...lotOf(row),
+      transfer: offer.key,
+      to: offer.to,
+      giver: visit.name(offer.from),
+      passesOwnership: offer.passes !== 'custody',
+      needsSecond: missingSeconds(asking, offer).length > 0,
+      mayAccept: may.answer.may,
+      mayConfirm: may.confirm.may,
+    };
+  });
+}
+
+function materialsOf(visit: Visit, tables: CustodyTables, yard: YardTables, lots: readonly YardLot[]): YardMaterial[] {
+  const stock = new Map([...tables.stock.scan()].toSorted((a, b) => a.changes - b.changes).map((row) => [row.material, row]));
+  const uses = (material: string): number => stock.get(material)?.changes ?? -1;
+  return [...tables.material.scan()].toSorted((a, b) => uses(b.key) - uses(a.key)).map(({ key: id, name }) => {
+    const last = lots.find(({ material }) => material === id)?.quantity.unit ?? stock.get(id)?.unit;
+    const unit = INTAKE_UNITS.find((one) => one === last) ?? 'KGM';
+    const limits = Object.fromEntries(INTAKE_UNITS.map((one) => [one, loadLimit(one, usualLoad(yard, id, one))]));
+    return { id, name, stuff: stuffOf(visit, tables, id), unit, limits };
+  });
+}
+
+/** undefined unless a member reads the present. */
+export async function yardOf(visit: Visit): Promise<Yard | undefined> {
+  const { viewer, viewer: { person }, community, people, position, now, say, words } = visit;
+  if (person === undefined || !viewer.member || !community || visit.isPast) return undefined;
+  const [tables, yard, governance] = await Promise.all([visit.read(materialCustody), visit.read(yardView), visit.read(protocolStatus)]);
+  const actsFor = [...viewer.parties, person].filter((party) => actsAs(visit, party, 'transfers'));
+  const { us, me } = words.materials.intake;
+  const owners = [{ id: community.community, name: us }, ...partiesNamed(visit, 'facility'), { id: person, name: me }];
+  const habit = yard.habit.get(person);
+  const heaps = (habit?.heaps ?? []) as readonly string[];
+  const lots = lotsAtHand(tables, actsFor, heaps);
+  const places = tables.place.list({ limit: MOST_LISTED }).rows.map(({ key: id, name, party }) => ({ id, name, party }));
+  return {
+    position, actsFor, owners, heaps, lots,
+    keeper: { id: person, name: visit.name(person) },
+    now: say.now,
+    timeZone: say.timeZone,
+    units: Object.fromEntries(UNITS.map((unit) => [unit, [words.units[unit]('', false).trim(), unitName(visit, unit)]])),
+    materials: materialsOf(visit, tables, yard, lots),
+    custodians: viewer.roles.includes('keeper') ? owners : owners.filter(({ id }) => actsFor.includes(id)),
+    recipients: (await recipientsOf(visit, '', new Map(), undefined)).groups,
+    places: places.toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
+    sources: (habit?.sources ?? []) as readonly string[],
+    tares: yard.tare.list({ limit: MOST_LISTED }).rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),
+    offers: openOffers(visit, tables, { viewer, people, governance, now }, actsFor),
+    openMatters: yard.matter.count({ state: 'open' }),
+  };
+}
+
+/** Whether the reader can change tares and resolve open matters. */
+export const runsTheYard = ({ isPast, viewer: { roles } }: Visit): boolean => !isPast && (roles.includes('keeper') || roles.includes('steward'));

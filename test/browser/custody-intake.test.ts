@@ -1,0 +1,198 @@
+// A keeper's phone in a yard where the network comes and goes.
+import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { browserOf } from '../support/plain-browser.ts';
+import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+const CUT = { expects: /net::ERR_/ };
+
+const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', { name }).first().click();
+const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
+const entry = (page: Page, list: string, hasText: string) =>
+  page.getByRole('list', { name: list, exact: true }).getByRole('listitem').filter({ hasText });
+const waiting = (page: Page, text: string) => entry(page, 'Waiting in this phone', text);
+/** Spares the wait for the phone's next attempt. */
+const wake = (page: Page) => page.evaluate('dispatchEvent(new Event("online"))');
+
+async function isAccessible(page: Page): Promise<void> {
+  expect(await barriers(page)).toEqual([]);
+}
+
+async function weigh(page: Page, amount: string, material: string): Promise<void> {
+  await follow(page, 'Take in');
+  await page.getByLabel('The scale shows').fill(amount);
+  await page.getByRole('radio', { name: material }).check();
+  for (const asked of await page.getByRole('textbox', { name: /Where|called/ }).all()) await asked.fill('Old harbour');
+}
+
+inBrowser('the yard', (browser) => {
+  let yard: Yard;
+  let network: WeakNetwork;
+  beforeAll(async () => {
+    yard = await openYard();
+    network = await weakNetwork(yard.service.url);
+    for (const name of ['Glass', 'Copper', 'Timber', 'Textile']) {
+      await yard.does(yard.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'reclaimed' });
+    }
+    await yard.commons.enacts('second-hands', [{ kind: 'two-person', id: 'copper', materials: ['copper'], second: 'keeper' }]);
+  });
+  beforeEach(() => network.restore());
+  afterAll(async () => {
+    network.close();
+    await yard.close();
+  });
+
+  const rows = async (path: string) => (await yard.reads<{ rows: Record<string, unknown>[] }>(yard.kim, path)).rows;
+
+  async function openAs({ id }: Somebody, page: Page): Promise<Page> {
+    const [name = '', value = ''] = (await browserOf(yard.service, id)).cookie.split('=');
+    await page.context().addCookies([{ name, value, url: network.url }]);
+    await page.goto(`${network.url}/yard`);
+    await page.evaluate(`navigator.serviceWorker.ready.then(async () => {
+      while (!(await caches.match('/yard', { ignoreVary: true }))) await new Promise((again) => setTimeout(again, 50));
+    })`);
+    return page;
+  }
+
+  test('loses and doubles nothing when the network is cut in the middle of entries', async () => {
+    await yard.does(yard.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1840) });
+    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    await weigh(page, '62,400', 'Glass');
+    await page.getByLabel('What is it in?').selectOption({ index: 1 });
+    await page.getByRole('heading', { name: 'Over 40,000 kg in one load?' }).waitFor();
+    await isAccessible(page);
+    await page.getByLabel('The scale shows').fill('6,240');
+    await page.getByLabel('Where does it go?').selectOption('Somewhere else…');
+    await page.getByRole('textbox', { name: 'What is it called?' }).fill('Glass bay');
+    network.cutAfterNextCommand();
+    await page.getByRole('button', { name: 'Take in 4,400 kg of glass' }).evaluate((button: HTMLElement) => [button.click(), button.click()]);
+    await waiting(page, 'No answer yet').waitFor();
+    expect(await rows('/lots?material=glass')).toMatchObject([{ amount: '4400' }]);
+    expect(await page.getByRole('link', { name: 'Change' }).count()).toBe(0);
+
+    await page.reload();
+    for (const amount of ['500', '77']) {
+      await weigh(page, amount, 'Glass');
+      await page.getByLabel('Which heap?').selectOption({ index: 1 });
+      await press(page, `Take in ${amount} kg`);
+    }
+    await waiting(page, '77 kg').getByRole('link').click();
+    page.once('dialog', (question) => void question.accept());
+    await press(page, 'Drop this entry');
+    await waiting(page, '500 kg').getByRole('link').click();
+    await page.getByLabel('The scale shows').fill('600');
+    await press(page, 'Take in 600 kg');
+    // More than either load, so it can only be recorded after both.
+    await follow(page, 'Hand over');
+    await follow(page, '5,000 kg of glass');
+    await page.getByLabel('How much goes?').fill('4800');
+    await page.getByLabel('To whom?').selectOption('Mara');
+    await isAccessible(page);
+    await press(page, 'Hand over 4,800 kg');
+    await waiting(page, 'to Mara').waitFor();
+    await page.reload();
+    await page.getByText('No network since').waitFor();
+    await isAccessible(page);
+
+    network.restore();
+    await wake(page);
+    await entry(page, 'Recorded', 'Not accepted yet').waitFor();
+    expect(await rows('/lots?material=glass')).toMatchObject([{ amount: '200', location: 'Glass bay' }, { amount: '4800', offeredTo: yard.mara.id }]);
+  });
+
+  test('accepts a scanned load with a photo, and waits for the second keeper', async () => {
+    const lot = await yard.lot('copper', 12_300, { custodian: yard.mara.id });
+    const transfer = await yard.makes(yard.mara, `POST /lots/${lot}/offers`, { to: yard.community, passes: 'custody' });
+    const page = await openAs(yard.kim, await browser.page(PHONE));
+    // Chromium on Linux has no reader for QR codes, and this machine may have no camera.
+    await page.evaluate(`
+      window.BarcodeDetector = class { detect = async () => [{ rawValue: '${network.url}/lots/${lot}' }] };
+      navigator.mediaDevices.getUserMedia = async () => new MediaStream();
+      void (HTMLVideoElement.prototype.play = async () => {});`);
+    await follow(page, 'Scan');
+    await page.getByLabel('The scale shows').fill('11,400');
+    await page.getByLabel('Refuse a part').fill('1,200');
+    await page.getByLabel('Wet').check();
+    await isAccessible(page);
+    await page.getByLabel('Take a photo').setInputFiles({ name: 'wet.png', mimeType: 'image/png', buffer: await page.screenshot() });
+    await press(page, 'Accept 10,200 kg');
+    await waiting(page, 'Waiting for a second person').waitFor();
+    await yard.does(yard.lee, `POST /lots/${lot}/offers/${transfer}/confirmation`);
+    await wake(page);
+    await entry(page, 'Recorded', 'from Mara').waitFor();
+    const [accepted, refused] = [{ amount: '10200', custodian: yard.community }, { amount: '1200', custodian: yard.mara.id }];
+    expect(await rows('/lots?material=copper')).toMatchObject([accepted, refused]);
+  });
+
+  test('says why an entry was refused, and keeps it as an open matter if the material has left', async () => {
+    const lot = await yard.lot('timber', 329);
+    const page = await openAs(yard.kim, await browser.page(PHONE));
+    await follow(page, 'Scan');
+    await page.getByLabel('Lot number').fill(`${lot.slice(0, 4)} ${lot.slice(4, 8)}`);
+    await isAccessible(page);
+    await follow(page, '329 kg of timber');
+    await page.getByLabel('To whom?').selectOption('Meridian');
+    await yard.does(yard.lee, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
+    await press(page, 'Hand over 329 kg');
+    await page.getByText('This lot is already on offer').waitFor();
+    await isAccessible(page);
+    await press(page, 'It has already moved');
+    await follow(page, 'Take a look');
+    await follow(page, '329 kg of timber to Meridian');
+    await page.getByLabel('What was done about it?').fill('The driver brought it back.');
+    await isAccessible(page);
+    await press(page, 'Mark as resolved');
+    await page.getByText('Nothing is open').waitFor();
+    await page.goto(`${network.url}/tares`);
+    await isAccessible(page);
+  });
+
+  test('holds a handover back until the refused load that it counts on has been confirmed', async () => {
+    const brass = await yard.material('Brass');
+    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    network.cut();
+    await weigh(page, '900', 'Brass');
+    await press(page, 'Take in 900 kg');
+    await follow(page, 'Hand over');
+    await follow(page, '900 kg of brass');
+    await page.getByLabel('To whom?').selectOption('Mara');
+    await press(page, 'Hand over 900 kg');
+    for (const amount of [1, 2, 3]) await yard.lot(brass, amount);
+    network.restore();
+    await wake(page);
+    await waiting(page, 'Waiting for an earlier entry').waitFor();
+    await page.getByRole('alert').getByRole('link', { name: 'Change' }).click();
+    await page.getByLabel('900 kg is right').check();
+    await press(page, 'Take in 900 kg');
+    await entry(page, 'Recorded', 'Not accepted yet').waitFor();
+    expect((await rows(`/lots?material=${brass}`)).slice(3)).toMatchObject([{ amount: '900', offeredTo: yard.mara.id }]);
+  });
+
+  test('keeps entries for their keeper when a sign-in ends and the phone changes hands', async () => {
+    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    network.cut();
+    await weigh(page, '1,180', 'Textile');
+    await press(page, 'Take in 1,180 kg');
+    await waiting(page, '1,180 kg').waitFor();
+    await page.getByText('No network since').waitFor();
+    await page.context().clearCookies();
+    network.restore();
+    await wake(page);
+    await page.getByRole('heading', { name: 'Kim is no longer signed in' }).waitFor();
+    expect(await page.evaluate('caches.keys()')).toEqual([]);
+
+    await openAs(yard.lee, page);
+    await page.getByText('One entry is waiting for somebody else').waitFor();
+    await page.goto(`${network.url}/my-page`);
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
+    await page.waitForURL(({ pathname }) => pathname !== '/my-page');
+    await page.evaluate('(async () => { while ((await caches.keys()).length > 0); })()');
+    expect(await rows('/lots?material=textile')).toEqual([]);
+
+    await openAs(yard.kim, page);
+    await entry(page, 'Recorded', '1,180 kg').waitFor();
+    expect(await rows('/lots?material=textile')).toMatchObject([{ amount: '1180' }]);
+  });
+});

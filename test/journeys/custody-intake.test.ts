@@ -1,0 +1,128 @@
+// Taking loads in: heaps, tares, the improbable, the form without script, and entries from a keeper's phone.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { browserOf } from '../support/plain-browser.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+beforeAll(async () => void (yard = await openYard()));
+afterAll(() => yard.close());
+
+const load = (material: string, amount: number, more: object = {}) =>
+  ({ material, quantity: kg(amount), owner: yard.community, custodian: yard.community, place: yard.place, provenance: 'Harbour', ...more });
+const takesIn = (...of: Parameters<typeof load>) => yard.makes(yard.kim, 'POST /intakes', load(...of));
+const answerTo = async (...request: Parameters<Yard['tries']>) => JSON.stringify((await yard.tries(...request)).body);
+const refusalOf = (...of: Parameters<typeof load>) => answerTo(yard.kim, 'POST /intakes', load(...of));
+const rows = async (path: string) => (await yard.reads<{ rows: Record<string, string>[] }>(yard.kim, path)).rows;
+const stockOf = async (material: string) => (await rows(`/lots?material=${material}`)).map(({ amount }) => amount);
+
+describe('a load', () => {
+  test('goes into a heap without its tare, and keeps a record of its own', async () => {
+    const glass = await yard.material();
+    const into = await yard.lot(glass, 100, { model: 'mass-balance' });
+    const lot = await takesIn(glass, 2400.3, { into, place: undefined, tare: { amount: '1.84', unit: 'TNE' } });
+    expect(await stockOf(glass)).toEqual(['660.3']);
+    expect(await yard.reads(yard.kim, `/lots/${lot}`)).toMatchObject({ mergedInto: into, provenance: 'Harbour', location: 'East yard' });
+  });
+
+  test('counts once among many that reach a heap together', async () => {
+    const glass = await yard.material();
+    const into = await takesIn(glass, 10);
+    await Promise.all(Array.from({ length: 20 }, () => takesIn(glass, 10, { into })));
+    expect(await stockOf(glass)).toEqual(['210']);
+  });
+
+  test('leaves nothing behind when it is refused', async () => {
+    const [glass, copper] = [await yard.material(), await yard.material('Copper')];
+    const into = await takesIn(glass, 100);
+    expect(await refusalOf(copper, 5, { into })).toContain('LotsDoNotMix');
+    expect(await refusalOf(copper, 5, { tare: kg(5) })).toContain('TareTooHeavy');
+    expect(await refusalOf(copper, 5, { tare: { amount: '1', unit: 'LTR' } })).toContain('TareNeedsMass');
+    expect(await refusalOf(copper, 5, { place: randomUUID() })).toContain('NoSuchPlace');
+    expect(await answerTo(yard.mara, 'POST /intakes', load(glass, 5, { into }))).toContain('MayNotTakeIn');
+    await yard.does(yard.kim, `POST /lots/${into}/offers`, { to: yard.loom, passes: 'custody' });
+    expect(await refusalOf(glass, 5, { into })).toContain('AlreadyOffered');
+    expect([await stockOf(glass), await stockOf(copper)]).toEqual([['100'], []]);
+  });
+
+  test('of over 40 tonnes net has to be confirmed, except when it is registered as a lot', async () => {
+    const glass = await yard.material();
+    await takesIn(glass, 52_000, { tare: kg(12_000) });
+    expect(await refusalOf(glass, 40_001)).toContain('ImprobableLoad');
+    await takesIn(glass, 40_001, { confirmed: true });
+    await yard.lot(glass, 90_000);
+    expect(await stockOf(glass)).toEqual(['40000', '40001', '90000']);
+  });
+
+  test('of over a hundred times the usual has to be confirmed, even after an earlier slip', async () => {
+    const copper = await yard.material('Copper');
+    for (const amount of [12, 12.5, 12_500]) await yard.lot(copper, amount);
+    expect(await refusalOf(copper, 0, { quantity: { amount: '1.251', unit: 'TNE' } })).toContain('ImprobableLoad');
+    await takesIn(copper, 1250);
+  });
+});
+
+test('a vehicle that is weighed again has one tare, which only the yard can change', async () => {
+  const first = await yard.makes(yard.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1800) });
+  await (await browserOf(yard.service, yard.lee.id)).send('/tares', { name: 'cart 4 ', mass: '1,840' });
+  expect(await rows('/tares')).toMatchObject([{ name: 'cart 4', amount: '1840' }]);
+  expect(await answerTo(yard.kim, `POST /tares/${first}/removal`)).toContain('NoSuchTare');
+  expect(await answerTo(yard.mara, 'POST /tares', { name: 'Cart 4', mass: kg(1) })).toContain('RoleRequired');
+});
+
+test('without script the form asks about the improbable, keeps what was typed, and adds the place', async () => {
+  const [material, kim] = [await yard.material(), await browserOf(yard.service, yard.kim.id)];
+  expect((await kim.open(`/lots/new?material=${material}`)).location).toBe(`/yard/take-in?material=${material}`);
+  const typed = { material, amount: '62,400', newSource: '</script><i>', newPlace: 'Quay', owner: yard.community, custodian: yard.community };
+  expect((await kim.send('/intakes', { ...typed, amount: 'lots' })).text).toContain('Enter a number above zero');
+  const asked = await kim.send('/intakes', typed);
+  expect(asked.text).toContain('Over 40,000 kg in one load?');
+  expect(asked.html).toContain('value="Quay"');
+  const confirmed = /name="confirmed" value="([^"]+)"/.exec(asked.html)?.[1] ?? '';
+  expect((await kim.send('/intakes', { ...typed, confirmed, amount: '624,000' })).status).toBe(422);
+  const { location } = await kim.send('/intakes', { ...typed, confirmed });
+  expect(await yard.reads(yard.kim, location ?? '')).toMatchObject({ amount: '62400', location: 'Quay', place: expect.any(String) });
+  expect((await kim.open('/yard')).html).not.toContain(typed.newSource);
+});
+
+test('outside parties see nothing of the yard, and nobody makes entries in the past', async () => {
+  const [rana, kim] = [await browserOf(yard.service, yard.rana.id), await browserOf(yard.service, yard.kim.id)];
+  for (const path of ['/yard', '/tares', '/open-matters']) expect((await rana.open(path)).text).toContain('The yard is for members');
+  expect((await kim.open('/yard/take-in?asOf=20')).text).toContain('only be made in the present');
+});
+
+describe('an entry from a phone', () => {
+  const sends = ({ token }: Somebody, key: string, entry: object) => fetch(`${yard.service.url}/yard/entries`, {
+    method: 'POST',
+    headers: { 'authorization': `Bearer ${token}`, 'accept': 'text/html', 'content-type': 'application/json', 'idempotency-key': key },
+    body: JSON.stringify({ keeper: yard.kim.id, ...entry }),
+  });
+
+  test('is not taken from the next person to sign in', async () => {
+    const material = await yard.material();
+    const [key, entry] = [randomUUID(), { kind: 'intake', material, quantity: kg(5), body: load(material, 5) }];
+    const statuses = [];
+    for (const sender of [yard.kim, yard.lee, yard.kim]) statuses.push((await sends(sender, key, entry)).status);
+    expect([statuses, await stockOf(material)]).toEqual([[200, 401, 200], ['5']]);
+  });
+
+  test('that is refused after its material left stays one open matter until a keeper resolves it', async () => {
+    const material = await yard.material();
+    const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(150)];
+    const entry = { kind: 'offer', material, quantity, lot, body: { to: yard.loom, passes: 'custody', quantity } };
+    expect(await (await sends(yard.kim, key, entry)).json()).toMatchObject({ state: 'refused' });
+    await sends(yard.kim, key, { ...entry, hasMoved: true });
+    await takesIn(material, 100, { into: lot });
+    expect(await (await sends(yard.kim, key, { ...entry, hasMoved: true })).json()).toMatchObject({ state: 'open-matter' });
+    const open = await rows('/open-matters');
+    expect([open, await stockOf(material)]).toMatchObject([[{ lot, amount: '150', refusal: 'NotEnoughInLot' }], ['200']]);
+    const lee = await browserOf(yard.service, yard.lee.id);
+    expect((await lee.open(`/lots/${lot}`)).text).toContain('One entry was refused after the material had moved');
+
+    const resolving = [`POST /open-matters/${open[0]?.['key']}/resolution`, { resolution: 'It came back.' }] as const;
+    expect(await answerTo(yard.mara, ...resolving)).toContain('RoleRequired');
+    await yard.does(yard.lee, ...resolving);
+    expect(await answerTo(yard.kim, ...resolving)).toContain('MatterResolvedAlready');
+    expect(await rows('/open-matters')).toEqual([]);
+  });
+});
