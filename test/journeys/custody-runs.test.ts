@@ -55,6 +55,17 @@ describe('a facility', () => {
     }
     expect(await describes({})).toBe('FacilityStateOutOfOrder');
   });
+
+  test('receives only what it takes, and nothing while it rests', async () => {
+    const { describes, facility, pellets, silk } = await workshop();
+    await describes({ takes: [pellets] });
+    expect(await outcome(...offer(await yard.lot(silk, 1), facility))).toBe('FacilityDoesNotTake');
+    const lot = await yard.lot(pellets, 1);
+    const transfer = await yard.makes(yard.kim, ...offer(lot, facility));
+    await describes({ state: 'resting' });
+    expect(await outcome(`POST /lots/${lot}/offers/${transfer}/acceptance`, {})).toBe('FacilityNotInUse');
+    await expect(yard.lot(pellets, 1, { custodian: facility })).rejects.toThrow('FacilityNotInUse');
+  });
 });
 
 describe('a run', () => {

@@ -25,7 +25,7 @@ const containerRow = rowOf(containersView.tables.container, {
 const IN_HAND = ['NotTheCustodian', 'InAnotherName', 'AlreadyOffered', 'HeldInTrust'] as const;
 const PACKING = ['NoLotChosen', 'NoSuchLot', 'LotIsEmpty', 'LotIsPacked', 'ContainerHasOneHolder', 'PlaceIsInOtherHands'] as const;
 const ANSWERING = ['NoSuchContainer', 'NoSuchOffer', 'InAnotherName'] as const;
-const JUDGED = ['CannotHold', 'DeniedByProtocol', 'DeniedByBarrier', 'LotMustTravelAlone'] as const;
+const JUDGED = ['CannotHold', 'FacilityNotInUse', 'FacilityDoesNotTake', 'DeniedByProtocol', 'DeniedByBarrier', 'LotMustTravelAlone'] as const;
 
 @Controller('containers')
 export class ContainerController {

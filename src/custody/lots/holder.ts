@@ -19,13 +19,14 @@ import {
   type PartyKind,
   type Scope,
 } from '../../community/index.ts';
-import type { Act } from '../../kernel/index.ts';
+import type { Act, Rejection } from '../../kernel/index.ts';
 import type { Load } from '../../runtime/index.ts';
+import { facilityFold, facilityStream, turnedAway, type Facility } from '../runs/facilities/facility.ts';
 
 /** A party as the log knows it while a command is decided. */
 export type Holder =
   | { readonly kind: 'community' | 'member'; readonly id: PartyId }
-  | { readonly kind: PartyKind; readonly id: PartyId; readonly party: Party }
+  | { readonly kind: PartyKind; readonly id: PartyId; readonly party: Party; readonly facility?: Facility }
   /** Expelled: it hands over what it has, and gets nothing. */
   | { readonly kind: 'expelled'; readonly id: PartyId; readonly party: Party }
   /** Was a member: it owns what it owned, and gets nothing but that. */
@@ -47,8 +48,14 @@ export function holderOf(id: PartyId, community: Charter, standing: { readonly p
   return belongs(standing.membership) || standing.membership.endedAt === undefined ? { kind: 'unknown', id } : { kind: 'former', id };
 }
 
-export const loadHolder = (id: PartyId, community: Charter, load: Load): Holder =>
-  holderOf(id, community, { party: load(party, partyStream(id)), membership: load(membership, memberStream(id)) });
+export function loadHolder(id: PartyId, community: Charter, load: Load): Holder {
+  const holder = holderOf(id, community, { party: load(party, partyStream(id)), membership: load(membership, memberStream(id)) });
+  return holder.kind === 'facility' ? { ...holder, facility: load(facilityFold, facilityStream(id)) } : holder;
+}
+
+/** A facility receives material only while it is in use, and only what it takes. */
+export const turnedAwayBy = (holder: Holder, material: string): Rejection | undefined =>
+  holder.kind === 'facility' ? turnedAway(holder.facility ?? {}, material) : undefined;
 
 /** Whether it can get hold of anything. */
 export const canHold = ({ kind }: Holder): boolean => kind !== 'unknown' && kind !== 'expelled' && kind !== 'former';

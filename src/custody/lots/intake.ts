@@ -7,7 +7,7 @@ import { accept, decider, defined, dimensionOf, isPositive, quantity, refuse, Re
 import type { Load } from '../../runtime/index.ts';
 import { loadReckoning, type Reckoning } from '../limits/account.ts';
 import { denial, denied, type Denied } from '../enforcement/denial.ts';
-import { actsFor, canHold, isInNameOf, isOutside, loadHolder, type Holder } from './holder.ts';
+import { actsFor, canHold, isInNameOf, isOutside, loadHolder, turnedAwayBy, type Holder } from './holder.ts';
 import type { RegisterLot } from './lot.commands.ts';
 import type { LotEvent, Method } from './lot.events.ts';
 import { lotFold, type Lot } from './lot.ts';
@@ -68,6 +68,8 @@ export function registration(lot: NewLot, context: IntakeContext): LotRegistered
   if (!isInNameOf(context, custodian, owner)) return rejections.InAnotherName();
   if (context.material.status === 'absent') return communityRejections.NotInTheCatalogue({ materials: [material] });
   for (const holder of [custodian, owner]) if (!canHold(holder)) return rejections.CannotHold({ party: holder.id });
+  const unwanted = lot.cause === undefined && turnedAwayBy(custodian, material);
+  if (unwanted) return unwanted;
   const stated = quantity(lot.quantity.amount, lot.quantity.unit);
   if (!isPositive(stated)) return rejections.NothingThere();
   if (dimensionOf(stated.unit) === 'count' && stated.amount.includes('.')) return rejections.PiecesAreWhole();

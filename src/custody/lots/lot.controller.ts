@@ -102,6 +102,7 @@ export class LotController {
   @ForLinkedPersons()
   @Describes('Register a lot', 'For keepers, and for anyone acting for the custodian if that is the community, a member or a facility.')
   @Rejects('MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'NothingThere', 'PiecesAreWhole', 'MethodDoesNotFit', 'DeniedByProtocol', 'DeniedByBarrier')
+  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake')
   register(@Command(RegisterLot) command: RegisterLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -114,6 +115,7 @@ export class LotController {
       + 'An offer that a protocol denies is refused and recorded.',
   )
   @Rejects('NoSuchLot', 'NotTheCustodian', 'NotTheOwner', 'InAnotherName', 'HeldInTrust', 'AlreadyOffered', 'OfferedToItsHolder', 'CannotHold')
+  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake')
   @Rejects('NoSuchRequest', 'RequestIsForAnother', 'RequestSettled', 'OfferEndsInThePast', 'DeniedByProtocol', 'DeniedByBarrier')
   @Rejects('LotIsEmpty', 'LotIsPacked', 'NotEnoughInLot', 'NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree', 'NotHappenedYet')
   @Rejects('RequestBeingAnswered', 'NotTheRequestedMaterial', 'OnlyKeepersAnswer')
@@ -129,6 +131,7 @@ export class LotController {
       + 'the giver’s answer. If a protocol now in force denies the transfer, it is recorded as a refused request.',
   )
   @Rejects('NoSuchLot', 'NoSuchOffer', 'NotTheRecipient', 'InAnotherName', 'OfferExpired', 'CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved')
+  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake')
   @Rejects('NothingAccepted', 'FarMoreThanOffered', 'RefusedMoreThanOffered', 'RefusedPartNeedsReason', 'PiecesAreWhole', 'UnitsDoNotAgree')
   @Rejects('LotIsPacked', 'NoSuchPlace', 'EvidenceNotFiled', 'NotHappenedYet')
   accept(@Command(AcceptOffer) command: AcceptOffer, @Acting() acting: Acting) {

@@ -9,7 +9,7 @@ import type { ReserveTaking } from '../limits/account.commands.ts';
 import { accountRejections } from '../limits/account.events.ts';
 import { UNRECKONED, untaken } from '../limits/account.ts';
 import { attemptByAcceptance, denial, denied, deniedOffer, isKeptOut, leaving, type Asked } from '../enforcement/denial.ts';
-import { actsFor, canHold, isInNameOf, isOutside, takesBack, type Actor, type Holder } from './holder.ts';
+import { actsFor, canHold, isInNameOf, isOutside, takesBack, turnedAwayBy, type Actor, type Holder } from './holder.ts';
 import type { LapseForbiddenOffer } from '../enforcement/grandfathering.commands.ts';
 import type { AcceptOffer, ConfirmTransfer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
 import type { Arrival, LotEvent, Passes } from './lot.events.ts';
@@ -82,7 +82,7 @@ function unfitToOffer(lot: HeldLot, { to, passes }: OfferTerms, context: OfferCo
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
   if (to === lot.custodian) return rejections.OfferedToItsHolder();
   if (!canHold(recipient) && !takesBack(recipient, lot)) return rejections.CannotHold({ party: to });
-  return mayAnswer(lot, context);
+  return turnedAwayBy(recipient, lot.material) ?? mayAnswer(lot, context);
 }
 
 /** Offers a lot, packed or not, or splits off a part and offers that. An act that offers many lots gives each transfer its own id. */
@@ -127,7 +127,7 @@ function unfitToAccept({ lot, offer }: Open, { recipient, now, place, unfiled }:
   if (offer.expiresAt !== undefined && now >= offer.expiresAt) return rejections.OfferExpired({ expiresAt: offer.expiresAt });
   if (lot.custodian !== offer.from || lot.owner !== offer.owner) return rejections.CustodyHasMoved();
   if (place?.status === 'registered' && isOutside(recipient) && place.party !== recipient.id) return movementRejections.NoSuchPlace();
-  return unfiled.length > 0 ? evidenceRejections.EvidenceNotFiled({ missing: unfiled }) : undefined;
+  return unfiled.length > 0 ? evidenceRejections.EvidenceNotFiled({ missing: unfiled }) : turnedAwayBy(recipient, lot.material);
 }
 
 /** When more arrives than was offered and only custody passes, the owner acquires the surplus. */

@@ -33,6 +33,7 @@ export class TicketFileController {
   @Answers(UPLOAD_ANSWER)
   @Rejects('MayNotTakeInFile', 'InvalidTicketFile', 'TicketFileUnclear', 'TicketFileTooLarge', 'TicketFileIncomplete', 'NoSuchPlace')
   @Rejects('CommunityNotInForce', 'MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'DeniedByProtocol', 'DeniedByBarrier')
+  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake')
   async takeIn(
     @FileContent() { content }: FileContent,
     @Listing(TicketFileOptions) options: TicketFileOptions,
