@@ -44,10 +44,15 @@ export function actsAs({ viewer, people }: Pick<Asking, 'viewer' | 'people'>, pa
   return viewer.parties.includes(party) && (appointed === undefined || (appointed.scope as readonly Scope[]).includes(scope));
 }
 
+/** An offer, with what its lot was made of. */
+type OfferOfLot = TransferRow & Partial<Pick<LotRow, 'madeOf'>>;
+
+const codesIn = (madeOf: LotRow['madeOf']) => (madeOf ?? []) as readonly string[];
+
 /** What second persons have to be who have not confirmed an offer yet. Who takes the lot over is none. */
-export function missingSeconds({ people, governance, now }: Omit<Asking, 'viewer'>, { material, confirmedBy }: TransferRow, taker?: string): readonly Role[] {
+export function missingSeconds({ people, governance, now }: Omit<Asking, 'viewer'>, { material, madeOf, confirmedBy }: OfferOfLot, taker?: string): readonly Role[] {
   const seconds = (confirmedBy as readonly string[]).filter((person) => person !== taker).map((person) => (people.member.get(person)?.roles ?? []) as readonly Role[]);
-  const asked = new Set(bindingOn(governance, material, now).flatMap(({ clauses }) => clauses.flatMap((clause) => (clause.kind === 'two-person' ? clause.second : []))));
+  const asked = new Set(bindingOn(governance, material, now, codesIn(madeOf)).flatMap(({ clauses }) => clauses.flatMap((clause) => (clause.kind === 'two-person' ? clause.second : []))));
   return [...asked].filter((role) => !seconds.some((roles) => roles.includes(role)));
 }
 
@@ -60,7 +65,7 @@ function mayOffer(asking: Asking, lot: LotRow): LotMay['offer'] {
   return transfer === null ? { may: true, as: custodian, owned: actsAs(asking, owner, 'transfers') } : not('AlreadyOffered');
 }
 
-function mayConfirm(asking: Asking, offer: TransferRow): May {
+function mayConfirm(asking: Asking, offer: OfferOfLot): May {
   const { person, member, roles } = asking.viewer;
   if (person === undefined || !member) return not('MayNotConfirm');
   if ((offer.confirmedBy as readonly string[]).includes(person)) return not('ConfirmedAlready');
@@ -98,7 +103,8 @@ export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotM
   const { transfer, request } = tables;
   const row = anyLot(tables, id);
   if (!row) return undefined;
-  const offer = row.transfer === null ? undefined : transfer.get(row.transfer);
+  const open = row.transfer === null ? undefined : transfer.get(row.transfer);
+  const offer = open && { ...open, madeOf: row.madeOf };
   const holds = actsAs(asking, row.custodian, 'transfers');
   const receives = offer !== undefined && actsAs(asking, offer.to, 'transfers');
   const packed = row.container === null ? undefined : not('LotIsPacked');
@@ -119,14 +125,14 @@ export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotM
  * Parties outside that a rule in force keeps a material from, with the rule's title. Who may have so much of it is not among them: that is
  * judged by the amount, when it is offered.
  */
-export function closedTo({ people, governance, now }: Omit<Asking, 'viewer' | 'people'> & { readonly people: Pick<CommunityTables, 'party'> }, material: string): ReadonlyMap<string, string> {
-  const bindings = bindingOn(governance, material, now);
+export function closedTo({ people, governance, now }: Omit<Asking, 'viewer' | 'people'> & { readonly people: Pick<CommunityTables, 'party'> }, material: string, madeOf?: LotRow['madeOf']): ReadonlyMap<string, string> {
+  const bindings = bindingOn(governance, material, now, codesIn(madeOf));
   const all = [...governance.protocol.scan()].map(({ key, title }) => ({ protocol: key, title, clauses: bindings.find(({ protocol }) => protocol === key)?.clauses ?? [] }));
   const limited = new Set(all.flatMap(({ clauses }) => quotasIn(clauses, material)).flatMap(({ party }) => [party, ...affiliatesOf({ party: people.party }, party)]));
   const closed = new Map<string, string>();
   for (const { key: party, kind } of people.party.scan()) {
     if (kind === 'facility' || limited.has(party)) continue;
-    const verdict = evaluate(all, { act: 'offer', material, party, external: true, gets: 'custody', roles: [], seconded: [], attempts: [], at: now });
+    const verdict = evaluate(all, { act: 'offer', material, madeOf: codesIn(madeOf), party, external: true, gets: 'custody', roles: [], seconded: [], attempts: [], at: now });
     const denial = verdict.allowed ? undefined : verdict.denied[0];
     if (denial) closed.set(party, all.find(({ protocol }) => protocol === denial.protocol)?.title ?? denial.protocol);
   }

@@ -149,6 +149,22 @@ describe('restrictions on an input', () => {
     expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('DeniedByBarrier');
   });
 
+  test('ask for a second person for the product, and close it to a party that was shut out', async () => {
+    const { runs, pellets, lot } = await workshop();
+    const { kim, lee, mara, rana, meridian } = yard;
+    await yard.commons.enacts(pellets, [
+      keptHere(pellets, { freesProducts: true }),
+      { kind: 'two-person', id: 'pair', materials: [pellets], second: 'keeper' },
+      { kind: 'barrier-response', id: 'shut', materials: [pellets], closes: { attempts: 1, within: { days: 1 }, lasting: { days: 1 } } },
+    ]);
+    await yard.tries(rana, 'POST /requests', { party: meridian, lot, purpose: 'Resale' });
+    const { product } = await runs();
+    expect(await outcome(...offer(product, meridian))).toBe('DeniedByProtocol');
+    const transfer = await yard.makes(kim, ...offer(product, mara.id));
+    expect(await outcome(`POST /lots/${product}/offers/${transfer}/acceptance`, {}, mara)).toBe('DeniedByProtocol');
+    expect(await yard.reads(lee, `/lots/${product}`)).toMatchObject({ may: { confirm: { may: true } } });
+  });
+
   test('keep an outsider from owning a protected product, by a run or by its correction', async () => {
     const { runs, tries, silk } = await workshop({ owner: yard.meridian });
     const { run, product } = await runs();

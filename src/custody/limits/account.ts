@@ -9,7 +9,7 @@ import { accept, after, compare, decider, massOf, refuse, SYSTEM_ACTOR, type Act
 import type { Load } from '../../runtime/index.ts';
 import type { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
 import { accountFold, accountRejections, accountStream, type Account, type AccountEvent, type Drawn } from './account.events.ts';
-import { countsAttempts, type Denied } from '../enforcement/denial.ts';
+import { canBeClosed, type Denied } from '../enforcement/denial.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { ClauseInForce, TransferId } from '../lots/lot.events.ts';
 import type { Lot } from '../lots/lot.ts';
@@ -141,7 +141,7 @@ export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
   const sharings = allotTo === undefined ? [] : sharingsOf(charter, material);
   const shares = sharings.map((one) => [keyOfSharing(one), allotment(one, load(yields, yieldStream({ protocol: one.protocol, clause: one.clause.id })), takenBy(allotTo ?? ''), now)] as const);
   const allotted = allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
-  const attempts = isOutside(to) && countsAttempts(charter, material) ? load(account, accountStream(to.id)).attempts : [];
+  const attempts = isOutside(to) && canBeClosed(charter, material) ? load(account, accountStream(to.id)).attempts : [];
   return { takings, attempts, ...overdueFrom(to, of, load), ...allotted, reserved };
 }
 

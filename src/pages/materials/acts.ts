@@ -34,13 +34,13 @@ export async function actsOf(visit: Visit, tables: CustodyTables, governance: Go
   const may = isPast || viewer.person === undefined ? undefined : mayWith(tables, asking, id);
   if (!may) return undefined;
   const row = lotById(tables, viewer, id);
-  const closed = row && (may.offer.may || may.reply.may) ? closedTo(asking, row.material) : new Map<string, string>();
+  const closed = row && (may.offer.may || may.reply.may) ? closedTo(asking, row.material, row.madeOf) : new Map<string, string>();
   const offer = row?.transfer ? transferById(tables, viewer, row.transfer) : undefined;
   return {
     may,
     closed,
     offer,
-    missing: offer ? missingSeconds(asking, offer) : [],
+    missing: offer ? missingSeconds(asking, { ...offer, madeOf: row?.madeOf }) : [],
     requests: requests(tables, viewer, { lot: id, limit: MOST }).rows.filter(({ state }) => IS_WAITING.includes(state)),
     recipients: may.offer.may && row ? await recipientsOf(visit, row.custodian, closed, query['member'] || undefined) : undefined,
     purposes: row && may.offer.may && may.offer.owned && row.owner === visit.community?.community ? purposesOf(governance, row) : [],

@@ -64,7 +64,9 @@ export class ContainerPages {
     const main = ContainerPage({
       visit, tables, row, lots, holds,
       offer: offers[0],
-      unconfirmed: offers.filter((offer) => missingSeconds(rules, offer).length > 0).map(({ lot }) => lot),
+      unconfirmed: offers
+        .filter((offer) => missingSeconds(rules, { ...offer, madeOf: tables.lot.get(offer.lot)?.madeOf }).length > 0)
+        .map(({ lot }) => lot),
       recipients: mayOffer ? await recipientsOf(visit, row.custodian, closed(), query['member'] || undefined) : undefined,
       refusal: explainedRefusal(visit, governance, await visit.read(mandatesView)),
       address: `${this.publicUrl.url}/containers/${row.key}`,
