@@ -7,6 +7,7 @@ import { secondLooks, timeToObject } from './second-looks.ts';
 import { adopt, ballot, count, ELECTORATE, propose, vote } from './voting.ts';
 import { placeOf } from './winter.ts';
 import { yard } from './yard/index.ts';
+import { proposeShares, voteOnShares } from './yard/runs.ts';
 
 const TEMPERATURES = 'time,vessel,celsius\n2147-08-11T23:40:00Z,3,37.1\n2147-08-12T00:10:00Z,3,58.9\n2147-08-12T00:40:00Z,3,71.4\n';
 
@@ -167,7 +168,9 @@ function lifting(s: Script): void {
   propose(s, { name: 'lifting', title: 'The blockade is lifted', prose: 'The Carnival is over and counted.', measure: { kind: 'repeal-protocol', protocol: 'blockade' }, proposer: 'oren', admittedBy: 'zara', ...times });
   propose(s, { name: 'slower', title: 'A day to read', prose: 'Six hours were for the emergency.', measure: { kind: 'change-rules', rules: { reading: { days: 1 } } }, proposer: 'iva', admittedBy: 'zara', ...times });
   propose(s, { name: 'thanks', title: 'Thanks to the mycelial network', prose: 'The community thanks Kaito and the network.', measure: { kind: 'resolution' }, proposer: 'oren', admittedBy: 'zara', ...times });
+  proposeShares(s, times);
   s.on('2147-12-02T09:00:00Z');
+  voteOnShares(s);
   vote(s, 'lifting', ELECTORATE.slice(0, 70), { yes: 80, no: 10 }, 5);
   vote(s, 'slower', ELECTORATE.slice(0, 80), { yes: 85, no: 10 }, 5);
   vote(s, 'thanks', ELECTORATE.slice(0, 50), { yes: 90, no: 2 }, 5);
