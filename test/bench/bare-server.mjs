@@ -1,10 +1,11 @@
-// The floor of the votes benchmark: a bare Nest + Fastify route with the product's token check and body class that does nothing.
+// The floor of the benchmarks of votes and handovers: bare Nest + Fastify routes with the product's token check and body classes that do nothing.
 // Plain JavaScript, so that it runs as it is; decorators are applied by hand. Prints its port.
 import 'reflect-metadata';
-import { Controller, Module, Put } from '@nestjs/common';
+import { Controller, Module, Post, Put } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { readConfig } from '../../dist/config.js';
+import { AcceptOffer, OfferCustody } from '../../dist/custody/commands/index.js';
 import { CastBallot } from '../../dist/governance/voting/ballot.commands.js';
 import { Command } from '../../dist/http/index.js';
 import { SigningIssuer } from '../../dist/http/signing/index.js';
@@ -25,8 +26,23 @@ Command(CastBallot)(BallotController.prototype, 'cast', 0);
 Put(':proposal/ballot')(BallotController.prototype, 'cast', Object.getOwnPropertyDescriptor(BallotController.prototype, 'cast'));
 Controller('proposals')(BallotController);
 
+class LotController {
+  offer({ lot }) {
+    return { lot };
+  }
+
+  accept({ lot }) {
+    return { lot };
+  }
+}
+for (const [method, command, path] of [['offer', OfferCustody, ':lot/offers'], ['accept', AcceptOffer, ':lot/offers/:transfer/acceptance']]) {
+  Command(command)(LotController.prototype, method, 0);
+  Post(path)(LotController.prototype, method, Object.getOwnPropertyDescriptor(LotController.prototype, method));
+}
+Controller('lots')(LotController);
+
 class BareModule {}
-Module({ controllers: [BallotController] })(BareModule);
+Module({ controllers: [BallotController, LotController] })(BareModule);
 
 const guard = {
   canActivate(context) {

@@ -57,7 +57,7 @@ async function built(logFile: string, requests: readonly NamedFile[]): Promise<T
 type Contender = [name: string, play: () => Promise<number>];
 
 /** A log, and what was measured on it: round by round, for all views together and for each. */
-class Subject {
+export class Subject {
   readonly label: string;
   readonly events: number;
   readonly ours: Record<string, Took[]> = {};

@@ -5,6 +5,7 @@ import type { Bench } from './harness.ts';
 const benches: Record<string, () => Promise<{ bench: Bench }>> = {
   append: () => import('./append.bench.ts'),
   asof: () => import('./asof.bench.ts'),
+  custody: () => import('./custody.bench.ts'),
   pages: () => import('./pages.bench.ts'),
   peers: () => import('./peers.bench.ts'),
   rebuild: () => import('./rebuild.bench.ts'),
