@@ -1,0 +1,100 @@
+// What holds in every history of custody. Four writers act at random and at once, and a protocol comes into force on the way.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { lotFold, lotStream, massOfAll, type HeldLot } from '../../src/custody/index.ts';
+import { checkCustody } from '../../src/custody/ledger/index.ts';
+import { compare, type Quantity, type Recorded } from '../../src/kernel/index.ts';
+import { catalogue } from '../../src/registry.ts';
+import { recordedOf } from '../../src/runtime/index.ts';
+import { differingViews } from '../support/rebuilt.ts';
+import { kg, openYard, type Yard } from '../support/yard.ts';
+import { foldInto, randomActs } from './random-acts.ts';
+
+const SEED = Number(process.env['BIOLITHIC_TEST_SEED'] ?? 2147);
+const WRITERS = 4;
+
+let yard: Yard;
+let silk: string;
+let materials: string[];
+let enactedAt: number;
+const history: Recorded[] = [];
+const lots = new Map<string, HeldLot>();
+const answers: { act: string; status: number; name: unknown }[] = [];
+
+function follow(): void {
+  const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0);
+  for (const event of stored.flatMap((one) => recordedOf(catalogue, one) ?? [])) {
+    history.push(event);
+    foldInto(lots, event);
+  }
+}
+
+async function play(steps: number, seed: number): Promise<void> {
+  const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), { seed, numRuns: steps }).values();
+  await Promise.all(Array.from({ length: WRITERS }, async () => {
+    for (const [first = 0, ...dice] of throws) {
+      follow();
+      const acts = Object.entries(randomActs(yard, materials, history, [...lots.values()], dice));
+      const [act, [who, request, sent]] = acts[first % acts.length]!;
+      const { status, body } = await yard.tries(who, request, sent);
+      answers.push({ act, status, name: body['name'] });
+    }
+  }));
+}
+
+beforeAll(async () => {
+  yard = await openYard();
+  silk = await yard.material('Silk');
+  materials = [silk, await yard.material('Glass')];
+  await yard.lot(silk, 1000, { custodian: yard.loom });
+  await play(300, SEED);
+  for (const held of ['owner', 'custodian']) await yard.lot(silk, 1000, { [held]: yard.meridian });
+  enactedAt = await yard.commons.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' }]);
+  await play(1_200, SEED + 1);
+  await yard.commons.place.passes({ hours: 1 });
+  follow();
+});
+afterAll(() => yard.close());
+
+test('the history has acts of nearly every kind, refusals by the protocol, and no failure', () => {
+  expect(answers.filter(({ status, name }) => status >= 500 && name !== 'TooMuchContention')).toEqual([]);
+  expect(answers.map(({ name }) => name)).toContain('DeniedByProtocol');
+  // Which writer comes first differs from run to run, and a few acts need a rare state.
+  const accepted = new Set(answers.filter(({ status }) => status === 200).map(({ act }) => act));
+  expect(accepted.size).toBeGreaterThanOrEqual(22);
+  expect(yard.service.service.obligations.status().aside).toEqual([]);
+});
+
+test('at every position it adds up, no lot is below zero, and material passes only from whoever had it', () => {
+  const { folds } = yard.service.service.executor;
+  const checked = checkCustody(history, (lot) => folds.load(lotFold, lotStream(lot)).state);
+  expect(checked.fault).toBeUndefined();
+  expect(checked.lots).toBe(lots.size);
+});
+
+test('the holders together have each gram once', async () => {
+  const { kim, community, loom, mara, meridian, reads } = yard;
+  const balance = async (query: string) => (await reads<{ balanced: { quantity: Quantity }[] }>(kim, `/balances${query}`)).balanced;
+  for (const party of [community, loom, mara.id, meridian]) {
+    expect(massOfAll(await balance(`?custodian=${party}`))).toEqual(massOfAll([...lots.values()].filter(({ custodian }) => custodian === party)));
+  }
+  expect(massOfAll(await balance(''))).toEqual(massOfAll([...lots.values()]));
+});
+
+test.each(['owner', 'custodian'] as const)('no act leaves an outsider the %s of more silk, or of more that is made of it', (role) => {
+  const then = new Map<string, HeldLot>();
+  const isKept = (lot: HeldLot) => lot[role] === yard.meridian && [lot.material, ...(lot.madeOf ?? [])].includes(silk);
+  for (const act of Map.groupBy(history, ({ commandId }) => commandId).values()) {
+    const before = new Map(then);
+    for (const event of act) foldInto(then, event);
+    // Mixing can put a restriction on what the outsider had already, so all that it has in the act's lots is compared.
+    const changed = [...then.values()].filter((lot) => before.get(lot.lot) !== lot);
+    if (act[0]!.position <= enactedAt || !changed.some(isKept)) continue;
+    const has = (of: Map<string, HeldLot>) => massOfAll(changed.map(({ lot }) => (of.get(lot)?.[role] === yard.meridian ? of.get(lot)! : { quantity: kg(0) })));
+    expect(compare(has(then), has(before)) > 0 ? act : []).toEqual([]);
+  }
+});
+
+test('views rebuilt from the log equal the live ones', async () => {
+  expect(await differingViews(yard.service.data)).toEqual([]);
+});
