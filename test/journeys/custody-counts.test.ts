@@ -131,3 +131,15 @@ test('a slip that is mended after the counting is not also booked as a differenc
   await yard.does(yard.kim, `POST /lots/${lot}/corrections`, { quantity: kg(120) });
   expect([await outcomes(await counts({ [lot]: 120 }, counted)), await amount(lot)]).toEqual([['0 agrees'], 120]);
 });
+
+test('a count that is entered late absorbs corrections only of what came before the counting', async () => {
+  const [heap, load] = [await yard.lot(glass, 1000), await yard.lot(glass, 200)];
+  const counted = await anHourAgo();
+  await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots: [load] });
+  await counts({ [heap]: 990 }, counted);
+  for (const [lot, kilograms] of [[load, 20], [heap, 995]] as const) {
+    const correction = await yard.makes(yard.kim, `POST /lots/${lot}/corrections`, { quantity: kg(kilograms) });
+    await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+    expect(await amount(heap)).toBe(1010);
+  }
+});

@@ -118,6 +118,29 @@ describe('a run', () => {
     expect([await amountIn(lot), await amountIn(product), (await shown(run)).state]).toEqual(['1000', '1', 'struck-out']);
   });
 
+  test('that is corrected after a count explains the difference, and the lots keep what was counted', async () => {
+    const { kim, lee, place, does, makes, reads } = yard;
+    const { runs, making, lot, pellets } = await workshop();
+    const { run } = await runs();
+    await does(kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(890) }] });
+    const slip = { lots: [{ lot, quantity: kg(110) }], losses: making(80, 30).losses, reason: 'One more sack.' };
+    await does(lee, `POST /runs/${run}/corrections/${await makes(kim, `POST /runs/${run}/corrections`, slip)}/confirmation`);
+    expect(await reads(kim, `/ledger?material=${pellets}`)).toMatchObject({ rows: [{ held: '890', used: '110', lost: '0' }] });
+  });
+
+  test('is corrected in the heap that its product went into, and the trace follows', async () => {
+    const { kim, lee, does, makes, reads } = yard;
+    const { runs } = await workshop();
+    const [{ product: heap }, { run, product }] = [await runs(), await runs()];
+    await does(kim, `POST /lots/${heap}/merges`, { lots: [product] });
+    for (const made of [70, 78]) {
+      const correction = await makes(kim, `POST /runs/${run}/corrections`, { lots: [{ lot: product, quantity: kg(made) }], reason: 'Tare.' });
+      await does(lee, `POST /runs/${run}/corrections/${correction}/confirmation`);
+      expect(await amountIn(heap)).toBe(String(80 + made));
+    }
+    expect(await reads(kim, `/lots/${product}/trace`)).toMatchObject({ down: { ends: [{ kind: 'held', lot: heap, share: kg(78) }] } });
+  });
+
   test('cannot be struck out once its product has left, and says which lot is in the way', async () => {
     const { run, product } = await (await workshop()).runs();
     await yard.does(yard.mara, `POST /lots/${product}/offers/${await yard.makes(yard.kim, ...offer(product, yard.mara.id))}/acceptance`, {});

@@ -12,17 +12,13 @@ export const sizeOf = (change: Quantity): Quantity => (isNegative(change) ? nega
 export const causeOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'>): EntryCause =>
   (cause === 'taken' && isPositive(change) ? 'recovered' : cause);
 
-/** A count or a weighing on arrival found a difference: from then on, the lot's amount no longer depends on earlier entries. */
-export const isMeasurement = (step: Step): step is Entry =>
-  step.kind === 'booked' && (step.partOf?.kind === 'count' || step.partOf?.kind === 'transfer');
-
 const lossIn = (difference: Quantity): Quantity => (isNegative(difference) ? difference : { ...difference, amount: '0' });
 
 /** If the lot was measured since, it keeps its amount, and the correction changes what was lost or found then. */
 export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
   const correcting = ({ lot, position }: Entry) => ({ corrects: position, ...(lot === trail.end ? {} : { load: lot }) });
   const own = { ...correcting(trail.entry), cause: trail.entry.cause, change };
-  const measurement = trail.since.find(isMeasurement);
+  const { measurement } = trail;
   if (!measurement) return [own];
   const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
   const lost = subtract(lossIn(subtract(difference, change)), lossIn(difference));
@@ -33,8 +29,8 @@ export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
 }
 
 /** Handovers that passed the wrong amount on, once for each account that they counted against. */
-export function takingsOn({ since }: Trail) {
-  const measuredAt = since.find(isMeasurement)?.position ?? Infinity;
+export function takingsOn({ since, measurement }: Trail) {
+  const measuredAt = measurement?.position ?? Infinity;
   return since
     .filter((step) => step.kind === 'handed-over')
     .filter(({ position }) => position < measuredAt)
@@ -70,7 +66,7 @@ export function stepsInTheWay(trail: Trail, lot: HeldLot, change: Quantity): rea
   if (lot.container !== undefined) return latest('packed');
   const recoveries = recoveriesInTheWay(trail, change);
   if (recoveries.length > 0) return recoveries;
-  return !trail.since.some(isMeasurement) && isNegative(add(lot.quantity, change)) ? outflows(trail) : undefined;
+  return !trail.measurement && isNegative(add(lot.quantity, change)) ? outflows(trail) : undefined;
 }
 
 /** An act, as a refusal names it. */

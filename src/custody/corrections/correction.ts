@@ -11,7 +11,7 @@ import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertFree } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../rejections.ts';
-import { actOf, bookingsFor, causeOf, correctedTakings, isMeasurement, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
+import { actOf, bookingsFor, causeOf, correctedTakings, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
 import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionFold, type Correction, type CorrectionEvent, type CorrectionTerms, type GroundForASecond } from './correction.events.ts';
 import { correctedChanges, type Step, type Trail } from './history.ts';
@@ -39,7 +39,7 @@ function groundForASecond({ was, quantity }: CorrectionTerms, { trail, charter, 
   const { entry, since } = trail;
   // Measured from the first amount too, so that many small corrections cannot add up to a large one.
   if ([was, sizeOf(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from)))) return 'large';
-  if (outflows(trail).length > 0 || since.some(changesHands) || since.some(isMeasurement)) return 'relied-on';
+  if (outflows(trail).length > 0 || since.some(changesHands) || trail.measurement) return 'relied-on';
   const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
   return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';
 }
@@ -62,7 +62,7 @@ function assertPossible(change: Quantity, context: CorrectionContext): void {
     throw rejections.CorrectionBlocked({ acts: visible.slice(-MOST_NAMED).map(actOf) });
   }
   assertFree(lot);
-  if (isNegative(change) || trail.since.some(isMeasurement)) return;
+  if (isNegative(change) || trail.measurement) return;
   if (!canHold(context.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
   const denied = deniedMore(change, context);
   if (denied) throw denial(denied);

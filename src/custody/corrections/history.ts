@@ -22,6 +22,7 @@ export interface Entry extends Signed {
   readonly material: string;
   readonly cause: Cause;
   readonly change: Quantity;
+  readonly occurredAt: Instant;
   readonly partOf?: Booking['partOf'];
   readonly corrects?: number | undefined;
   readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[] | undefined;
@@ -44,7 +45,7 @@ interface History {
   readonly lot?: LotId;
   readonly registeredAt?: number;
   readonly steps?: Steps;
-  readonly merged?: { readonly into: LotId; readonly position: number };
+  readonly merged?: { readonly into: LotId; readonly position: number; readonly occurredAt: Instant };
 }
 
 function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>): Step | undefined {
@@ -52,12 +53,12 @@ function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>): S
     ({ lot: data.lot, position, at: instantOf(time), by: actor, owner, custodian });
   switch (type) {
     case 'LotRegistered': {
-      const { material, cause = 'intake', quantity, sharedOut } = data;
-      return { ...signed(data), kind: 'registered', material, cause, change: quantity, sharedOut };
+      const { material, cause = 'intake', quantity, sharedOut, occurredAt = instantOf(time) } = data;
+      return { ...signed(data), kind: 'registered', material, cause, change: quantity, sharedOut, occurredAt };
     }
     case 'QuantityBooked': {
-      const { material, cause, change, partOf, corrects } = data;
-      return { ...signed(data), kind: 'booked', material, cause, change, partOf, corrects };
+      const { material, cause, change, partOf, corrects, occurredAt = instantOf(time) } = data;
+      return { ...signed(data), kind: 'booked', material, cause, change, partOf, corrects, occurredAt };
     }
     case 'LotSplit':
       return { ...signed(data), kind: 'split', change: negated(data.quantity), part: data.part };
@@ -91,7 +92,10 @@ const historyFold: Fold<AnyLotEvent, History> = {
   evolve(before, event) {
     const history = before.lot === undefined ? begun(event) : before;
     if (event.data.lot !== history.lot) return history;
-    if (event.type === 'LotMerged') return { ...history, merged: { into: event.data.into, position: event.position } };
+    if (event.type === 'LotMerged') {
+      const { into, occurredAt = instantOf(event.time) } = event.data;
+      return { ...history, merged: { into, position: event.position, occurredAt } };
+    }
     const last = stepOf(event);
     return last ? { ...history, steps: { last, earlier: history.steps } } : history;
   },
@@ -103,10 +107,18 @@ function stepsFrom({ steps }: History, position: number): Step[] {
   return found.toReversed();
 }
 
+/** A count that is entered late says nothing about what happened after the counting. */
+const measurementIn = (steps: readonly Step[], { occurredAt }: Pick<Entry, 'occurredAt'>): Entry | undefined =>
+  steps
+    .filter((step) => 'cause' in step)
+    .find((step) => step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= occurredAt));
+
 /** An entry, and what has happened since to its lot and to the heaps that the lot went into. */
 export interface Trail {
   readonly entry: Entry;
   readonly since: readonly Step[];
+  /** The first count or weighing on arrival to find a difference. From then on, the lot's amount no longer depends on the entry. */
+  readonly measurement: Entry | undefined;
   /** The lot that has the material now. */
   readonly end: LotId;
 }
@@ -118,11 +130,14 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   const [entry, ...own] = start === undefined ? [] : stepsFrom(history, start);
   if (!entry || entry.position !== start || !('cause' in entry)) return undefined;
   const since = [own];
+  let measurement = measurementIn(own, entry);
   for (let { merged } = history; merged; { merged } = history) {
     history = load(historyFold, lotStream(merged.into));
-    since.push(stepsFrom(history, merged.position));
+    const steps = stepsFrom(history, merged.position);
+    since.push(steps);
+    measurement ??= measurementIn(steps, merged);
   }
-  return { entry, since: since.flat(), end: history.lot ?? lot };
+  return { entry, since: since.flat(), measurement, end: history.lot ?? lot };
 }
 
 /** What each step that changed a quantity comes to after its corrections, by position. */

@@ -1,6 +1,6 @@
 // Shares follow every corrected booking, a run's included: what a clause shares out changes on the day the wrong amount was counted.
 import type { Charter } from '../../community/index.ts';
-import { accept, decider, defined, instantOf, massOf, type Act, type Quantity } from '../../kernel/index.ts';
+import { accept, decider, instantOf, massOf, type Act, type Quantity } from '../../kernel/index.ts';
 import { owes, process } from '../../runtime/index.ts';
 import { dayOf, sharingsOf, type Sharing, type YieldsRevised } from '../limits/yield.ts';
 import type { QuantityBooked } from '../movements/movement.events.ts';
@@ -12,8 +12,7 @@ export class ReviseYields {
   readonly booking!: number;
   readonly bookedAt!: string;
   readonly lot!: string;
-  /** Absent for the lot's registration. */
-  readonly entry?: number;
+  readonly entry!: number;
   readonly mass!: Quantity;
 }
 
@@ -21,8 +20,7 @@ export class ReviseYields {
 function dayCounted({ entry, since }: Trail, sharing: Sharing, community: string): string | undefined {
   const { protocol, clause, from } = sharing;
   const isListed = entry.sharedOut?.some((one) => one.protocol === protocol && one.clause === clause.id && one.since === sharing.since);
-  // A corrected run revises the yields that it listed itself.
-  if (isListed) return entry.cause === 'made' ? undefined : dayOf(entry.at);
+  if (isListed) return dayOf(entry.at);
   return [entry, ...since].findLast(({ at }) => at < from)?.owner === community ? dayOf(from) : undefined;
 }
 
@@ -55,11 +53,10 @@ export const revisingYields = process<QuantityBooked | YieldsRevised>()({
   name: 'revising-yields',
   version: 1,
   opens: {
-    QuantityBooked({ data: { lot, load = lot, cause, change, corrects }, position, time }) {
+    QuantityBooked({ data: { lot, load = lot, change, corrects }, position, time }) {
       const mass = massOf(change);
       if (corrects === undefined || !mass) return undefined;
-      const entry = cause === 'made' ? undefined : corrects;
-      const data: ReviseYields = { booking: position, bookedAt: instantOf(time), lot: load, ...defined({ entry }), mass };
+      const data: ReviseYields = { booking: position, bookedAt: instantOf(time), lot: load, entry: corrects, mass };
       return { key: String(position), data };
     },
   },

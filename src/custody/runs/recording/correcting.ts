@@ -1,13 +1,13 @@
 // Second looks at a run: reviewing an unusual balance, correcting amounts, and striking out a run that never happened.
 import { isLargeDifference } from '../../../community/index.ts';
 import {
-  accept, add, canonicalJson, compare, decider, defined, isNegative, isPositive, massOf, negated, quantity, subtract,
+  accept, add, canonicalJson, compare, decider, isNegative, isPositive, negated, quantity, subtract,
   type Decision, type Quantity,
 } from '../../../kernel/index.ts';
+import { bookingsFor } from '../../corrections/consequences.ts';
+import type { Trail } from '../../corrections/history.ts';
 import { denial } from '../../enforcement/denial.ts';
-import { dayOf, type YieldsRevised } from '../../limits/yield.ts';
 import { deniedIntake } from '../../lots/intake.ts';
-import type { HeldLot } from '../../lots/lot.ts';
 import { assertFree } from '../../movements/in-hand.ts';
 import { Movement } from '../../movements/movement.ts';
 import { assertBalances, isWithinTolerance, namedLosses, NO_MASS, totalMass, weighed } from '../balance.ts';
@@ -19,6 +19,8 @@ import { figuresOf, runFold, type Figures, type LotLine, type OfRun, type Run, t
 interface Context extends RunContext {
   /** Who can confirm the waiting correction or, without one, review the present figures. */
   readonly seconds: readonly string[];
+  /** What has become of each input and product. */
+  readonly trails: readonly Trail[];
 }
 
 /** What a correction books on one lot. */
@@ -44,42 +46,46 @@ function changesBetween(before: Figures, after: Figures): Change[] {
   ].filter(({ change }) => change.amount !== '0');
 }
 
-function obstacleTo({ cause, change, madeOf = [] }: Change, lot: HeldLot, run: Run): Obstacle | undefined {
-  // A heap that was emptied and refilled may have lost restrictions which the returning material still has.
-  if (lot.mergedInto !== undefined || !madeOf.every((material) => lot.madeOf?.includes(material))) return 'merged';
+function trailOf({ lot }: LotLine, { trails }: Context): Trail {
+  const trail = trails.find(({ entry }) => entry.lot === lot);
+  if (!trail) throw new Error(`the trail of ${lot} was not loaded`);
+  return trail;
+}
+
+function obstacleTo(line: Change, { end, measurement }: Trail, movement: Movement, run: Run): Obstacle | undefined {
+  const lot = movement.lot(end);
   if (lot.custodian !== run.facility || lot.owner !== run.owner) return 'handed-over';
-  return cause === 'made' && isNegative(add(lot.quantity, change)) ? 'used' : undefined;
+  if (measurement) return undefined;
+  if (isNegative(line.change)) return line.cause === 'made' && isNegative(add(lot.quantity, line.change)) ? 'used' : undefined;
+  // A heap that was emptied and refilled may have lost restrictions which the added material still has.
+  const madeOf = line.cause === 'made' ? run.inputs.flatMap((input) => [input.material, ...(input.madeOf ?? [])]) : (line.madeOf ?? []);
+  return madeOf.every((material) => lot.madeOf?.includes(material)) ? undefined : 'merged';
 }
 
-/** The shares of a product follow its correction, on the day that it was made. */
-function revisedYields({ lot, change }: Change, run: Run, { correction }: RunCorrection): YieldsRevised[] {
-  const [entry, mass] = [run.entries[lot], massOf(change)];
-  if (!mass || !entry?.sharedOut?.length) return [];
-  const yields = entry.sharedOut.map((clause) => ({ ...clause, mass, day: dayOf(run.recordedAt), source: `${correction} ${lot}` }));
-  return [{ type: 'YieldsRevised', data: { booking: entry.position, yields } }];
-}
-
+/** Each line is booked like any corrected entry: on the heap that has the material now, and against a count made since. */
 function booked(run: Run, correction: RunCorrection, context: Context): Decision<OnRunStream> {
   const movement = new Movement(context, context.lots);
-  const changes = changesBetween(run, correction);
-  const obstacles = changes.map((one) => ({ lot: one.lot, act: obstacleTo(one, movement.lot(one.lot), run) })).filter(({ act }) => act);
+  const changes = changesBetween(run, correction).map((line) => ({ ...line, trail: trailOf(line, context) }));
+  const obstacles = changes.map((line) => ({ lot: line.lot, act: obstacleTo(line, line.trail, movement, run) })).filter(({ act }) => act);
   if (obstacles.length > 0) throw runRejections.RunIsBuiltOn({ obstacles });
-  for (const { lot, material, cause, change } of changes) {
-    assertFree(movement.lot(lot));
-    const by = isPositive(change) && deniedIntake(movement.lot(lot), intakeOf(material, context));
+  for (const { material, change, trail } of changes) {
+    const lot = movement.lot(trail.end);
+    assertFree(lot);
+    const by = isPositive(change) && !trail.measurement && deniedIntake(lot, intakeOf(material, context));
     if (by) throw denial(by);
-    movement.book(lot, { cause, change, partOf: { kind: 'run', id: run.run }, ...defined({ corrects: run.entries[lot]?.position }) });
+    for (const booking of bookingsFor(trail, change)) movement.book(lot.lot, { ...booking, partOf: { kind: 'run', id: run.run } });
   }
-  const yields = changes.flatMap((change) => revisedYields(change, run, correction));
-  return accept<OnRunStream>({ type: 'RunCorrected', data: { ...ofRun(run), ...correction } }, ...movement.events, ...yields);
+  return accept<OnRunStream>({ type: 'RunCorrected', data: { ...ofRun(run), ...correction } }, ...movement.events);
 }
 
-/** People correct their own small slips alone, as long as the products are untouched and no review is due or done. */
-function needsSecond(run: Run, figures: Figures, { actor, charter, lots }: Context): boolean {
+/** People correct their own small slips alone, as long as the products are untouched, no count is affected and no review is due or done. */
+function needsSecond(run: Run, figures: Figures, context: Context): boolean {
+  const { actor, charter, lots } = context;
   const isUntouched = (line: LotLine) => lots.some((lot) =>
-    lot.status === 'held' && lot.lot === line.lot && lot.heldSince === run.entries[line.lot]?.position && compare(lot.quantity, line.quantity) === 0);
+    lot.status === 'held' && lot.lot === line.lot && lot.heldSince === run.entries[line.lot] && compare(lot.quantity, line.quantity) === 0);
   const isLarge = changesBetween(run.agreed, figures).some(({ change }) => isLargeDifference(charter, change));
-  return actor !== run.by || run.state !== 'balanced' || isLarge || !run.outputs.every(isUntouched);
+  const wasMeasured = changesBetween(run, figures).some((line) => trailOf(line, context).measurement);
+  return actor !== run.by || run.state !== 'balanced' || isLarge || wasMeasured || !run.outputs.every(isUntouched);
 }
 
 function correctable(state: Run | null, context: Context): Run {

@@ -2,6 +2,7 @@
 import { loadSeconds } from '../../../community/index.ts';
 import type { Act } from '../../../kernel/index.ts';
 import { handles, type Load } from '../../../runtime/index.ts';
+import { loadTrail } from '../../corrections/history.ts';
 import { loadHolder } from '../../lots/holder.ts';
 import { loadIntake } from '../../lots/intake.ts';
 import { loadMovement } from '../../movements/in-hand.ts';
@@ -43,10 +44,12 @@ export const runHandlings = [
   handles(correcting, [ReviewRun, CorrectRun, StrikeOutRun, ConfirmRunCorrection, DropRunCorrection], {
     stream: ({ run }) => runStream(run),
     context(_, load, act, run) {
-      const { facility = 'none', owner, inputs = [], outputs = [] } = run ?? {};
+      const { facility = 'none', owner, inputs = [], outputs = [], entries = {} } = run ?? {};
       const lines = [...inputs, ...outputs];
       const seconds = run ? loadSeconds((run.waiting ?? run).by, load) : [];
-      return { ...loadRun({ facility, owner, lots: lines.map(({ lot }) => lot), growing: lines }, load, act), seconds };
+      const trails = lines.flatMap(({ lot }) => loadTrail(lot, entries[lot], load) ?? []);
+      const lots = [...new Set(trails.flatMap(({ entry, end }) => [entry.lot, end]))];
+      return { ...loadRun({ facility, owner, lots, growing: lines }, load, act), seconds, trails };
     },
   }),
 ];

@@ -1,8 +1,6 @@
 // A run: lots go into a facility, and products and losses come out. These events state the balance; the lots' own events move the material.
 import type { PartyId } from '../../../community/index.ts';
-import { defined, describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '../../../kernel/index.ts';
-import type { EnterYield } from '../../limits/yield.commands.ts';
-import type { YieldsRevised } from '../../limits/yield.ts';
+import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '../../../kernel/index.ts';
 import { membersAnd, type LotId } from '../../lots/lot.events.ts';
 import type { AnyLotEvent } from '../../lots/lot.ts';
 import type { Batch, Line, Recipe } from '../balance.ts';
@@ -45,7 +43,7 @@ export type RunEvent =
   | Event<'RunCorrected', OfRun & RunCorrection>;
 
 /** Everything that is appended to a run's stream. */
-export type OnRunStream = RunEvent | AnyLotEvent | YieldsRevised;
+export type OnRunStream = RunEvent | AnyLotEvent;
 
 export const audienceOfRun = ({ facility, owner }: Omit<OfRun, 'run'>) => membersAnd(facility, owner);
 
@@ -57,33 +55,27 @@ export const runEvents = describeEvents<RunEvent>({
   RunCorrected: { wire: 'custody.run-corrected.v1', visibility: audienceOfRun },
 });
 
-/** Where a lot was first booked in the run, and which clauses shared it out. */
-interface Entry {
-  readonly position: number;
-  readonly sharedOut?: readonly Pick<EnterYield, 'protocol' | 'clause' | 'since'>[];
-}
-
 export interface Run extends OfRun, Figures {
   readonly recipe?: Recipe;
-  readonly recordedAt: Instant;
   /** Who entered the present figures. */
   readonly by: string;
   /** The figures as first recorded or last confirmed. Small corrections add up against these. */
   readonly agreed: Figures;
   readonly waiting?: RunCorrection | undefined;
-  readonly entries: Readonly<Record<LotId, Entry>>;
+  /** The position at which each lot was first booked in the run. */
+  readonly entries: Readonly<Record<LotId, number>>;
 }
 
 export const figuresOf = ({ inputs, outputs, losses, state }: Figures): Figures => ({ inputs, outputs, losses, state });
 
-function evolve(run: Run | null, { type, data, actor, time, position }: Recorded<OnRunStream>): Run | null {
-  if (type === 'RunRecorded') return { ...data, recordedAt: instantOf(time), by: actor, agreed: data, entries: {} };
+function evolve(run: Run | null, { type, data, actor, position }: Recorded<OnRunStream>): Run | null {
+  if (type === 'RunRecorded') return { ...data, by: actor, agreed: data, entries: {} };
   if (!run) return run;
   switch (type) {
     case 'LotRegistered':
-      return { ...run, entries: { ...run.entries, [data.lot]: { position, ...defined({ sharedOut: data.sharedOut }) } } };
+      return { ...run, entries: { ...run.entries, [data.lot]: position } };
     case 'QuantityBooked':
-      return data.corrects === undefined ? { ...run, entries: { ...run.entries, [data.lot]: { position } } } : run;
+      return data.corrects === undefined ? { ...run, entries: { ...run.entries, [data.lot]: position } } : run;
     case 'RunReviewed':
       return { ...run, state: 'reviewed' };
     case 'RunCorrectionProposed':
