@@ -146,6 +146,21 @@ describe('in a town with two keepers', () => {
     ]);
   });
 
+  test('after a change of owner, the giver’s intake is corrected, along with what was given and received', async () => {
+    const { kim, mara, community, does, makes } = yard;
+    const material = await yard.material();
+    const [lot, heap] = [await yard.lot(material, 125), await yard.lot(material, 10)];
+    for (const given of [lot, heap]) {
+      const transfer = await makes(kim, `POST /lots/${given}/offers`, { to: mara.id, passes: 'ownership-and-custody' });
+      await does(mara, `POST /lots/${given}/offers/${transfer}/acceptance`, {});
+    }
+    await does(mara, `POST /lots/${heap}/merges`, { lots: [lot] });
+    await confirms(await corrects(lot, to(12.5)));
+    const accountOf = (owner: string) => rows(`/ledger?material=${material}&owner=${owner}`);
+    expect(await accountOf(community)).toMatchObject([{ intake: '22.5', received: '0', given: '22.5', difference: '0' }]);
+    expect(await accountOf(mara.id)).toMatchObject([{ intake: '0', received: '22.5', held: '22.5', difference: '0' }]);
+  });
+
   test('a later holder gets a letter, and can read the correction', async () => {
     const { rana, meridian, does } = yard;
     await does(rana, 'PUT /my-page/contact', { address: 'rana@meridian.example' });

@@ -3,6 +3,7 @@ import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '../..
 import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
 import { accountKey, differenceOf, posted, postingsOf, type Account, type Holding } from './equation.ts';
+import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 
 export interface CustodyCheck {
   /** How many events moved material or passed it on. */
@@ -15,6 +16,7 @@ export interface CustodyCheck {
 
 interface Books {
   readonly lots: Map<string, HeldLot>;
+  readonly lineages: Map<string, Lineage>;
   readonly accounts: Map<string, Account>;
 }
 
@@ -37,7 +39,7 @@ function problemOf(entry: Entry, before: HeldLot | undefined, after: HeldLot): s
 }
 
 /** Enters an event in the books, and says what is wrong with it, if anything. */
-function enter({ lots, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
+function enter({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
   const changed = new Map<string, Account>();
   for (const entry of entriesOf(event)) {
     const before = lots.get(entry.lot);
@@ -46,7 +48,8 @@ function enter({ lots, accounts }: Books, event: Recorded<LedgerEvent>): string 
     const problem = problemOf(entry, before, after);
     if (problem !== undefined) return `lot ${entry.lot} ${problem}`;
     lots.set(entry.lot, after);
-    for (const posting of postingsOf(entry, before && holdingOf(before), holdingOf(after))) {
+    lineages.set(entry.lot, lineageAfter(event, event.position, entry, lineages.get(entry.lot)));
+    for (const posting of postingsOf(entry, before && holdingOf(before), holdingOf(after), giversOf(event, (lot) => lineages.get(lot)))) {
       const key = accountKey(posting);
       changed.set(key, posted(changed.get(key) ?? accounts.get(key), posting));
     }
@@ -64,7 +67,7 @@ function enter({ lots, accounts }: Books, event: Recorded<LedgerEvent>): string 
  * @param foldOf folds one lot's own stream. If given, every lot is compared with it at the end, which finds events that missed their lot.
  */
 export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) => Lot): CustodyCheck {
-  const books: Books = { lots: new Map(), accounts: new Map() };
+  const books: Books = { lots: new Map(), lineages: new Map(), accounts: new Map() };
   let [count, position] = [0, 0];
   const result = (problem?: string): CustodyCheck => ({
     events: count,

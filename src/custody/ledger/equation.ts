@@ -20,20 +20,28 @@ export type Holding = Omit<Posting, 'term'>;
 
 export const accountKey = ({ owner, material, quantity }: Holding): string => `${owner} ${material} ${quantity.unit}`;
 
-/** Why an owner has more or less. A correction goes to the term that it corrects, with its sign. Splits and merges post nothing. */
-function causes({ kind, owner, formerOwner, change }: Entry, lot: Holding): Posting[] {
-  if (formerOwner !== undefined) return [{ ...lot, owner: formerOwner, term: 'given' }, { ...lot, owner, term: 'received' }];
+const passing = (what: Holding, from: string, to: string): Posting[] =>
+  [{ ...what, owner: from, term: 'given' }, { ...what, owner: to, term: 'received' }];
+
+/**
+ * Why an owner has more or less. Splits and merges post nothing. A correction goes to the term and the owner that it corrects,
+ * with its sign, and is passed along by the `givers` to the present owner.
+ */
+function causes({ kind, owner, formerOwner, change }: Entry, lot: Holding, givers: readonly string[]): Posting[] {
+  if (formerOwner !== undefined) return passing(lot, formerOwner, owner);
   if (!change) return [];
+  const changed = { ...lot, owner: givers[0] ?? owner, quantity: change };
+  const passed = givers.flatMap((giver, n) => passing(changed, giver, givers[n + 1] ?? owner));
   const [gain, loss] = [INCOMING.find((term) => term === kind), ACCOUNTED.find((term) => term === kind)];
-  if (gain) return [{ ...lot, owner, term: gain, quantity: change }];
-  return loss ? [{ ...lot, owner, term: loss, quantity: negated(change) }] : [];
+  if (gain) return [{ ...changed, term: gain }, ...passed];
+  return loss ? [{ ...changed, term: loss, quantity: negated(change) }, ...passed] : [];
 }
 
 /** `held` is taken from the lot before and after the entry, never from the other terms, so the two sides can disagree. */
-export function postingsOf(entry: Entry, before: Holding | undefined, after: Holding): Posting[] {
+export function postingsOf(entry: Entry, before: Holding | undefined, after: Holding, givers: readonly string[]): Posting[] {
   if (!entry.change && before?.owner === after.owner) return [];
   const released: Posting[] = before ? [{ ...before, term: 'held', quantity: negated(before.quantity) }] : [];
-  return [...causes(entry, after), ...released, { ...after, term: 'held' }];
+  return [...causes(entry, after, givers), ...released, { ...after, term: 'held' }];
 }
 
 const NOTHING: Readonly<Record<Term, string>> = {

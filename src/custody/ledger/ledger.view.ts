@@ -5,6 +5,7 @@ import type { QuantityBooked } from '../movements/movement.events.ts';
 import type { Figures, OfRun, RunEvent } from '../runs/recording/run.ts';
 import { amountIn, entriesOf, type Entry, type LedgerEvent } from './entries.ts';
 import { accountKey, posted, postingsOf } from './equation.ts';
+import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 
 const tables = {
   entry: facts({
@@ -24,7 +25,7 @@ const tables = {
   /** What a lot's next entry needs to know of it. */
   lot: temporal({
     owner: 'text', balance: 'text', unit: 'text', location: 'text', place: 'text?', container: 'text?',
-    mergedInto: 'text?', mergedAt: 'integer?',
+    lineage: 'json',
   }),
   /** By run and lot: the kilograms stated for an input or output. */
   mass: temporal({ kilograms: 'text' }),
@@ -37,15 +38,18 @@ type LotState = Row<typeof tables.lot.columns>;
 export type LedgerTables = ReaderOf<typeof tables>;
 export type EntryRow = Read<typeof tables.entry.columns>;
 
-function stateAfter({ type, data, position }: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
+const lineageIn = (state: LotState | undefined) => state?.lineage as Lineage | undefined;
+
+function stateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
+  const { type, data, position } = event;
   return {
-    balance: '0', unit: '', location: '', place: null, container: null, mergedInto: null, mergedAt: null,
+    balance: '0', unit: '', location: '', place: null, container: null,
     ...before,
     owner: entry.owner,
     ...(entry.balance && { balance: entry.balance.amount, unit: entry.balance.unit }),
     ...('location' in data && { location: data.location, place: data.place ?? null }),
     ...(type === 'LotPacked' && { container: data.container }),
-    ...(type === 'LotMerged' && data.lot === entry.lot && { mergedInto: data.into, mergedAt: position }),
+    lineage: lineageAfter(event, position, entry, lineageIn(before)),
   };
 }
 
@@ -60,9 +64,11 @@ function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows)
   return { ...none, reason, operation, corrects, run: partOf?.kind === 'run' ? partOf.id : null };
 }
 
-function post(rows: Rows, material: string, entry: Entry, before: LotState | undefined, after: LotState): void {
+function post(rows: Rows, event: LedgerEvent, entry: Entry, before: LotState | undefined, after: LotState): void {
+  const { material } = event.data;
+  const givers = giversOf(event, (lot) => lineageIn(rows.lot.current(lot)));
   const holding = ({ owner, unit, balance }: LotState) => ({ owner, material, quantity: amountIn(unit, balance) });
-  for (const posting of postingsOf(entry, before && holding(before), holding(after))) {
+  for (const posting of postingsOf(entry, before && holding(before), holding(after), givers)) {
     const key = accountKey(posting);
     const account = rows.account.current(key);
     rows.account[account ? 'change' : 'open'](key, posted(account, posting));
@@ -86,7 +92,7 @@ function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
     for (const party of new Set([owner, custodian, formerOwner, formerCustodian])) {
       if (party !== null) rows.mention.add({ party, entry: `${position}.${index}` });
     }
-    post(rows, data.material, entry, before, after);
+    post(rows, event, entry, before, after);
   }
 }
 
@@ -96,7 +102,7 @@ function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }
   const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
   const amendments = [{ lot: load, entry: corrects, amount }];
   for (let from = load; from !== lot; ) {
-    const { mergedInto, mergedAt } = rows.lot.current(from) ?? {};
+    const { mergedInto, mergedAt } = lineageIn(rows.lot.current(from)) ?? {};
     if (!mergedInto || !mergedAt) return;
     amendments.push({ lot: from, entry: mergedAt, amount: opposite }, { lot: mergedInto, entry: mergedAt, amount });
     from = mergedInto;
@@ -113,7 +119,7 @@ function noteMasses({ run, inputs, outputs }: OfRun & Figures, rows: Rows): void
 
 export const ledgerView = view<LedgerEvent | RunEvent>()({
   name: 'ledger',
-  version: 1,
+  version: 2,
   tables,
   project: {
     RunRecorded({ data, commandId }, rows) {

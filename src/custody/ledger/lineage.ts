@@ -1,0 +1,29 @@
+// Who owned a lot before, and which heap it went into: a correction changes the account of everyone who passed the wrong amount on.
+import type { Entry, LedgerEvent } from './entries.ts';
+
+export interface Lineage {
+  readonly mergedInto: string | null;
+  readonly mergedAt: number | null;
+  /** Oldest first. `until` is the position at which ownership passed. */
+  readonly formerOwners: readonly { readonly owner: string; readonly until: number }[];
+}
+
+const NEW_LOT: Lineage = { mergedInto: null, mergedAt: null, formerOwners: [] };
+
+export function lineageAfter({ type, data }: LedgerEvent, position: number, { lot, formerOwner }: Entry, before = NEW_LOT): Lineage {
+  if (type === 'LotMerged' && data.lot === lot) return { ...before, mergedInto: data.into, mergedAt: position };
+  return formerOwner === undefined ? before : { ...before, formerOwners: [...before.formerOwners, { owner: formerOwner, until: position }] };
+}
+
+/** For a correction: the owners who have passed the material on since the entry that it corrects, oldest first. */
+export function giversOf({ type, data }: LedgerEvent, lineageOf: (lot: string) => Lineage | undefined): string[] {
+  if (type !== 'QuantityBooked' || data.corrects === undefined) return [];
+  const givers: string[] = [];
+  let since = data.corrects;
+  for (let lot: string | null = data.load ?? data.lot; lot !== null; ) {
+    const { formerOwners, mergedInto, mergedAt }: Lineage = lineageOf(lot) ?? NEW_LOT;
+    for (const { owner, until } of formerOwners) if (until > since) givers.push(owner);
+    [lot, since] = [lot === data.lot ? null : mergedInto, mergedAt ?? since];
+  }
+  return givers;
+}
