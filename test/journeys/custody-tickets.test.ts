@@ -63,6 +63,11 @@ test('a ticket that was typed in by hand is not taken in again', async () => {
   expect(await upload([`50;${yard.commons.place.in({})};Ott;Wool;9`])).toMatchObject({ recorded: 0, skipped: [{ reason: 'known' }] });
 });
 
+test('a ticket that was typed in with another amount is pointed out, and not taken in again', async () => {
+  await yard.lot(await yard.material('Mohair'), 90, { ticket: '51' });
+  expect(await upload([`51;${yard.commons.place.in({})};Ott;Mohair;9`])).toMatchObject({ recorded: 0, skipped: [{ reason: 'changed' }] });
+});
+
 test('one faulty or improbable line holds back the whole file', async () => {
   const sand = await yard.material('Sand');
   const lines = ['60;4.3.24;Ott;Sand;900', '61;4.3.24;Ott;Sand;41000'];

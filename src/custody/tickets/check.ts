@@ -60,7 +60,9 @@ function intakeOf(ticket: Ticket, checking: Checking): Intake | undefined {
   const provenance = matching.source(ticket) ?? findings.ask({ about: 'source', line, text: '' });
   if (!material || !provenance) return undefined;
   const typed = ticket.ticket === '' ? undefined : files.typed.get(typedKey({ ...ticket, material }));
-  if (typed && Math.abs(msOf(typed.occurredAt) - weighedAt) <= TYPED_WITHIN_MS) return findings.skip('known', ...lines);
+  if (typed && Math.abs(msOf(typed.occurredAt) - weighedAt) <= TYPED_WITHIN_MS) {
+    return findings.skip(typed.amount === inBaseUnit(quantity).amount ? 'known' : 'changed', ...lines);
+  }
   const method = ticket.isEstimate ? 'estimated' : METHODS[dimensionOf(quantity.unit)];
   const occurredAt = instantOf(Math.min(weighedAt, now));
   return { lines, lot, ...defined({ ticket: ticket.ticket || undefined }), occurredAt, material, quantity, method, provenance };

@@ -17,7 +17,7 @@ const tables = {
     [['file']],
   ),
   /** By `typedKey`: tickets that somebody entered by hand. */
-  typed: temporal({ occurredAt: 'instant' }),
+  typed: temporal({ occurredAt: 'instant', amount: 'text' }),
   /** By `matchKey`. */
   match: temporal({ means: 'text' }),
 } as const;
@@ -26,12 +26,11 @@ export type TicketTables = ReaderOf<typeof tables>;
 
 export const matchKey = (kind: Match['kind'], written: string): string => `${kind} ${nameKey(written)}`;
 
-export const typedKey = ({ ticket = '', material, quantity }: Pick<Intake, 'ticket' | 'material' | 'quantity'>): string =>
-  `${numberKey(ticket)}|${material}|${inBaseUnit(quantity).amount}`;
+export const typedKey = ({ ticket = '', material }: Pick<Intake, 'ticket' | 'material'>): string => `${numberKey(ticket)}|${material}`;
 
 export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
   name: 'ticket-files',
-  version: 1,
+  version: 2,
   tables,
   project: {
     TicketFileAccepted({ data: { file, keeper, place, digest, tickets, parts, skipped, matches }, time }, rows) {
@@ -58,8 +57,8 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
       const file = fileOf(stream);
       if (file) return rows.ticket.open(lot, { file, ticket, occurredAt, material, ...quantity, method, provenance });
       if (ticket === null) return;
-      if (rows.typed.current(typedKey(data))) rows.typed.change(typedKey(data), { occurredAt });
-      else rows.typed.open(typedKey(data), { occurredAt });
+      const key = typedKey(data);
+      rows.typed[rows.typed.current(key) ? 'change' : 'open'](key, { occurredAt, amount: inBaseUnit(quantity).amount });
     },
   },
 });
