@@ -63,5 +63,5 @@ export const isUnread = ({ unread }: CorrectionTables, viewer: Viewer, correctio
 export const mayCorrect = (viewer: Viewer, { custodian }: EntryRow): boolean =>
   viewer.roles.includes('keeper') || partiesOf(viewer).includes(custodian);
 
-export const secondsFor = (people: CommunityTables, { proposedBy }: CorrectionRow): readonly string[] =>
+export const secondsFor = (people: CommunityTables, { proposedBy }: Pick<CorrectionRow, 'proposedBy'>): readonly string[] =>
   secondsTo(proposedBy, (role) => [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person));

@@ -1,5 +1,5 @@
 // What the reader can do at a facility. The deciders have the last word.
-import { secondsTo } from '../../../community/index.ts';
+import { secondsFor } from '../../../custody/corrections/index.ts';
 import { actsAs } from '../../../custody/index.ts';
 import type { RunShown } from '../../../custody/runs/index.ts';
 import type { Visit } from '../../visit.ts';
@@ -10,7 +10,5 @@ export const mayManage = (visit: Visit, facility: string): boolean =>
   mayMove(visit, facility) || (!visit.isPast && visit.viewer.roles.includes('steward'));
 
 export function maySecond({ isPast, viewer, people }: Visit, run: RunShown): boolean {
-  const holdersOf = (role: string) =>
-    [...people.role.scan({ role })].flatMap(({ resting, person }) => (resting ? [] : person));
-  return !isPast && secondsTo((run.waiting ?? run).by, holdersOf).includes(viewer.person ?? '');
+  return !isPast && secondsFor(people, { proposedBy: (run.waiting ?? run).by }).includes(viewer.person ?? '');
 }
