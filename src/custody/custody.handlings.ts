@@ -42,6 +42,13 @@ async function findingsOf({ protocol, charterRevision, enactedAt, after }: Revie
   return load.closedSet(materialCustody, enactedAt, (tables) => inTurns(findingsIn({ tables, isExternal, affiliatesOf }, state, protocol, now, after)));
 }
 
+/** The lot that a merged one has ended up in. */
+function loadHeapOf(lot: Lot, load: Load): Lot | undefined {
+  if (lot.status === 'absent' || lot.mergedInto === undefined) return undefined;
+  const heap = load(lotFold, lotStream(lot.mergedInto));
+  return loadHeapOf(heap, load) ?? heap;
+}
+
 export const custodyHandlings: readonly Handling[] = [
   handles(cataloguing, [RegisterMaterial], {
     stream: (command) => materialStream(command.material),
@@ -71,7 +78,8 @@ export const custodyHandlings: readonly Handling[] = [
     context: (command, load, { now }) => {
       if (command instanceof NoteAttempt) return { lot: lotFold.initial, closures: closuresIn(load(charter, CHARTER_STREAM)) };
       const lot = 'lot' in command ? load(lotFold, lotStream(command.lot)) : lotFold.initial;
-      if (!('transfer' in command) || lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
+      if (!('transfer' in command)) return { lot, heap: loadHeapOf(lot, load) };
+      if (lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
       const self = load(charter, CHARTER_STREAM);
       const { material, madeOf, offer } = lot;
       const { quantity = lot.quantity }: ReserveTaking = command;

@@ -117,7 +117,7 @@ export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotM
     confirm: offer ? mayConfirm(asking, offer) : not('NoSuchOffer'),
     ask: mayAsk(asking, row, [...request.scan({ lot: id })]),
     reply: holds ? { may: true, as: row.custodian } : not('NotTheCustodian'),
-    giveUp: row.owner === asking.viewer.person ? { may: true } : not('NotTheOwner'),
+    giveUp: row.owner === asking.viewer.person ? (row.amount === '0' ? not('LotIsEmpty') : { may: true }) : not('NotTheOwner'),
   };
 }
 

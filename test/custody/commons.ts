@@ -4,6 +4,7 @@ import {
   type CharterEvent, type Clause, type MembershipEvent, type Office, type PartyEvent, type PartyKind, type PersonEvent, type Scope, type Untouchable, type Viewer,
 } from '../../src/community/index.ts';
 import { custodyHandlings } from '../../src/custody/custody.handlings.ts';
+import { heapHandlings } from '../../src/custody/heaps/heaps.handlings.ts';
 import { accountEvents, grandfatheringEvents, holdingsEvents, lotEvents, materialEvents, movementEvents, reportEvents, requestEvents, yieldEvents } from '../../src/custody/index.ts';
 import { delegationEvents, proposalEvents, undertakingEvents, undertakingsEvents } from '../../src/governance/index.ts';
 import { RegisterLot } from '../../src/custody/lots/lot.commands.ts';
@@ -68,7 +69,7 @@ export class Commons {
     return new CommandExecutor({
       log: this.log,
       catalogue,
-      handlings: [...custodyHandlings, ...defenceHandlings, ...departureHandlings],
+      handlings: [...custodyHandlings, ...heapHandlings, ...defenceHandlings, ...departureHandlings],
       views: {
         read: <T extends Tables>(view: View<T>, { asOf = this.log.head().position }: ReadAt = {}) => Promise.resolve({ position: asOf, tables: this.tables(view, asOf) }),
       },

@@ -36,6 +36,7 @@ async function enacts(...clauses: readonly Clause[]): Promise<void> {
 }
 
 const found = () => commons.events('Grandfathered').map(({ data }) => data as GrandfatheringEvent['data']);
+const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' as const });
 const because = { protocol: 'silk-stays', charterRevision: 2, clauses: ['silk'] };
 
 describe('an enactment', () => {
@@ -79,6 +80,21 @@ describe('an enactment', () => {
     expect(transfer.get(allowed)).toMatchObject({ state: 'offered', because: null });
     expect(requests.get(request)).toMatchObject({ state: 'lapsed', because });
     expect([lots.get(lot)?.transfer, lots.get(asked)?.requests]).toEqual([null, []]);
+  });
+
+  test('lets a request for an amount lapse, even if there is none of the material in stock', async () => {
+    const ask = (material: string) => commons.makes('museum-agent', RequestMaterial, { party: museum, material, quantity: kg(5), purpose: 'A show' });
+    const requests = [await ask('biosilk'), await ask('pet-flakes')];
+    await enacts(silkStays());
+    expect(requests.map((id) => commons.tables(materialCustody).request.get(id))).toMatchObject([{ state: 'lapsed', because }, { state: 'open' }]);
+  });
+
+  test('leaves a request alone that is being answered with a part within the new quota', async () => {
+    const lot = await commons.lot();
+    const request = await commons.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
+    await commons.does('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request, quantity: kg(2) });
+    await enacts(silkStays({ quotas: [{ party: museum, quantity: kg(5), window: { days: 30 } }] }));
+    expect(found()).toMatchObject([{ offers: [], requests: [] }]);
   });
 
   test('a request that was being answered lapses with its offer', async () => {

@@ -2,6 +2,7 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent, type Clause } from '../../src/community/index.ts';
 import { judgingStays, materialCustody, notingOverdue, overdueLots, preview, reviewingEnactments } from '../../src/custody/index.ts';
+import { MergeLots, SplitLot } from '../../src/custody/heaps/index.ts';
 import { AcceptOffer, OfferCustody } from '../../src/custody/lots/lot.commands.ts';
 import { RequestMaterial } from '../../src/custody/lots/request.commands.ts';
 import { proposalStream, type ProposalEvent } from '../../src/governance/index.ts';
@@ -79,6 +80,23 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
       await passes({});
     }
     await hands(next, carts, 'carts-agent');
+  });
+
+  test('keeps the material closed through a merge and a split, even before the new lots are judged', async () => {
+    await enacts(moving());
+    const old = await commons.lot({ custodian: carts });
+    await passes({ days: 6 });
+    const heap = await commons.lot({ custodian: carts });
+    await passes({ days: 4 });
+    const takeMore = () => commons.settle(notingOverdue).then(() => commons.lot({ custodian: carts }));
+
+    await commons.does('carts-agent', MergeLots, { lot: heap, lots: [old] });
+    expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
+    const part = await commons.makes('carts-agent', SplitLot, { lot: heap, parts: [{ amount: '24', unit: 'KGM' }] });
+    await hands(heap, COMMUNITY, 'kaito', 'carts-agent');
+    expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
+    await hands(part, COMMUNITY, 'kaito', 'carts-agent');
+    await takeMore();
   });
 
   test('is found by who has it, however many others are overdue before it', async () => {

@@ -94,6 +94,21 @@ describe('splitting, merging and moving', () => {
     expect(await page(`/lots/${heap}/change/split?asOf=${before}`, yard.kim)).toContain('You cannot do this');
   });
 
+  test('a place’s stock leaves out what an outside party has taken away', async () => {
+    const [kept, sold] = [await lotOf(1), await lotOf(2), await lotOf(4)];
+    for (const lot of [kept, sold]) await post(lot, 'moves', { place: yard.place });
+    await give(sold, yard.meridian, yard.rana);
+    expect(await listed(`/lots?place=${yard.place}`)).toMatchObject([{ key: kept }]);
+    expect(await yard.reads(yard.mara, `/balances?place=${yard.place}&material=${material}`)).toMatchObject({ balanced: [{ quantity: kg(1) }] });
+  });
+
+  test('a merged lot cannot be given up, since that would give nothing', async () => {
+    const [load, heap] = [await lotOf(1, { owner: yard.mara.id }), await lotOf(2, { owner: yard.mara.id })];
+    await post(heap, 'merges', { lots: [load] });
+    expect(await refusal(load, 'relinquishment', {}, yard.mara)).toBe('LotIsEmpty');
+    expect(await yard.reads(yard.mara, `/lots/${load}`)).toMatchObject({ may: { giveUp: { may: false, why: 'LotIsEmpty' } } });
+  });
+
   test('a lot cannot leave the community by being moved', async () => {
     const lot = await lotOf(1);
     const depot = await yard.makes(yard.rana, 'POST /places', { name: 'Depot', party: yard.meridian });

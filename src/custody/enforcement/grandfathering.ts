@@ -13,7 +13,7 @@ import type { ReviewEnactment } from './grandfathering.commands.ts';
 import type { LotId, Passes, RequestId, TransferId, Because } from '../lots/lot.events.ts';
 import { dayOf, sharingsOf } from '../limits/yield.ts';
 import { reportsAsked } from '../limits/report.ts';
-import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import type { CustodyTables, LotRow, RequestRow } from '../material-custody.queries.ts';
 
 /** As rows show it, where something lapsed for such a reason. */
 export const BECAUSE = {
@@ -41,7 +41,7 @@ export interface Holding {
 export interface Findings {
   readonly holdings: readonly Holding[];
   readonly offers: readonly { readonly lot: LotId; readonly transfer: TransferId; readonly clauses: readonly string[] }[];
-  readonly requests: readonly { readonly lot: LotId; readonly request: RequestId; readonly clauses: readonly string[] }[];
+  readonly requests: readonly { readonly lot?: LotId; readonly request: RequestId; readonly clauses: readonly string[] }[];
   /** Lots that may stay where they have been `since` until `leaveBy`, or that are overdue, and judged anew then. */
   readonly stays?: readonly { readonly lot: LotId; readonly since: Instant; readonly leaveBy: Instant }[];
   /** Who has what a clause wants reported. */
@@ -120,10 +120,12 @@ function keepingOut(state: CharterInForce, protocol: string): readonly Binding[]
   return state.protocols.map(({ protocol: code, title }) => ({ protocol: code, title, clauses: code === protocol ? untouchable : [] }));
 }
 
+type Goods = Pick<LotRow, 'material' | 'madeOf' | 'amount' | 'unit'>;
+
 /** Finds the protocol's clauses that would keep a lot from a party. Nothing counts as taken yet, so only a lot larger than a quota breaks it. */
 function denyingUnder({ isExternal, affiliatesOf }: Omit<Stock, 'tables'>, state: CharterInForce, protocol: string, at: Instant) {
   const [bindings, reviewed] = [keepingOut(state, protocol), clausesOf(state, protocol)];
-  return (act: 'request' | 'offer' | 'acceptance', { material, madeOf, amount, unit }: LotRow, party: string, gets: Acquired): string[] => {
+  return (act: 'request' | 'offer' | 'acceptance', { material, madeOf, amount, unit }: Goods, party: string, gets: Acquired): string[] => {
     const mass = massOf({ amount, unit: unit as Unit });
     const takings = takingsUnder(quotasIn(reviewed, material), party, affiliatesOf, () => []);
     const composition = { material, madeOf: (madeOf ?? []) as readonly string[] };
@@ -131,6 +133,27 @@ function denyingUnder({ isExternal, affiliatesOf }: Omit<Stock, 'tables'>, state
     const verdict = evaluate(bindings, mass ? { ...asked, mass } : asked);
     return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
   };
+}
+
+type Denying = ReturnType<typeof denyingUnder>;
+
+/** A request stands while it is being answered with a part that its party may still have. */
+function denyingRequest({ lot, transfer }: Stock['tables'], denying: Denying, request: RequestRow, goods: Goods): string[] {
+  const offer = request.transfer === null ? undefined : transfer.get(request.transfer);
+  const offered = offer && lot.get(offer.lot);
+  if (offered && denying('offer', offered, offer.to, offer.passes as Passes).length === 0) return [];
+  return denying('request', goods, request.party, 'custody');
+}
+
+/** Forbidden requests for an amount of a material, as many as one event lists. Keepers can decline any others. */
+function forbiddenAmounts(tables: Stock['tables'], denying: Denying, community: string): Findings['requests'] {
+  const waiting = ['offered', 'open'].flatMap((state) => [...tables.request.scan({ holder: community, state })]);
+  return waiting.flatMap((request) => {
+    const { key, material, amount, unit } = request;
+    if (amount === null || unit === null) return [];
+    const clauses = denyingRequest(tables, denying, request, { material, amount, unit, madeOf: null });
+    return clauses.length === 0 ? [] : { request: key, clauses };
+  }).slice(0, MOST_LISTED);
 }
 
 /** Lots looked at between two steps: about a millisecond. */
@@ -176,7 +199,7 @@ export function* findingsIn({ tables, ...parties }: Stock, state: CharterInForce
     }
     for (const id of row.requests as readonly string[]) {
       const request = tables.request.get(id);
-      const clauses = request ? denying('request', row, request.party, 'custody') : [];
+      const clauses = request ? denyingRequest(tables, denying, request, row) : [];
       if (clauses.length > 0) requests.push({ lot, request: id, clauses });
     }
     const by = leaveBy(state, { material, party: custodian, since: heldFrom }, at);
@@ -194,7 +217,7 @@ export function* findingsIn({ tables, ...parties }: Stock, state: CharterInForce
     }
     last = lot;
   }
-  return found();
+  return { ...found(), requests: [...requests, ...forbiddenAmounts(tables, denying, state.community)] };
 }
 
 /** Lots of the materials that the clauses are about, then products, from one on. Gives undefined for a lot that it passes over. */

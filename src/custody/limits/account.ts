@@ -11,7 +11,7 @@ import type { NoteAttempt, ReserveTaking, SettleTaking } from './account.command
 import { accountFold, accountRejections, accountStream, type Account, type AccountEvent, type Drawn } from './account.events.ts';
 import { canBeClosed, type Denied } from '../enforcement/denial.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
-import type { ClauseInForce, TransferId } from '../lots/lot.events.ts';
+import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 import type { Lot } from '../lots/lot.ts';
 import { reports, reportsAsked, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
@@ -22,12 +22,19 @@ const HELD_FOR = { minutes: 1 };
 
 export interface ReservingContext {
   readonly lot: Lot;
+  /** The lot that it has ended up in, if it was merged. */
+  readonly heap?: Lot | undefined;
   /** What its limits say to the taking, beside all that has been taken or reserved. */
   readonly denied?: Denied | undefined;
   /** The community gives it away. */
   readonly owned?: true;
   /** How the clauses in force count refused requests. */
   readonly closures?: readonly Closure[];
+}
+
+function overdueNote(holder: PartyId, id: LotId, lot: Lot): AccountEvent {
+  const clauses = lot.status === 'held' && lot.custodian === holder ? (lot.overdue ?? []) : [];
+  return { type: 'OverdueNoted', data: { party: holder, lot: id, clauses: clauses.map(({ protocol, clause }) => ({ protocol, clause })) } };
 }
 
 export const account = decider<AccountEvent, Account>()({
@@ -60,10 +67,9 @@ export const account = decider<AccountEvent, Account>()({
       return actor === SYSTEM_ACTOR ? accept({ type: 'AttemptNoted', data: { party: by, attempt, at, counted: closures } }) : refuse(accountRejections.NothingToReserve());
     },
 
-    /** As it is at this very place of the log. */
-    NoteOverdue({ party: by, lot: id }: NoteOverdue, _: Account, { lot }: ReservingContext & Act): Decision<AccountEvent> {
-      const clauses = lot.status === 'held' && lot.custodian === by ? (lot.overdue ?? []) : [];
-      return accept({ type: 'OverdueNoted', data: { party: by, lot: id, clauses: clauses.map(({ protocol, clause }) => ({ protocol, clause })) } });
+    /** As it is at this very place of the log. A merged lot's note passes to its heap in the same append. */
+    NoteOverdue({ party: by, lot: id }: NoteOverdue, _: Account, { lot, heap }: ReservingContext & Act): Decision<AccountEvent> {
+      return accept(...(heap?.status === 'held' ? [overdueNote(by, heap.lot, heap)] : []), overdueNote(by, id, lot));
     },
   },
 });

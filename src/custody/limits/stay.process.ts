@@ -31,9 +31,10 @@ const note = (party: string, lot: string) => ({ key: `${party} ${lot}`, data: { 
 
 export const notingOverdue = process<AnyLotEvent | AccountEvent>()({
   name: 'noting-overdue',
-  version: 2,
+  version: 3,
   opens: {
     StayJudged: ({ data: { custodian, lot, clauses, overdue } }) => (clauses.length > 0 || overdue ? note(custodian, lot) : undefined),
+    LotSplit: ({ data: { custodian, part, overdueBy } }) => (overdueBy ? note(custodian, part) : undefined),
     LotMerged: ({ data: { custodian, lot, overdue } }) => (overdue ? note(custodian, lot) : undefined),
     QuantityBooked: ({ data: { custodian, lot, overdue } }) => (overdue ? note(custodian, lot) : undefined),
     OfferAccepted: ({ data: { from, lot, overdue } }) => (overdue ? note(from, lot) : undefined),

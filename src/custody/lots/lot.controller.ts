@@ -60,6 +60,11 @@ class LotListing extends Paging {
   @Matches(MATERIAL_CODE)
   readonly material?: string;
 
+  @Doc('Only lots at the place with this id.')
+  @Optional()
+  @IsUUID()
+  readonly place?: string;
+
   @Doc('Words to find in a lot’s number, material, source or location. The last word can be incomplete.')
   @Optional()
   @IsText(200)
@@ -141,7 +146,7 @@ export class LotController {
   @Post(':lot/relinquishment')
   @ForLinkedPersons()
   @Describes('Give a lot you own to the community', 'For members and former members. The custodian does not change.')
-  @Rejects('NoSuchLot', 'NotYourLot')
+  @Rejects('NoSuchLot', 'NotYourLot', 'LotIsEmpty')
   giveUp(@Command(GiveUpOwnership) command: GiveUpOwnership, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

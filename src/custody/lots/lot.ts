@@ -71,9 +71,9 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent>): Lot {
   if (lot.status === 'absent') return begun(event) ?? lot;
   if (event.type === 'LotMerged' && event.data.into === lot.lot) {
-    const { total, heldSince = event.position, heldFrom, madeOf } = event.data;
+    const { total, heldSince = event.position, heldFrom, madeOf, overdueBy } = event.data;
     const { madeOf: _, ...heap } = lot;
-    return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf }) };
+    return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
   }
   // An act on this lot's stream may go on with another lot: a part that it has split off, say.
   if (event.data.lot !== lot.lot) return lot;
@@ -84,9 +84,9 @@ function begun(event: Recorded<AnyLotEvent>): HeldLot | undefined {
   if (event.type !== 'LotRegistered' && event.type !== 'LotSplit') return undefined;
   const { material, quantity, owner, custodian, model, location, place, madeOf } = event.data;
   const held = { status: 'held', material, quantity, owner, custodian, model, location, ...defined({ place, madeOf }), met: [] } as const;
-  return event.type === 'LotSplit'
-    ? { ...held, lot: event.data.part, heldSince: event.data.heldSince ?? event.position, heldFrom: event.data.heldFrom }
-    : { ...held, lot: event.data.lot, heldSince: event.position, heldFrom: instantOf(event.time) };
+  if (event.type === 'LotRegistered') return { ...held, lot: event.data.lot, heldSince: event.position, heldFrom: instantOf(event.time) };
+  const { part, heldSince = event.position, heldFrom, overdueBy } = event.data;
+  return { ...held, lot: part, heldSince, heldFrom, ...defined({ overdue: overdueBy }) };
 }
 
 /** An empty lot is not overdue. */

@@ -151,8 +151,10 @@ function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, rec
 /** Where the lot is from now on, and what clauses ask of its new holder. */
 function newStay(lot: HeldLot, { location, occurredAt }: AcceptanceTerms, { charter, now, recipient, reckonings, place }: AnswerContext) {
   const { reports } = reckonings[recipient.id] ?? UNRECKONED;
+  // An outside party keeps nothing at the giver's place. A location without a place takes the lot off that place's stock.
+  const lastSeen = lot.place !== undefined && isOutside(recipient) ? lot.location : undefined;
   return {
-    ...(place ? at(place) : defined({ location })),
+    ...(place ? at(place) : defined({ location: location ?? lastSeen })),
     ...occurred(occurredAt, now),
     ...defined({
       overdue: lot.overdue && (true as const),

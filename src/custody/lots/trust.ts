@@ -3,8 +3,9 @@
 import { belongs, isInForce, isMember, type Charter, type Membership, type PartyId } from '../../community/index.ts';
 import { accept, decider, defineRejections, describeEvents, refuse, SYSTEM_ACTOR, type Act, type Decision, type Event, type Fold, type Recorded } from '../../kernel/index.ts';
 import type { LotEvent, LotId } from './lot.events.ts';
-import { lotFold, type HeldLot, type Lot } from './lot.ts';
+import { isEmpty, lotFold, type HeldLot, type Lot } from './lot.ts';
 import type { CustodyTables } from '../material-custody.queries.ts';
+import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import { endsOf } from './transfer.ts';
 import type { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.ts';
@@ -104,6 +105,7 @@ export const trust = decider<LotEvent, Lot>()({
     GiveUpOwnership(_: GiveUpOwnership, lot: Lot, { charter, actor, onBehalfOf }: TrustContext & Act): Decision<LotEvent> {
       if (lot.status === 'absent' || !isInForce(charter)) return refuse(rejections.NoSuchLot());
       if (lot.owner !== actor || onBehalfOf !== undefined) return refuse(trustRejections.NotYourLot());
+      if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
       const { lot: id, material, custodian } = lot;
       return accept(...lapsed(lot), { type: 'OwnershipGivenUp', data: { lot: id, material, custodian, person: actor, community: charter.community } });
     },

@@ -1,5 +1,5 @@
 // What happens to material while it stays in the same hands. Every event balances by itself, so the books add up at each position of the log.
-import type { PartyId } from '../../community/index.ts';
+import type { Denial, PartyId } from '../../community/index.ts';
 import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
 import { lotStream, membersAnd, touches, type CustodyModel, type LotId } from '../lots/lot.events.ts';
 
@@ -25,6 +25,8 @@ export interface Carried {
   readonly heldSince?: number;
   readonly heldFrom: Instant;
   readonly leaveBy?: Instant;
+  /** Clauses by which it is overdue already. */
+  readonly overdueBy?: readonly Denial[];
   readonly madeOf?: readonly string[];
 }
 

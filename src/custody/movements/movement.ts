@@ -139,11 +139,13 @@ export class Movement {
     const heldFrom = lot.heldFrom < other.heldFrom ? lot.heldFrom : other.heldFrom;
     const heldSince = Math.max(lot.heldSince, other.heldSince);
     const madeOf = [...new Set([...(lot.madeOf ?? []), ...(other.madeOf ?? [])])];
+    const due = leaveBy(this.act.charter, { material: lot.material, party: lot.custodian, since: heldFrom }, this.act.now);
     return {
       heldFrom,
       ...defined({
         heldSince: heldSince === Number.MAX_SAFE_INTEGER ? undefined : heldSince,
-        leaveBy: leaveBy(this.act.charter, { material: lot.material, party: lot.custodian, since: heldFrom }, this.act.now),
+        leaveBy: due,
+        overdueBy: due !== undefined && due <= this.act.now ? (lot.overdue ?? other.overdue) : undefined,
         madeOf: madeOf.length === 0 ? undefined : madeOf,
       }),
     };
