@@ -825,7 +825,7 @@ test('every route that is described has been called, and succeeded', () => {
   expect(all.filter((route) => route !== 'GET /feed' && !contract.successes.has(route))).toEqual([]);
 });
 
-test('every property of an answer is described, but for what events hold', () => {
+test('every property of an answer is described, but for what events hold and what other standards define', () => {
   const answers = contract.routes.flatMap(({ method, path, operation }) =>
     Object.entries(operation.responses).flatMap(([status, { content }]) =>
       Object.values(content ?? {}).flatMap(({ schema }) => [...openIn(schema, `${method.toUpperCase()} ${path} ${status}`)]),
@@ -833,8 +833,9 @@ test('every property of an answer is described, but for what events hold', () =>
   );
   const components = Object.entries(contract.schemas).flatMap(([name, schema]) => [...openIn(schema, name)]);
   expect([...answers, ...components].toSorted()).toEqual([
-    'AcknowledgedEvent data', 'ForetoldEvent data', 'ForetoldRefusal details', 'GET /events 200 data', 'GET /feed 200 data', 'GET /openapi.json 200',
-    'Problem details',
+    'AcknowledgedEvent data', 'ForetoldEvent data', 'ForetoldRefusal details', 'GET /events 200 data', 'GET /feed 200 data',
+    'GET /lots/{lot}/epcis 200 @context', 'GET /lots/{lot}/epcis 200 epcisBody', 'GET /openapi.json 200',
+    'GET /parties/{party}/epcis 200 @context', 'GET /parties/{party}/epcis 200 epcisBody', 'Problem details',
   ]);
 });
 

@@ -72,7 +72,7 @@ export class Contract {
       const response = await fetched(input, init);
       const { status, headers } = response;
       const text = essenceOf(headers) === 'text/event-stream' ? undefined : await response.clone().text();
-      const body = typeof init?.body === 'string' ? init.body : undefined;
+      const body = typeof init?.body === 'string' && essenceOf(new Headers(init.headers)) !== 'text/csv' ? init.body : undefined;
       this.saw({ method: init?.method ?? 'GET', url: new URL(String(input)), sent: new Headers(init?.headers), body, status, headers, text });
       return response;
     };
