@@ -1,18 +1,23 @@
 // A data directory that an earlier version has left: the service of today opens it, wherever its log ends, makes its views anew, does what is owed, and goes on.
 // `earlier-version.json.br` has the files of one, by name, written before the second half of governance was there: every event type of that time is in it.
+// `log-format-2.json.br` was left by the tours of custody when touches were new. Never write either of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { lotFold, lotStream, massOfAll } from '../../src/custody/index.ts';
+import { checkCustody } from '../../src/custody/ledger/index.ts';
 import { instantOf, msOfDuration, SimulatedClock, type Duration } from '../../src/kernel/index.ts';
+import { catalogue } from '../../src/registry.ts';
+import { recordedOf } from '../../src/runtime/index.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { done } from '../support/town.ts';
 
-const FILES = JSON.parse(brotliDecompressSync(readFileSync(new URL('earlier-version.json.br', import.meta.url))).toString()) as Readonly<Record<string, string>>;
+const filesOf = (sample: string) => JSON.parse(brotliDecompressSync(readFileSync(new URL(sample, import.meta.url))).toString()) as Readonly<Record<string, string>>;
 
 let place: TemporaryDirectory;
 let service: ServiceHere | undefined;
@@ -27,8 +32,8 @@ afterEach(async () => {
 });
 
 /** Opens what was left; `upTo`: as if that version had been stopped right after the event at this position. */
-async function opened(upTo: number): Promise<ServiceHere> {
-  for (const [name, content] of Object.entries(FILES)) {
+async function opened(upTo: number, sample = 'earlier-version.json.br'): Promise<ServiceHere> {
+  for (const [name, content] of Object.entries(filesOf(sample))) {
     const file = join(place.path, name);
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeFileSync(file, content, { encoding: 'latin1', mode: 0o600 });
@@ -75,4 +80,16 @@ test.each([
   await pass({ days: 30 });
   expect((await done(url, 'GET', `${path}?waitFor=${running.stores.log.head().position}`)).body).toMatchObject({ certificate: { yes: 1 } });
   expect(await differingViews(place.path)).toEqual([]);
+});
+
+test('a log with movements is read whole, and its books add up to what they did', async () => {
+  const { url, service: running } = await opened(157, 'log-format-2.json.br');
+  const history = running.stores.log.readAll(1).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  expect(history.slice(0, 156).at(-1)?.position).toBe(157);
+  expect(checkCustody(history, (lot) => running.executor.folds.load(lotFold, lotStream(lot)).state).fault).toBeUndefined();
+  const keeper = history.find(({ type }) => type === 'NoticesChosen')?.actor ?? '';
+  const token = (await running.issuer?.mint(keeper, randomUUID(), instantOf(running.stores.clock.now() + 60_000)))?.token;
+  const read = async (path: string) => (await done(url, 'GET', `${path}?waitFor=157`, { token })).body;
+  expect(massOfAll((await read('/balances'))['balanced'] as never)).toEqual({ amount: '7818.5', unit: 'KGM' });
+  expect(await read('/my-page/notices')).toMatchObject({ language: 'pt' });
 });

@@ -93,15 +93,18 @@ async function read(feed: Followed, to: number): Promise<string[]> {
   });
 }
 
+// The post is held where there are several replicas, and a proposal expires after a year and lapses after 90 days.
+// A taking is corrected only along with events that the tours check. sight.test.ts has these four.
+const NOT_IN_HISTORY = ['PostHeld', 'ProposalExpired', 'ProposalLapsed', 'TakingCorrected', ...TOURED];
+
 test('the history has every type of event, and every kind of reader', () => {
-  // The post is held where there are several replicas, and a proposal expires after a year and lapses after 90 days.
-  expect([...new Set(events.map(({ type }) => type))].toSorted()).toEqual(catalogue.types().filter((type) => !['PostHeld', 'ProposalExpired', 'ProposalLapsed', ...TOURED].includes(type)).toSorted());
+  expect([...new Set(events.map(({ type }) => type))].toSorted()).toEqual(catalogue.types().filter((type) => !NOT_IN_HISTORY.includes(type)).toSorted());
   expect(history.readers.map(({ name }) => name).toSorted()).toEqual(NAMES.toSorted());
   expect(new Set(history.readers.flatMap(({ kinds }) => kinds))).toEqual(new Set(KINDS));
 });
 
 test('every party and person that the table says is concerned is one of the readers at least once', () => {
-  const untold = [...SIGHT].flatMap(([type, { kinds, parties, persons }]) => {
+  const untold = [...SIGHT].filter(([type]) => !NOT_IN_HISTORY.includes(type)).flatMap(([type, { kinds, parties, persons }]) => {
     const of = events.filter((event) => event.type === type);
     const reads = (field: string, is: (one: Teller) => readonly (string | undefined)[]): boolean =>
       of.some((event) => history.readers.some((one) => !one.kinds.some((kind) => kinds.has(kind)) && is(one).includes((event.data as Record<string, string>)[field])));
