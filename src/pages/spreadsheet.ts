@@ -15,7 +15,7 @@ const FORMULA = /(^|[,;\t\r\n])(?=[=+\-@\t\r])/g;
 /** A plain decimal, as quantities have it. */
 const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?$/;
 /** Columns that hold amounts: everywhere else figures are codes, whose zeros count. */
-const AMOUNTS = new Set<string>(['amount', 'balance', 'difference', ...INCOMING, ...ACCOUNTED]);
+const AMOUNTS = new Set<string>(['amount', 'balance', 'difference', 'arrived', 'accepted', 'refused', ...INCOMING, ...ACCOUNTED]);
 const isAmount = (name: string): boolean => AMOUNTS.has(name);
 
 const hasDecimalComma = ({ say }: Visit): boolean => say.number(0.5).includes(',');

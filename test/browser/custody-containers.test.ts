@@ -54,6 +54,9 @@ inBrowser('a container', (browser) => {
     await kim.getByRole('heading', { name: 'On offer' }).waitFor();
 
     const mara = await signedIn(yard.mara);
+    await mara.getByText('one thing is waiting').waitFor();
+    await mara.goto(`${yard.service.url}/lots`);
+    expect(await mara.getByText('An offer to').allInnerTexts()).toEqual(['An offer to you: Pallet 12']);
     await mara.goto(`${yard.service.url}/lots/${glass}`);
     await mara.getByRole('link', { name: 'Answer' }).click();
     await shows(mara, 'Accept everything');

@@ -67,7 +67,7 @@ inBrowser('handing over', (browser) => {
 
   test('an outside party asks for an amount, and accepts a part of a lot without script', async () => {
     await yard.lot(await yard.material('Cullet'), 5000);
-    const rana = await opens(yard.rana, '/lots');
+    const rana = await opens(yard.rana, '/');
     await follow(rana, 'Ask for material');
     await rana.getByLabel('Material', { exact: true }).selectOption({ label: 'Cullet' });
     await rana.getByLabel('How much?').fill('1.5');

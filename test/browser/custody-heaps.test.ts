@@ -23,9 +23,9 @@ inBrowser('heaps', (browser) => {
     expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
   }
 
-  async function keeperWithHeap(): Promise<string> {
+  async function keeperWithHeap(options: { expects?: RegExp } = { expects: /status of 4/ }): Promise<string> {
     const heap = await yard.lot(await yard.material(), 1200);
-    page = await browser.page(PHONE, { expects: /status of 4/ });
+    page = await browser.page(PHONE, options);
     await page.goto(signInUrl(yard.service, yard.kim.id));
     await press('Sign in');
     await page.waitForURL(`${yard.service.url}/`);
@@ -52,16 +52,20 @@ inBrowser('heaps', (browser) => {
     await shows('Tick at least one.');
     await page.getByLabel('999.5 kg').check();
     await press('Merge them');
-    await shows('Other loads have been added since.');
+    await shows('From several loads.');
     await open(heap);
     await shows('1.2 tonnes of glass · Bay 7');
     await open('/places');
     await follow('Bay 7');
     await shows('in 1 lot');
+    await shows('several loads');
+    await follow('Open the count sheet');
+    await shows('Bay 7: how much is there?');
   });
 
   test('a disposal asks for its code, and a theft shows on the defence page and can be recovered', async () => {
-    await open(await keeperWithHeap());
+    const heap = await keeperWithHeap();
+    await open(heap);
     await follow('Used, lost or found');
     await follow('Disposed of');
     await page.getByLabel('Amount').fill('50');
@@ -76,11 +80,33 @@ inBrowser('heaps', (browser) => {
     await page.getByLabel('What happened?').fill('The fence was cut overnight');
     await press('Report it');
     await shows('Missing: 80 kg');
+    await open(heap);
+    await follow('Taken without right');
     await open('/defence');
     await shows('Material was taken this week.');
     await follow('80 kg of glass');
     await follow('Record what came back');
     await press('Record it');
     await page.getByRole('heading', { name: '80 kg of glass, held and owned' }).waitFor();
+    await shows('Recovered');
+  });
+
+  test('a part comes from several loads only if they were in the heap when it left', async () => {
+    await keeperWithHeap({});
+    const material = await yard.material();
+    const [heap, load] = [await yard.lot(material, 900), await yard.lot(material, 300)];
+    async function split(): Promise<string> {
+      await open(`/lots/${heap}/change/split`);
+      await page.getByLabel('Amount').fill('10');
+      await press('Split it off');
+      await page.getByText('Split off from another lot').waitFor();
+      return page.url();
+    }
+    const early = await split();
+    await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots: [load] });
+    await split();
+    expect(await page.getByText('From several loads.').count()).toBe(1);
+    await page.goto(early);
+    expect(await page.getByText('From several loads.').count()).toBe(0);
   });
 });

@@ -35,7 +35,7 @@ describe('a refused request', () => {
     expect(text).toContain('Silk stays here You asked for 80 kg of silk for Meridian.');
     expect(text).toContain('The rule: sovereignty');
     expect(text).toMatch(/Yes 3 No 0 Abstain 0 Not voted 1/);
-    expect(text).toMatch(/What you can ask for glass Open/);
+    expect(text).toMatch(/What you can ask for glass Ask for material/);
   });
 
   test('is for members and the party that it is about, and for nobody else', async () => {

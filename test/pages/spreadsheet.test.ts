@@ -18,3 +18,7 @@ test('where a comma is the decimal sign, semicolons part the columns', () => {
   expect(spreadsheet(reader({ language: 'de' }), rows).split('\r\n')[2]).toBe('b;3;170401;Glass, green;2026-06-21 12:00');
   expect(spreadsheet(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
 });
+
+test('the amounts of a handover are numbers too', () => {
+  expect(spreadsheet(reader({ language: 'de' }), [{ arrived: '9.5', accepted: '8.25', refused: '1.25' }])).toContain('9,5;8,25;1,25');
+});

@@ -3,6 +3,7 @@ import { excerpt } from '../kit/excerpt.ts';
 import { MaterialPatterns, Swatch } from '../kit/material.tsx';
 import { Phrase } from '../kit/phrase.tsx';
 import { Roll } from '../kit/roll.tsx';
+import { AskLink } from '../materials/handovers/ask-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { RuleShown } from './refusal.ts';
 
@@ -45,7 +46,7 @@ function Instead({ visit, instead }: { readonly visit: Visit; readonly instead: 
         {instead.length === 0 && <p>{defence.nothingElse}</p>}
         <MaterialPatterns codes={instead.map(({ code }) => code)} />
         <ul class="stuff">{instead.map(({ code, name }) => <li><Swatch code={code} />{name}</li>)}</ul>
-        {instead.length > 0 && <p class="soft">{defence.howToAsk}</p>}
+        {instead.length > 0 && <AskLink visit={visit} />}
       </section>
       <section><h2>{defence.wrongRule}</h2><p>{defence.wrongRuleNext}</p><p class="soft">{defence.seen}</p></section>
     </>

@@ -8,6 +8,8 @@ import type { Waiting } from './waiting.tsx';
 export interface Link {
   readonly href: string;
   readonly text: string;
+  /** The stock page folds it away. */
+  readonly isRare?: boolean;
 }
 
 export interface LotParts {
@@ -16,6 +18,8 @@ export interface LotParts {
   /** What the reader has to know first: it stands under the heading. */
   readonly notice?: VNode | undefined;
   readonly section?: VNode | undefined;
+  /** It holds several loads, so the source of the first is not shown as its own. */
+  readonly isMixed?: boolean;
 }
 
 export interface CustodyPages {

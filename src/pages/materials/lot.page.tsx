@@ -104,11 +104,16 @@ export function LotPage({ seen }: { readonly seen: LotSeen }) {
     <>
       <p class="when">{materials.number(numberShown(row.number))}{exact !== visit.amount(quantityOf(row)) && ` · ${exact}`}</p>
       <h1><Phrase of={headingOf(visit, tables, row)} /></h1>
-      <p class="quote">{originOf(visit, row, chain[0]).join(' ')}<Stay visit={visit} row={row} /></p>
+      <p class="quote">{originOf(visit, row, chain[0], parts.some(({ isMixed }) => isMixed)).join(' ')}<Stay visit={visit} row={row} /></p>
       <Refusal visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
       {acts && <Awaited visit={visit} row={row} acts={acts} />}
-      {links.length > 0 && <p class="acts lot-acts no-print">{links.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}</p>}
+      {links.length > 0 && (
+        <p class="acts lot-acts no-print">
+          {isFilled && acts?.may.offer.may && <a class="btn" href="#hand-over">{materials.offer.title}</a>}
+          {links.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}
+        </p>
+      )}
       {isFilled && <div class="lead"><Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} /></div>}
       <div class={isFilled ? 'two near' : 'lead slim'}>
         <div>{isFilled && <Rules seen={seen} />}{parts.map(({ section }) => section)}<Signatures seen={seen} /></div>

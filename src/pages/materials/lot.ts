@@ -25,12 +25,12 @@ export function headingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sen
 const isBeginning = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
 
 /** Where it is from, how its amount was found, and how it is kept. */
-export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined): readonly string[] {
+export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined, isMixed = false): readonly string[] {
   const { provenance, method, model, location, custodian, amount } = row;
-  const { words: { materials: { lot } }, say } = visit;
+  const { words: { materials: { lot, severalLoads } }, say } = visit;
   return [
-    lot.from(provenance),
-    ...(intake?.how === 'taken-in' ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])] : []),
+    lot.from(isMixed ? severalLoads : provenance),
+    ...(intake?.how === 'taken-in' && !isMixed ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])] : []),
     ...(intake && isBeginning(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
     // A facility's place has its name.
     ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place(location)]),

@@ -1,4 +1,4 @@
-import { actsAs, asksFor, transferById, type CustodyTables, type LotRow, type RequestRow } from '../../custody/index.ts';
+import { actsAs, transferById, type CustodyTables, type LotRow, type RequestRow } from '../../custody/index.ts';
 import type { RefusedRequest } from '../../defence/index.ts';
 import type { GovernanceTables } from '../../governance/index.ts';
 import { PostForm } from '../kit/form.tsx';
@@ -9,6 +9,7 @@ import { SpreadsheetLink } from '../kit/spreadsheet-link.tsx';
 import type { Visit } from '../visit.ts';
 import type { Acts } from './acts.ts';
 import { Reply } from './acts.page.tsx';
+import { AskLink } from './handovers/ask-link.tsx';
 import { ChooseLot } from './handovers/asking.page.tsx';
 import { quantityOf, stuffOf } from './naming.ts';
 import type { RefusalExplained } from './refusal.ts';
@@ -77,9 +78,7 @@ export function RequestsPage(seen: RequestsSeen) {
       <h1><Phrase of={heading} /></h1>
       <WaitingList waiting={waiting} />
       {rows.length + barred.length === 0 && <p class="big">{viewer.member ? words.none : words.ownNone}</p>}
-      {!visit.isPast && asksFor(visit).length > 0 && (
-        <p class="acts"><a class="btn" href="/requests/new">{visit.words.custody.handovers.asking.title}</a></p>
-      )}
+      <AskLink visit={visit} />
       <div class="lead">{rows.length > 0 && <Asked {...seen} />}<Barred {...seen} /></div>
       {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
     </>

@@ -9,6 +9,7 @@ import { Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { custodyLinks, custodyWaiting } from './capabilities.ts';
 import { CataloguePage, type CatalogueSeen } from './catalogue.page.tsx';
+import { looseOffers } from './containers/offers.ts';
 import { whom, what } from './naming.ts';
 import { whatWasAsked } from './requests.ts';
 import { askedIn, isNarrowed, listed } from './stock.ts';
@@ -30,7 +31,8 @@ async function waitingFor(visit: Visit, tables: CustodyTables): Promise<Waiting[
     return row ? what(visit, tables, row) : '';
   };
   return [
-    ...parties.flatMap((party) => offersTo(tables, party, MOST)).map(({ lot, to }) => ({ text: waits.offer(lotOf(lot), whom(visit, to)), href: `/lots/${lot}`, act: waits.answer })),
+    ...parties.flatMap((party) => looseOffers(tables, offersTo(tables, party, MOST)))
+      .map(({ lot, to }) => ({ text: waits.offer(lotOf(lot), whom(visit, to)), href: `/lots/${lot}`, act: waits.answer })),
     ...parties.flatMap((party) => requestsTo(tables, party, MOST)).map((row) => ({ text: waits.request(visit.name(row.party), whatWasAsked(visit, tables, row)), href: `/requests/${row.key}`, act: waits.answer })),
     ...seconds.map(({ lot }) => ({ text: waits.second(lotOf(lot)), href: `/lots/${lot}`, act: waits.confirm })),
     ...await custodyWaiting(visit),

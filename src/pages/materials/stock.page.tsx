@@ -111,9 +111,26 @@ function Empty({ visit, isNarrowed }: Pick<StockSeen, 'visit' | 'isNarrowed'>) {
   return <><h1><b>{title}</b></h1><p class="big">{why}</p></>;
 }
 
+function Links({ visit, links }: Pick<StockSeen, 'visit' | 'links'>) {
+  const { words: { materials: { stock: words } }, viewer } = visit;
+  const all: Link[] = [
+    ...links,
+    { href: visit.to('/materials'), text: words.catalogue, isRare: viewer.member },
+    ...(viewer.person === undefined ? [] : [{ href: visit.to('/requests'), text: words.requests, isRare: viewer.member }]),
+  ];
+  const rare = all.filter(({ isRare }) => isRare);
+  const row = (some: readonly Link[]) => <p class="foot stock-links">{some.map(({ href, text }) => <a href={href}>{text}</a>)}</p>;
+  return (
+    <>
+      {row(all.filter(({ isRare }) => !isRare))}
+      {rare.length > 0 && <details class="stock-more"><summary>{words.otherPages}</summary>{row(rare)}</details>}
+    </>
+  );
+}
+
 export function StockPage(seen: StockSeen) {
   const { visit, tables, asked, stock, rows, isNarrowed, waiting } = seen;
-  const { words: { materials: { stock: words } }, viewer } = visit;
+  const { words: { materials: { stock: words } } } = visit;
   const isEmpty = stock.weighed.length + stock.unweighed.length === 0;
   const codes = [...stock.weighed, ...stock.unweighed, ...rows].map(({ material }) => material);
   return (
@@ -122,11 +139,7 @@ export function StockPage(seen: StockSeen) {
       {isEmpty ? <Empty visit={visit} isNarrowed={isNarrowed} /> : <h1><Phrase of={stock.heading} /></h1>}
       {asked.search !== undefined && !isEmpty && <p class="quote">{words.found(asked.search)}</p>}
       <WaitingList waiting={waiting} />
-      <p class="foot stock-links">
-        {seen.links.map(({ href, text }) => <a href={href}>{text}</a>)}
-        <a href={visit.to('/materials')}>{words.catalogue}</a>
-        {viewer.person !== undefined && <a href={visit.to('/requests')}>{words.requests}</a>}
-      </p>
+      <Links {...seen} />
       {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
       {!isEmpty && <><Sums visit={visit} asked={asked} stock={stock} /><Lots {...seen} /></>}
       {!isEmpty && <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />}

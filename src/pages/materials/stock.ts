@@ -1,9 +1,11 @@
 // The stock as a page shows it: what there is of all that is asked for, and the lots themselves.
+import { heapsView } from '../../custody/heaps/index.ts';
 import { lotsFound, summing, type Balance, type Balances, type CustodyTables, type LotsAsked } from '../../custody/index.ts';
 import { inTurns } from '../../http/index.ts';
 import { add, convert, isUuid, type Quantity } from '../../kernel/index.ts';
 import type { Sentence } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
+import { isMixed } from './heaps/mixed.ts';
 import { stuffOf, whoIs } from './naming.ts';
 
 /** What a form or a link asks for. Fields that were left empty ask for nothing. */
@@ -76,5 +78,7 @@ const ROWS = 25;
 export async function listed(visit: Visit, tables: CustodyTables, asked: LotsAsked) {
   const { rows, next } = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
   const stock = stockOf(visit, tables, asked, await inTurns(summing(tables, visit.viewer, asked)));
-  return { visit, tables, asked, stock, rows, next: next === undefined ? undefined : addressOf(visit, asked, next) };
+  const heaps = await visit.read(heapsView);
+  const shown = rows.map((row) => (isMixed(heaps, row.key) ? { ...row, provenance: visit.words.materials.severalLoads } : row));
+  return { visit, tables, asked, stock, rows: shown, next: next === undefined ? undefined : addressOf(visit, asked, next) };
 }

@@ -9,6 +9,7 @@ import type { ReaderOf } from '../../runtime/index.ts';
 import { ruleNamed, type RuleNamed } from '../kit/rules.ts';
 import { what } from '../materials/naming.ts';
 import { whatWasAsked } from '../materials/requests.ts';
+import { looseOffers } from '../materials/containers/offers.ts';
 import type { Visit } from '../visit.ts';
 import { clocksIn, pathOf, type Runs } from '../../my-page/index.ts';
 import { gateOf, type Gate } from './gate.ts';
@@ -85,11 +86,17 @@ function lastVisit({ viewer, say, now }: Visit, { acts }: DashboardTables): Inst
 }
 
 /** `302 kg of timber`. */
-export function lotNamed(visit: Visit, custody: CustodyTables, lotOrRequest: string): string {
+function lotNamed(visit: Visit, custody: CustodyTables, lotOrRequest: string): string {
   const row = custody.lot.get(lotOrRequest) ?? custody.emptied.get(lotOrRequest);
   if (row) return what(visit, custody, row);
   const request = custody.request.get(lotOrRequest);
   return request ? whatWasAsked(visit, custody, request) : '';
+}
+
+/** Without offered containers, which come with what waits in the yard. */
+export function waitsOf(visit: Visit, custody: CustodyTables, waiting: ReturnType<typeof waitingFor>): Waits {
+  const offers = looseOffers(custody, waiting.offers);
+  return waitsIn(visit, { ...waiting, offers }, (lot) => lotNamed(visit, custody, lot), mostWaits(visit));
 }
 
 /** `isWall`: nothing that is one reader's own, and no stock. */
@@ -109,7 +116,7 @@ export async function dashboard(visit: Visit, tables: DashboardTables, lookups: 
   const fresh = decidedSince(governance, since, MOST_NEWS);
   return {
     situation: { forming: formingOf(people), votes, emergencies, sabotage: unwitnessed(visit, defence), refused: gate.all },
-    waits: waiting ? waitsIn(visit, waiting, (lot) => lotNamed(visit, custody, lot), mostWaits(visit)) : NO_WAITS,
+    waits: waiting ? waitsOf(visit, custody, waiting) : NO_WAITS,
     votes,
     clocks: clocksIn({ underWay: rows, endings: ends, offers: waiting?.offers ?? [], materials }, now, MOST_CLOCKS),
     gate,

@@ -13,14 +13,14 @@ import { custodyWaiting } from '../materials/capabilities.ts';
 import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
-import { dashboard, lotNamed, type DashboardTables } from './dashboard.ts';
+import { dashboard, waitsOf, type DashboardTables } from './dashboard.ts';
 import { Dashboard } from './dashboard.page.tsx';
 import { Lookups } from './lookups.ts';
 import { marksOf } from './marks.ts';
 import { outsidePage } from './outside.ts';
 import { NoCommunity, Outside, Visitors } from './visitors.page.tsx';
 import { publicPage, type PublicShown } from './visitors.ts';
-import { NO_WAITS, mostWaits, waitsIn, withCustody } from './waits.ts';
+import { NO_WAITS, mostWaits, withCustody } from './waits.ts';
 
 @Controller()
 export class TodayPages {
@@ -68,7 +68,9 @@ export class TodayPages {
     const { viewer } = visit;
     const tables = await this.tables(visit);
     const materials = (code: string): string => tables.custody.material.get(code)?.name ?? code;
-    const waits = visit.isPast || viewer.person === undefined ? NO_WAITS : waitsIn(visit, waitingFor(tables, { ...viewer, person: viewer.person }, visit.now), (lot) => lotNamed(visit, tables.custody, lot), mostWaits(visit));
+    const waits = visit.isPast || viewer.person === undefined
+      ? NO_WAITS
+      : waitsOf(visit, tables.custody, waitingFor(tables, { ...viewer, person: viewer.person }, visit.now));
     const all = withCustody(waits, await custodyWaiting(visit), mostWaits(visit));
     return Outside({ visit, waits: all, shown, own: outsidePage(visit, tables.custody, tables.defence, materials, (by) => ruleNamed(tables.governance, by)?.title) });
   }

@@ -1,6 +1,7 @@
 import { excerpt } from '../kit/excerpt.ts';
 import { Phrase } from '../kit/phrase.tsx';
 import { RollBar } from '../kit/roll.tsx';
+import { AskLink } from '../materials/handovers/ask-link.tsx';
 import type { Visit } from '../visit.ts';
 import { Clocks, WaitsList } from './dashboard.page.tsx';
 import { decidedInWords, type Decided } from './news.ts';
@@ -87,11 +88,12 @@ export function Outside({ visit, waits, own, shown }: { readonly visit: Visit; r
       <p class="when">{say.full(say.now)}, {say.time(say.now)}</p>
       <h1>{waits.all > 0 ? <Phrase of={greeting(visit, name ?? '', waits)} /> : <Phrase of={today.nothingWaits(parties)} />}</h1>
       <WaitsList visit={visit} waits={waits} />
+      <AskLink visit={visit} />
       <div class="two">
         <div>
           <section>
             <h2>{today.asked(parties)}</h2>
-            {own.asked.length === 0 && <p class="soft">{today.notAsked} {visit.words.materials.stock.ownEmptyWhy}</p>}
+            {own.asked.length === 0 && <p class="soft">{today.notAsked}</p>}
             <ul class="news">{own.asked.map(({ request, material, holder, state, at }) => <li><a href={visit.to(`/requests/${request}`)}>{material}</a><span>{today.answers[state](visit.name(holder))} · {say.day(at)}</span></li>)}</ul>
           </section>
           <section>

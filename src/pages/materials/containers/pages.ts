@@ -3,12 +3,17 @@ import { containerById, containersView } from '../../../custody/containers/index
 import type { CustodyPages } from '../custody-pages.ts';
 import { ContainerPages } from './container.controller.ts';
 import { PackedIn } from './containers.page.tsx';
+import { offeredContainers } from './offers.ts';
 import { mayPack } from './pack.page.tsx';
 
 export const containersPages: CustodyPages = {
   routes: [ContainerPages],
 
-  links: (visit) => (visit.viewer.person === undefined ? [] : [{ href: visit.to('/containers'), text: visit.words.custody.containers.title }]),
+  links: (visit) => (visit.viewer.person === undefined ? [] : [
+    { href: visit.to('/containers'), text: visit.words.custody.containers.title, isRare: true },
+  ]),
+
+  waiting: offeredContainers,
 
   async onLot(visit, lot) {
     if (mayPack(visit, lot)) return { acts: [{ href: `/containers/new?lot=${lot.key}`, text: visit.words.custody.containers.pack.act }] };

@@ -8,7 +8,9 @@ import { mayConfirm } from './seconds.ts';
 export const countsPages: CustodyPages = {
   routes: [StockCountPages],
 
-  links: (visit) => (visit.viewer.person === undefined ? [] : [{ href: visit.to('/counts'), text: visit.words.custody.counts.title }]),
+  links: (visit) => (visit.viewer.person === undefined ? [] : [
+    { href: visit.to('/counts'), text: visit.words.custody.counts.title, isRare: !visit.viewer.member },
+  ]),
 
   async waiting(visit) {
     if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];

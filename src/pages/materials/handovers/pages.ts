@@ -1,7 +1,8 @@
 // The pages for handing over loads.
-import { actsAs, asksFor, materialCustody, openDifferences, transfers } from '../../../custody/index.ts';
+import { actsAs, materialCustody, openDifferences, transfers } from '../../../custody/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
 import { stuffOf } from '../naming.ts';
+import { mayAsk } from './ask-link.tsx';
 import { HandoverPages } from './handovers.controller.ts';
 import { differenceInWords, loadOf } from './load.tsx';
 import { Handovers } from './record.page.tsx';
@@ -11,7 +12,7 @@ const MOST = 20;
 export const handoversPages: CustodyPages = {
   routes: [HandoverPages],
 
-  links: (visit) => (visit.isPast || asksFor(visit).length === 0 ? [] : [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }]),
+  links: (visit) => (mayAsk(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : []),
 
   async waiting(visit) {
     const { viewer, words } = visit;

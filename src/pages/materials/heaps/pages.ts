@@ -1,13 +1,14 @@
 // The pages for splitting, merging and writing off lots.
-import { hasOtherLoads, heapsView, theftOf } from '../../../custody/heaps/index.ts';
+import { heapsView, theftOf } from '../../../custody/heaps/index.ts';
 import { isPositive } from '../../../kernel/index.ts';
 import type { Visit } from '../../visit.ts';
 import type { CustodyPages, Link } from '../custody-pages.ts';
 import { changePath, GROUPS, type ChangeForm } from './change.form.ts';
 import { HeapPages } from './heaps.controller.ts';
-import { History, OtherLoads, Successor } from './history.page.tsx';
+import { isMixed } from './mixed.ts';
 import { PlacePages } from './places.controller.ts';
 import { possibleChanges } from './possible.ts';
+import { Successor } from './successor.page.tsx';
 import { TheftNotice } from './thefts.page.tsx';
 
 /** One button for each group of forms. It opens the first that is possible. */
@@ -22,16 +23,17 @@ function buttons({ words: { custody: { heaps } } }: Visit, lot: string, possible
 
 export const heapsPages: CustodyPages = {
   routes: [HeapPages, PlacePages],
-  links: (visit) => (visit.viewer.person === undefined ? [] : [{ href: visit.to('/places'), text: visit.words.custody.heaps.places.title }]),
+  links: (visit) => (visit.viewer.person === undefined ? [] : [
+    { href: visit.to('/places'), text: visit.words.custody.heaps.places.title, isRare: !visit.viewer.member },
+  ]),
   async onLot(visit, lot, tables) {
     const heaps = await visit.read(heapsView);
     const theft = theftOf(heaps, visit.viewer, lot);
     const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
-    const mixed = hasOtherLoads(heaps, lot.key) ? OtherLoads({ visit }) : undefined;
     return {
       acts: buttons(visit, lot.key, possibleChanges(visit, lot, theft)),
-      notice: lot.mergedInto === null ? (missing ?? mixed) : Successor({ visit, tables, lot }),
-      section: History({ visit, heaps, lot }),
+      notice: lot.mergedInto === null ? missing : Successor({ visit, tables, lot }),
+      isMixed: isMixed(heaps, lot.key),
     };
   },
 };

@@ -60,6 +60,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
 export function PlacePage(seen: Pick<StockSeen, 'visit' | 'tables' | 'asked' | 'stock' | 'rows' | 'next'> & { readonly place: PlaceRow }) {
   const { visit, place, stock } = seen;
   const { places } = visit.words.custody.heaps;
+  const mayCount = !visit.isPast && [place.party, ...seen.rows.map(({ custodian }) => custodian)].some((id) => actsAs(visit, id, 'transfers'));
   const codes = [...stock.weighed, ...stock.unweighed].map(({ material }) => material);
   return (
     <>
@@ -67,6 +68,9 @@ export function PlacePage(seen: Pick<StockSeen, 'visit' | 'tables' | 'asked' | '
       <p class="when"><a href={visit.to('/places')}>{places.title}</a> · {visit.name(place.party)}</p>
       <h1><b>{place.name}</b></h1>
       <p class="big">{codes.length === 0 ? places.empty : <Phrase of={stock.heading} />}</p>
+      {mayCount && (
+        <p class="acts"><a class="btn line" href={`/counts/new?place=${place.key}`}>{visit.words.custody.counts.start.act}</a></p>
+      )}
       {codes.length > 0 && <div class="lead"><Sums {...seen} /><Lots {...seen} /></div>}
     </>
   );

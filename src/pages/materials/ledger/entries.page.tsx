@@ -1,4 +1,5 @@
 // Entries as a statement: what happened, how much, and what was in the lot afterwards.
+import { theftOf, type HeapTables } from '../../../custody/heaps/index.ts';
 import { amountIn, type EntryFilter, type EntryKind, type EntryRow } from '../../../custody/ledger/index.ts';
 import type { Page } from '../../../runtime/index.ts';
 import { exactAmount } from '../../kit/amount.tsx';
@@ -12,13 +13,21 @@ interface OfEntry {
   readonly row: EntryRow;
 }
 
-function Happened({ visit, row }: OfEntry) {
+interface WithThefts {
+  /** Tells a part that was taken from one that a keeper split off. */
+  readonly heaps?: HeapTables | undefined;
+}
+
+function Happened({ visit, row, heaps }: OfEntry & WithThefts) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
   const kind = row.kind as EntryKind;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
   if (kind === 'split' || kind === 'merged') {
-    return <a href={visit.to(`/lots/${row.otherLot}`)}>{steps[side][kind](lotNumber(row.otherLot ?? ''))}</a>;
+    const other = row.otherLot ?? '';
+    const theft = heaps && kind === 'split' && side === 'down' ? theftOf(heaps, visit.viewer, { key: other, owner: row.owner }) : undefined;
+    return <a href={visit.to(`/lots/${other}`)}>{theft?.at === row.at ? kinds.taken : steps[side][kind](lotNumber(other))}</a>;
   }
+  if (kind === 'taken' && side === 'up' && row.corrects === null) return <>{visit.words.custody.heaps.forms.recovered.name}</>;
   const plain = row.run === null ? kinds[kind] : kind === 'used' ? steps.down.used() : steps.up.made();
   const text = row.corrects === null ? plain : movements.corrected(plain);
   return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
@@ -39,11 +48,11 @@ function detailsOf({ visit, row }: OfEntry): string {
 }
 
 function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
-  return amount === '0' ? '' : `${amount.startsWith('-') ? '−' : '+'} ${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
+  return amount === '0' ? '' : `${amount.startsWith('-') ? '−' : '+'}${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
 }
 
 /** With `custody`, each entry also names its lot. */
-function Entries({ visit, custody, rows }: Pick<Reader, 'visit'> & Partial<Reader> & Page<EntryRow>) {
+function Entries({ visit, custody, rows, heaps }: Pick<Reader, 'visit'> & WithThefts & Partial<Reader> & Page<EntryRow>) {
   const { movements } = visit.words.custody.ledger;
   return (
     <ol class="statement">
@@ -52,7 +61,7 @@ function Entries({ visit, custody, rows }: Pick<Reader, 'visit'> & Partial<Reade
           {custody && (
             <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>{materialName(custody, row.material)}, {lotNumber(row.lot)}</a>
           )}
-          <div><Happened visit={visit} row={row} /><small>{detailsOf({ visit, row })}</small></div>
+          <div><Happened visit={visit} row={row} heaps={heaps} /><small>{detailsOf({ visit, row })}</small></div>
           <div class="n">
             <b>{changeOf({ visit, row })}</b>
             <small>{movements.balance(exactAmount(visit, amountIn(row.unit, row.balance)))}</small>
@@ -63,11 +72,17 @@ function Entries({ visit, custody, rows }: Pick<Reader, 'visit'> & Partial<Reade
   );
 }
 
-export function EntriesOfLot({ visit, lot, page }: { readonly visit: Visit; readonly lot: string; readonly page: Page<EntryRow> }) {
+interface OfLot extends WithThefts {
+  readonly visit: Visit;
+  readonly lot: string;
+  readonly page: Page<EntryRow>;
+}
+
+export function EntriesOfLot({ visit, lot, page, heaps }: OfLot) {
   const { movements, trace } = visit.words.custody.ledger;
   return (
     <section><h2>{movements.ofLot}</h2>
-      <Entries visit={visit} rows={page.rows} />
+      <Entries visit={visit} rows={page.rows} heaps={heaps} />
       <p class="foot">
         <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
         <a href={address(visit, '/movements', { lot })}>{page.next === undefined ? movements.download : movements.all}</a>

@@ -1,4 +1,5 @@
 // The pages for tracing and adding up.
+import { heapsView } from '../../../custody/heaps/index.ts';
 import { entries, ledgerView } from '../../../custody/ledger/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
 import { askedIn } from '../stock.ts';
@@ -14,15 +15,16 @@ export const ledgerPages: CustodyPages = {
   links(visit) {
     const { books, movements, labels } = visit.words.custody.ledger;
     const asked = askedIn(visit);
+    const party = asked.custodian ?? asked.owner;
     return visit.viewer.person === undefined ? [] : [
       { href: address(visit, '/ledger', { material: asked.material, owner: asked.owner }), text: books.title },
-      { href: address(visit, '/movements', { material: asked.material, party: asked.custodian ?? asked.owner }), text: movements.title },
-      { href: address(visit, '/labels', { ...asked }), text: labels.title },
+      { href: address(visit, '/movements', { material: asked.material, party }), text: movements.title, isRare: true },
+      { href: address(visit, '/labels', { ...asked }), text: labels.title, isRare: true },
     ];
   },
 
   async onLot(visit, { key: lot }) {
     const page = entries(await visit.read(ledgerView), visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
-    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, lot, page }) };
+    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, lot, page, heaps: await visit.read(heapsView) }) };
   },
 };

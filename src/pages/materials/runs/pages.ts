@@ -12,7 +12,10 @@ export const runsPages: CustodyPages = {
 
   links(visit) {
     const { facilities, yields } = visit.words.custody.runs;
-    return visit.viewer.member ? [{ href: visit.to('/facilities'), text: facilities.title }, { href: visit.to('/yields'), text: yields.title }] : [];
+    return visit.viewer.member ? [
+      { href: visit.to('/facilities'), text: facilities.title },
+      { href: visit.to('/yields'), text: yields.title, isRare: true },
+    ] : [];
   },
 
   async waiting(visit) {

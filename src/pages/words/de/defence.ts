@@ -50,7 +50,6 @@ export const defence: Words['defence'] = {
   checkCount: 'Die Auszählung prüfen',
   instead: 'Wonach Sie fragen können',
   nothingElse: 'Zurzeit ist nichts verfügbar: Nach den geltenden Regeln bleibt alles Material hier.',
-  howToAsk: 'Öffnen Sie die Adresse eines Postens, die Ihnen jemand von hier geschickt hat, oder scannen Sie sein Etikett, und fragen Sie dort danach.',
   wrongRule: 'Wenn Sie die Regel falsch finden',
   wrongRuleNext: 'Sprechen Sie mit einem Mitglied. Jedes kann eine Ausnahme vorschlagen, und alle stimmen darüber ab.',
   seen: 'Mitglieder können sehen, dass Sie gefragt haben.',

@@ -12,6 +12,7 @@ export const materials: Words['materials'] = {
   of: (amount, stuff) => `${amount} ${stuff}`,
   number: (number) => `Posten ${number}`,
   lots: (_, shown) => `${shown} Posten`,
+  severalLoads: 'mehrere Ladungen',
 
   stock: {
     has: { us: () => 'Wir haben ', you: () => 'Ihr Eigentum, bei Ihnen oder Ihnen angeboten: ' },
@@ -25,9 +26,10 @@ export const materials: Words['materials'] = {
     empty: 'Hier ist noch nichts.',
     emptyWhy: 'Ein Lagerhalter nimmt den ersten Posten auf. Dann steht hier, was es gibt, woher es kommt und wer es hat.',
     ownEmpty: 'Bei Ihnen ist nichts, und nichts ist zu Ihnen unterwegs.',
-    ownEmptyWhy: 'Um etwas anzufragen, scannen Sie das Etikett daran, oder öffnen Sie die Adresse, die Ihnen jemand geschickt hat.',
+    ownEmptyWhy: 'Fragen Sie ein Material und eine Menge an. Ein Lagerhalter sucht dann einen passenden Posten.',
     closed: 'Was wir haben und wo es ist, sehen nur Mitglieder.',
     closedWhy: 'Welches Material wir zurückgewinnen, kann jeder sehen.',
+    otherPages: 'Weitere Seiten',
     catalogue: 'Alle Materialien',
     requests: 'Anfragen',
     search: 'Suchen',
@@ -248,8 +250,8 @@ export const materials: Words['materials'] = {
     open: (n, who) =>
       n === 0 ? [who === undefined ? 'Niemand wartet auf eine Antwort.' : `${who} hat keine offenen Anfragen.`] : [strong(n === 1 ? 'Eine Anfrage' : `${n} Anfragen`), ` ${who === undefined ? '' : `von ${who} `}${count(n, 'wartet', 'warten')} auf Antwort.`],
     closed: 'Wer wonach gefragt hat, sehen nur Mitglieder und wer selbst gefragt hat.',
-    none: 'Noch hat niemand nach etwas gefragt. Wer mit uns zu tun hat, fragt auf der Seite eines Postens danach.',
-    ownNone: 'Sie haben noch nach nichts gefragt. Scannen Sie das Etikett an dem, was Sie brauchen, oder öffnen Sie die Adresse, die Ihnen jemand geschickt hat.',
+    none: 'Noch hat niemand nach etwas gefragt.',
+    ownNone: 'Sie haben noch nach nichts gefragt.',
     asked: 'Wonach gefragt wurde',
     barred: 'Von einer Regel abgelehnt',
     barredWhy: 'Diese Anfragen kamen bei niemandem an: Eine geltende Regel verbietet sie.',

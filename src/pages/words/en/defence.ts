@@ -50,7 +50,6 @@ export const defence = {
   checkCount: 'Check the count',
   instead: 'What you can ask for',
   nothingElse: 'Nothing at the moment: what is in force keeps every material here.',
-  howToAsk: 'Open the address of a lot that somebody here has sent you, or scan its label, and ask for it there.',
   wrongRule: 'If you think the rule is wrong',
   wrongRuleNext: 'Talk to a member. Any member can propose an exception, and all of them vote on it.',
   seen: 'Members can see that you asked.',

@@ -16,6 +16,7 @@ export const materials = {
   of: (amount: string, stuff: string) => `${amount} of ${stuff}`,
   number: (number: string) => `Lot ${number}`,
   lots: (n: number, shown: string) => `${shown} ${count(n, 'lot', 'lots')}`,
+  severalLoads: 'several loads',
 
   stock: {
     has: { us: () => 'We have ', you: () => 'Yours, or on offer to you: ' },
@@ -29,9 +30,10 @@ export const materials = {
     empty: 'There is nothing here yet.',
     emptyWhy: 'A keeper takes in the first lot. Then this page says what there is, where it is from and who has it.',
     ownEmpty: 'You are not holding anything, and nothing is on its way to you.',
-    ownEmptyWhy: 'To ask for something, scan the label on it, or open the address that somebody has sent you.',
+    ownEmptyWhy: 'Ask for a material and an amount, and a keeper will look for a lot that fits.',
     closed: 'Only members see what we have, and where it is.',
     closedWhy: 'Everybody can see which materials we reclaim.',
+    otherPages: 'Other pages',
     catalogue: 'All materials',
     requests: 'Requests',
     search: 'Search',
@@ -258,8 +260,8 @@ export const materials = {
     open: (n: number, who: string | undefined): Sentence =>
       n === 0 ? [who === undefined ? 'Nobody is waiting for an answer.' : `${who} has no open requests.`] : [strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`), ` ${who === undefined ? '' : `from ${who} `}${count(n, 'is waiting', 'are waiting')} for an answer.`],
     closed: 'Only members and the people who made a request can see it.',
-    none: 'Nobody has asked for anything yet. Parties that we deal with ask for a lot on its page.',
-    ownNone: 'You have not asked for anything yet. Scan the label on what you need, or open the address that somebody has sent you.',
+    none: 'Nobody has asked for anything yet.',
+    ownNone: 'You have not asked for anything yet.',
     asked: 'What was asked for',
     barred: 'Refused by a rule',
     barredWhy: 'These never got to anybody: a rule in force forbids them.',

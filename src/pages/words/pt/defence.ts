@@ -53,7 +53,6 @@ export const defence: Words['defence'] = {
   checkCount: 'Verificar a contagem',
   instead: 'O que pode pedir',
   nothingElse: 'De momento, nada: as regras em vigor retêm todos os materiais.',
-  howToAsk: 'Abra a ligação de um lote que lhe tenham enviado, ou leia a etiqueta, e faça aí o pedido.',
   wrongRule: 'Se discorda da regra',
   wrongRuleNext: 'Fale com um membro. Qualquer um pode propor uma exceção, que é votada por todos.',
   seen: 'Os membros podem ver o seu pedido.',

@@ -26,6 +26,7 @@ export const materials: Words['materials'] = {
   of: (amount, stuff) => `${amount} de ${stuff}`,
   number: (number) => `Lote ${number}`,
   lots: (n, shown) => `${shown} ${count(n, 'lote', 'lotes')}`,
+  severalLoads: 'várias cargas',
 
   stock: {
     has: { us: () => 'Temos ', you: () => 'O que é seu ou lhe foi oferecido: ' },
@@ -39,9 +40,10 @@ export const materials: Words['materials'] = {
     empty: 'Ainda não há nada aqui.',
     emptyWhy: 'Quando um fiel de armazém der entrada do primeiro lote, verá aqui o que há, de onde veio e quem o tem.',
     ownEmpty: 'Não tem nada à sua guarda nem a caminho.',
-    ownEmptyWhy: 'Para pedir um lote, leia a etiqueta ou abra a ligação que lhe enviaram.',
+    ownEmptyWhy: 'Peça um material e uma quantidade. Um fiel de armazém procura um lote adequado.',
     closed: 'Só os membros veem o que temos e onde está.',
     closedWhy: 'Qualquer pessoa pode ver que materiais recuperamos.',
+    otherPages: 'Outras páginas',
     catalogue: 'Todos os materiais', requests: 'Pedidos', search: 'Pesquisa', searchHint: 'Número, local ou origem',
     material: 'Material', holder: 'Guardado por', owner: 'Pertence a', any: 'Qualquer', anybody: 'Qualquer', find: 'Procurar',
     sums: 'Existências', notWeighed: 'Sem pesagem', list: 'Lote a lote', newest: 'Os mais recentes aparecem primeiro.',
@@ -237,8 +239,8 @@ export const materials: Words['materials'] = {
       ? [who === undefined ? 'Não há pedidos pendentes.' : `${who} não tem pedidos pendentes.`]
       : [strong(requests(n)), ` ${who === undefined ? '' : `de ${who} `}${count(n, 'aguarda', 'aguardam')} resposta.`]),
     closed: 'Os pedidos só são visíveis para os membros e para quem os fez.',
-    none: 'Ainda não há pedidos. As entidades com que trabalhamos fazem-nos na página de cada lote.',
-    ownNone: 'Ainda não fez pedidos. Leia a etiqueta do lote de que precisa ou abra a ligação que lhe enviaram.',
+    none: 'Ainda não há pedidos.',
+    ownNone: 'Ainda não fez pedidos.',
     asked: 'O que foi pedido',
     barred: 'Recusados por uma regra',
     barredWhy: 'Estes pedidos não chegaram a ninguém: há uma regra em vigor que os proíbe.',

@@ -118,7 +118,7 @@ export function NewRunPage(seen: FacilitySeen & Pick<RunSeen, 'refusal'>) {
   const { visit, refusal, facility: { facility, name, recipes } } = seen;
   const { form, run } = visit.words.custody.runs;
   const recipe = recipes.find((one) => one.recipe === (visit.refused?.typed.get('recipe') ?? visit.query['recipe']));
-  const lots = usableLots(seen, recipe);
+  const lots = usableLots(seen, recipe).toSorted((a, b) => materialName(seen, a.material).localeCompare(materialName(seen, b.material)));
   const entry = lots.length === 0 ? <p class="big">{form.noLots}</p> : (
     <PostForm action={`/facilities/${facility}/runs`} class="proposing">
       <input type="hidden" name="recipe" value={recipe?.recipe} />
