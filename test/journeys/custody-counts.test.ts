@@ -73,6 +73,16 @@ test('only a large difference waits, and only another keeper confirms it', async
   expect(await amount(large)).toBe(1400);
 });
 
+test('a large difference keeps waiting while its lot is on offer', async () => {
+  const lot = await yard.lot(glass, 2000);
+  const confirmation = `POST /counts/${await counts({ [lot]: 200 })}/lots/${lot}/confirmation`;
+  const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
+  expect(await refusal(yard.lee, confirmation)).toContain('AlreadyOffered');
+  await yard.does(yard.kim, `POST /lots/${lot}/offers/${transfer}/withdrawal`);
+  await yard.does(yard.lee, confirmation);
+  expect(await amount(lot)).toBe(200);
+});
+
 test('a recount replaces a waiting difference, and the person who counted can dismiss their own', async () => {
   const lot = await yard.lot(glass, 2000);
   const [first, second] = [await counts({ [lot]: 200 }), await counts({ [lot]: 210 })];

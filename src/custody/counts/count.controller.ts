@@ -56,7 +56,7 @@ export class StockCountController {
     'Confirm a count that differs widely from the books',
     'For another keeper, or a steward if there is none. Whatever late entries and corrections have not explained is booked.',
   )
-  @Rejects('NoDifferenceWaiting', 'MayNotReviewCount', 'CountTooOld')
+  @Rejects('NoDifferenceWaiting', 'MayNotReviewCount', 'CountTooOld', 'AlreadyOffered', 'HeldInTrust')
   confirm(@Command(ConfirmCountedLot) command: ConfirmCountedLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -2,9 +2,11 @@
 // finds it in the books, and an earlier count that is entered late is superseded: no difference is booked twice.
 import { isLargeDifference } from '../../community/index.ts';
 import { accept, add, convert, decider, defined, isNegative, isPositive, quantity, subtract, type Act, type Quantity } from '../../kernel/index.ts';
+import { asLoose } from '../containers/container.ts';
 import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
 import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
+import { assertFree } from '../movements/in-hand.ts';
 import { measured, Movement } from '../movements/movement.ts';
 import { at, type Place } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
@@ -94,6 +96,8 @@ export const confirming = decider<Events[number], null>()({
     ConfirmCountedLot(_: ConfirmCountedLot, __, { actor, seconds, line }: Review & { readonly line: Line }) {
       if (!seconds.includes(actor)) throw rejections.MayNotReviewCount();
       const data = compared(line);
+      // A lock is temporary, so the difference keeps waiting.
+      if (data.outcome === 'locked') assertFree(asLoose(line.lot));
       return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookings(line, data));
     },
   },
