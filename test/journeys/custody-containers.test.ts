@@ -64,6 +64,15 @@ test('the recipient sees a container once it is offered, and takes it whole', as
   expect(await yard.reads(rana, path)).toMatchObject({ custodian: meridian, location: 'Depot', offer: null });
 });
 
+test('a container leaves the giver’s place when an outside party accepts it without naming one', async () => {
+  const [{ path, lots }, inside] = [await pallet(), await pallet()];
+  await yard.does(yard.rana, `POST ${await offers(path, yard.meridian)}/acceptance`);
+  await yard.does(yard.mara, `POST ${await offers(inside.path, yard.mara.id)}/acceptance`);
+  expect([await yard.reads(yard.kim, path), await yard.reads(yard.kim, inside.path)]).toMatchObject([{ place: null }, { place: yard.place }]);
+  for (const step of ['unpackings', 'packings']) await yard.does(yard.rana, `POST ${path}/${step}`, { lots });
+  expect(await each(lots, 'place')).toEqual([null, null]);
+});
+
 test('a protocol that keeps one lot in keeps the container in, even after it was offered', async () => {
   const silk = await yard.material('Silk');
   const { path, lots } = await pallet(silk);

@@ -16,8 +16,8 @@ const containerRow = rowOf(containersView.tables.container, {
   key: { format: 'uuid', description: 'The container’s id.' },
   name: 'What people call the container.',
   custodian: 'Id of the party that holds it.',
-  place: 'Id of the place where it stands.',
-  location: 'The name of that place.',
+  place: 'Id of the place where it stands; null if an outside party took it without naming one.',
+  location: 'The name of that place, or of the last one known.',
   offer: 'Id of the open offer, if any.',
   offeredTo: 'Id of the party that it is offered to.',
 }, { names: namesOf(NAMED) });

@@ -38,7 +38,8 @@ function loadKnown({ lots = [], place }: Partial<PackLots & MoveContainer>, load
   const contents = loadContents(state, load);
   const movement = loadMovement([...contents.map(({ lot }) => lot), ...lots], load, act);
   const holder = loadHolder((contents[0] ?? state).custodian, movement.charter, load);
-  return { ...movement, contents, holder, place: load(placeFold, placeStream(place ?? state.place)) };
+  const standsAt = place ?? state.place;
+  return { ...movement, contents, holder, place: standsAt === null ? placeFold.initial : load(placeFold, placeStream(standsAt)) };
 }
 
 export const containerHandlings = [

@@ -25,7 +25,8 @@ export type ContainerEvent =
   | Event<'ContainerRegistered', Placed & { readonly name: string }>
   | Event<'ContainerMoved', Placed>
   | Event<'ContainerOffered', Offer>
-  | Event<'ContainerAccepted', Offer>;
+  /** `unplaced`: an outside party took it without naming a place. */
+  | Event<'ContainerAccepted', Offer & { readonly unplaced?: true }>;
 
 export const containerEvents = describeEvents<ContainerEvent>({
   ContainerRegistered: { wire: 'custody.container-registered.v1', visibility: ({ custodian }) => membersAnd(custodian) },
@@ -34,7 +35,8 @@ export const containerEvents = describeEvents<ContainerEvent>({
   ContainerAccepted: { wire: 'custody.container-accepted.v1', visibility: ({ from, to }) => membersAnd(from, to) },
 });
 
-export interface KnownContainer extends Placed {
+export interface KnownContainer extends Omit<Placed, 'place'> {
+  readonly place: string | null;
   /** A count may have emptied one since: the lot itself says whether it is still inside. */
   readonly lots: readonly LotId[];
   /** The last one made. It is open as long as any of the lots is on offer. */
@@ -56,7 +58,7 @@ export const containerFold: Fold<ContainerEvent | AnyLotEvent, Container> = {
     if (!state) return state;
     if (type === 'ContainerMoved') return { ...state, ...data };
     if (type === 'ContainerOffered') return { ...state, offer: data };
-    if (type === 'ContainerAccepted') return { ...state, custodian: data.to };
+    if (type === 'ContainerAccepted') return { ...state, custodian: data.to, place: data.unplaced ? null : state.place };
     return type === 'LotPacked' ? afterPacking(state, data) : state;
   },
 };

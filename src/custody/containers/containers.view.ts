@@ -4,7 +4,7 @@ import type { AnyLotEvent } from '../lots/lot.ts';
 import type { ContainerEvent } from './container.ts';
 
 const tables = {
-  container: temporal({ name: 'text', custodian: 'text', place: 'text', location: 'text', offer: 'text?', offeredTo: 'text?' }),
+  container: temporal({ name: 'text', custodian: 'text', place: 'text?', location: 'text', offer: 'text?', offeredTo: 'text?' }),
   /** By lot. */
   packed: temporal({ container: 'text' }, [['container']]),
   /** By container: how many of its lots are on offer. */
@@ -30,7 +30,7 @@ function followLot(rows: Rows, lot: string, custodian: string): void {
 
 export const containersView = view<ContainerEvent | AnyLotEvent>()({
   name: 'containers',
-  version: 1,
+  version: 2,
   tables,
   project: {
     ContainerRegistered({ data: { container, ...row } }, rows) {
@@ -39,7 +39,8 @@ export const containersView = view<ContainerEvent | AnyLotEvent>()({
     },
     ContainerMoved: ({ data: { container, place, location } }, rows) => rows.container.change(container, { place, location }),
     ContainerOffered: ({ data: { container, offer, to } }, rows) => rows.container.change(container, { offer, offeredTo: to }),
-    ContainerAccepted: ({ data: { container, to } }, rows) => rows.container.change(container, { custodian: to }),
+    ContainerAccepted: ({ data: { container, to, unplaced } }, rows) =>
+      rows.container.change(container, { custodian: to, ...(unplaced && { place: null }) }),
     LotPacked: ({ data: { lot, container } }, rows) => (container === null ? rows.packed.close(lot) : rows.packed.open(lot, { container })),
     CustodyOffered: ({ data }, rows) => countOffered(rows, data.lot, 1),
     OfferAccepted: offerEnded,

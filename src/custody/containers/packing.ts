@@ -49,7 +49,7 @@ function pack(container: string, ids: readonly LotId[], context: PackingContext)
     const lot = movement.lot(id);
     assertInHand(lot, context);
     if (lot.custodian !== holder.id) throw rejections.ContainerHasOneHolder({ lot: id });
-    if (lot.place !== at(place).place) movement.move(id, destination(context));
+    if (place.status === 'registered' && lot.place !== place.place) movement.move(id, destination(context));
     movement.pack(id, container);
   }
   return movement.events;

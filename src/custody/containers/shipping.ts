@@ -2,6 +2,7 @@
 import { accept, decider, refuse, Rejection, type Act, type Decision } from '../../kernel/index.ts';
 import { denied } from '../enforcement/denial.ts';
 import { UNRECKONED } from '../limits/account.ts';
+import { isOutside } from '../lots/holder.ts';
 import type { Passes } from '../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import type { AnswerContext, OfferContext } from '../lots/transfer.context.ts';
@@ -85,9 +86,10 @@ export const answeringContainer = decider<Shipping, Container>()({
       });
       if (!all.accepted) return all;
       if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));
-      const place = act.offered[0]?.context.place;
+      const { place, recipient } = act.offered[0]?.context ?? {};
+      const data = !place && recipient && isOutside(recipient) ? { ...offer, unplaced: true as const } : offer;
       const moved: Shipping[] = place ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...at(place) } }] : [];
-      return accept<Shipping>({ type: 'ContainerAccepted', data: offer }, ...moved, ...all.events);
+      return accept<Shipping>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
     },
     DeclineContainer: ending('DeclineOffer'),
     WithdrawContainer: ending('WithdrawOffer'),
