@@ -1,13 +1,14 @@
 // Material custody: who owns, who holds what, where; the offers on their way and the requests that wait.
-import { instantOf, type Recorded } from '../kernel/index.ts';
+import { convert, instantOf, subtract, type Recorded, type Unit } from '../kernel/index.ts';
 import { facts, temporal, view, type Row, type RowsOf } from '../runtime/index.ts';
 import type { GrandfatheringEvent } from './enforcement/grandfathering.ts';
+import { differenceBetween } from './handovers/arrival.ts';
 import type { DifferenceEvent } from './handovers/difference.ts';
 import type { LotEvent } from './lots/lot.events.ts';
 import type { MaterialEvent } from './lots/material.ts';
 import type { RequestEvent } from './lots/request.events.ts';
 import { booked, changeLot, lotIn, lotTables, merged, numberOf, openLot, split } from './lot.rows.ts';
-import type { MovementEvent } from './movements/movement.events.ts';
+import type { Booking, MovementEvent } from './movements/movement.events.ts';
 import type { PlaceEvent } from './movements/place.ts';
 import { sourced } from './stock.rows.ts';
 
@@ -160,6 +161,19 @@ function received({ data }: Extract<LotEvent, { type: 'OfferAccepted' }>, rows: 
   return { ...amounts, ...remarks, place: data.place ?? null, arrivedAt: data.occurredAt ?? null };
 }
 
+/** A giver's answer stays on record. A difference that is corrected away no longer waits for one. */
+function reweigh({ transfer, arrived: weight }: NonNullable<Booking['reweighed']>, rows: Rows): void {
+  const before = rows.transfer.current(transfer);
+  if (!before) return;
+  const unit = before.unit as Unit;
+  const arrived = convert(weight, unit);
+  rows.transfer.change(transfer, { arrived: arrived.amount, accepted: subtract(arrived, { amount: before.refused ?? '0', unit }).amount });
+  const [difference, waits] = [differenceBetween({ amount: before.amount, unit }, arrived), before.difference === 'open'];
+  if (before.explainedAt !== null || (waits && difference === 'open')) return;
+  rows.transfer.change(transfer, { difference: difference === 'tolerated' ? difference : null });
+  if (waits) rows.unexplained.close(transfer);
+}
+
 export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent | DifferenceEvent>()({
   name: 'material-custody',
   version: 8,
@@ -187,7 +201,10 @@ export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | Move
       rows.link.add(link(event, 'split-off', { lot, custodian, owner }));
     },
     LotMerged: merged,
-    QuantityBooked: booked,
+    QuantityBooked(event, rows) {
+      booked(event, rows);
+      if (event.data.reweighed) reweigh(event.data.reweighed, rows);
+    },
     LotMoved: ({ data: { lot, place, location } }, rows) => changeLot(rows, lot, { place, location }),
     LotPacked: ({ data: { lot, container } }, rows) => changeLot(rows, lot, { container }),
 
@@ -234,7 +251,7 @@ export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | Move
     DifferenceExplained({ data: { transfer, agrees, explanation }, actor, time }, rows) {
       const difference = agrees ? 'agreed' : 'disputed';
       rows.transfer.change(transfer, { difference, explanation, explainedBy: actor, explainedAt: instantOf(time) });
-      rows.unexplained.close(transfer);
+      if (rows.unexplained.current(transfer)) rows.unexplained.close(transfer);
     },
     OfferDeclined: (event, rows) => letGo(event, rows, 'declined'),
     OfferWithdrawn: (event, rows) => letGo(event, rows, 'withdrawn'),

@@ -33,6 +33,8 @@ export function randomActs(yard: Yard, materials: readonly string[], history: re
   const [run, box, boxOffer] = [recent('RunRecorded'), recent('ContainerRegistered'), recent('ContainerOffered')];
   const [counted, proposed] = [recent('LotCounted'), recent('RunCorrectionProposed')];
   const theft = history.findLast(({ data }) => (data as { cause?: string }).cause === 'taken')?.data as Record<string, string> | undefined;
+  const weighed = history.findLast(({ data }) => (data as { partOf?: { kind: string } }).partOf?.kind === 'transfer');
+  const weighedLot = (weighed?.data as { lot: string } | undefined)?.lot;
   const outputs = [{ material: pick(materials), quantity: kg(6) }];
   return {
     intake: [kim, 'POST /intakes', { ...load, material: pick(materials), owner: pick([community, community, meridian]), custodian: pick([community, loom]), place }],
@@ -60,5 +62,6 @@ export function randomActs(yard: Yard, materials: readonly string[], history: re
     run: [kim, 'POST /runs', { facility: loom, inputs: [{ lot: atLoom.lot, quantity: kg(7) }], outputs, losses: [{ name: 'Water', mass: kg(1) }] }],
     strikeRun: [kim, `POST /runs/${run['run']}/cancellation`, { reason: 'Entered twice' }],
     confirmRun: [lee, `POST /runs/${proposed['run']}/corrections/${proposed['correction']}/confirmation`],
+    reweigh: [kim, `POST /lots/${weighedLot}/corrections`, { entry: weighed?.position, quantity: amount() }],
   } satisfies Record<string, Request>;
 }

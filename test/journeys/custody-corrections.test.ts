@@ -34,6 +34,8 @@ async function handedOver(material: string, amount: number, arrival: object = {}
   return lot;
 }
 
+const arrivalOn = async (lot: string) => (await rows(`/lots/${lot}/entries`, yard.rana)).find(({ cause }) => cause === 'arrival')?.['entry'];
+
 async function letters(kind: string): Promise<string> {
   await yard.commons.place.passes({ seconds: 1 });
   const directory = join(yard.service.data, 'mail');
@@ -161,6 +163,38 @@ describe('in a town with two keepers', () => {
     expect(await accountOf(mara.id)).toMatchObject([{ intake: '0', received: '22.5', held: '22.5', difference: '0' }]);
   });
 
+  test('a receiver who typed 100 for 1,000 has it corrected, and the giver’s loss goes', async () => {
+    const { kim, rana, meridian, community, does, makes } = yard;
+    const material = await yard.material();
+    const lot = await yard.lot(material, 1000);
+    const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
+    await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, { arrived: kg(100), refused: kg(10), reason: 'Wet' });
+    const entry = await arrivalOn(lot);
+    const headers = { accept: 'text/html', authorization: `Bearer ${rana.token}` };
+    const page = async (path: string) => (await fetch(`${yard.service.url}${path}`, { headers })).text();
+    expect(await page(`/lots/${lot}`)).toContain(`/lots/${lot}/entries/${String(entry)}`);
+    expect(await page(`/lots/${lot}/entries/${String(entry)}`)).toMatch(/Arrival of.*Correct the amount/s);
+    for (const body of [STRIKE, to(10)]) expect(await refused(lot, { entry, ...body })).toBe('ArrivalTooSmall');
+    expect(await refused(lot, { entry, ...to(1000) }, yard.mara)).toBe('MayNotCorrect');
+
+    const accountOf = (owner: string) => rows(`/ledger?material=${material}&owner=${owner}`);
+    for (const [arrived, lost, found, difference] of [[1005, '0', '5', 'tolerated'], [998, '2', '0', 'tolerated'], [1000, '0', '0', null]] as const) {
+      await confirms(await corrects(lot, { entry, ...to(arrived) }, rana));
+      const accepted = String(arrived - 10);
+      expect(await accountOf(community)).toMatchObject([{ lost, found, given: accepted, difference: '0' }]);
+      expect(await accountOf(meridian)).toMatchObject([{ received: accepted, held: accepted, difference: '0' }]);
+      expect(await rows(`/transfers?lot=${lot}`)).toMatchObject([{ arrived: String(arrived), accepted, difference }]);
+    }
+  });
+
+  test('an intake and the weight on arrival are corrected independently', async () => {
+    const lot = await handedOver(glass, 1000, { arrived: kg(10) });
+    await confirms(await corrects(lot, to(100)));
+    await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(99) }));
+    await confirms(await corrects(lot, to(101)));
+    expect(await amountOf(lot)).toBe('99');
+  });
+
   test('a later holder gets a letter, and can read the correction', async () => {
     const { rana, meridian, does } = yard;
     await does(rana, 'PUT /my-page/contact', { address: 'rana@meridian.example' });
@@ -181,7 +215,19 @@ describe('in a town with two keepers', () => {
     await handedOver(silk, 80);
     expect([await refused(lot, to(21)), await refused(older, to(6))]).toEqual(['DeniedByProtocol', 'DeniedByProtocol']);
     await confirms(await corrects(lot, to(20)));
-    expect(await rows('/quotas')).toMatchObject([{ taken: kg(100) }]);
+    expect(await rows('/quotas')).toContainEqual(expect.objectContaining({ taken: kg(100) }));
+  });
+
+  test('an understated load counts against the quota once corrected, even if the quota is used up by then', async () => {
+    const wool = await yard.material('Wool');
+    const quotas = [{ party: yard.meridian, quantity: kg(100), window: { days: 120 } }];
+    await yard.commons.enacts('wool-stays', [{ kind: 'untouchable', id: 'wool', materials: [wool], parties: 'all-external', quotas }]);
+    const lot = await handedOver(wool, 90, { arrived: kg(9) });
+    await handedOver(wool, 80);
+    const entry = await arrivalOn(lot);
+    expect(await refused(lot, { entry, ...to(91) })).toBe('DeniedByProtocol');
+    await confirms(await corrects(lot, { entry, ...to(90) }));
+    expect(await rows('/quotas')).toContainEqual(expect.objectContaining({ taken: kg(170), left: kg(0) }));
   });
 
   test('shares follow, whether the lot came before the clause, after it or from a run', async () => {

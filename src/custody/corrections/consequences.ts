@@ -1,11 +1,11 @@
 // What follows when an entry changes by some amount: bookings, quotas, and the acts that would then be impossible.
-import { add, defined, isNegative, isPositive, massOf, negated, subtract, type Instant, type Quantity } from '../../kernel/index.ts';
+import { add, compare, defined, isNegative, isPositive, massOf, negated, subtract, type Instant, type Quantity } from '../../kernel/index.ts';
 import type { AccountEvent } from '../limits/account.events.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';
 import type { Booking } from '../movements/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
-import { correctedChanges, type Entry, type Step, type Trail } from './history.ts';
+import { arrivalOf, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
 
 export const sizeOf = (change: Quantity): Quantity => (isNegative(change) ? negated(change) : change);
 
@@ -14,18 +14,37 @@ export const causeOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'>): E
 
 const lossIn = (difference: Quantity): Quantity => (isNegative(difference) ? difference : { ...difference, amount: '0' });
 
+/** Changes the difference that a measurement found, which can turn a loss into a find or the reverse. */
+function lostOrFound(trail: Trail, measurement: Entry, change: Quantity): Booking[] {
+  const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
+  const lost = subtract(lossIn(add(difference, change)), lossIn(difference));
+  const both = [{ cause: 'lost', change: lost }, { cause: 'found', change: subtract(change, lost) }] as const;
+  return both.filter((one) => one.change.amount !== '0');
+}
+
+function ownBookings(trail: Trail, change: Quantity): Booking[] {
+  const arrival = arrivalOf(trail);
+  if (!arrival) return [{ cause: trail.entry.cause, change }];
+  const reweighed = { transfer: arrival.transfer, arrived: add(arrival.arrived, change) };
+  return lostOrFound(trail, trail.entry, change).map((one) => ({ ...one, reweighed }));
+}
+
 /** If the lot was measured since, it keeps its amount, and the correction changes what was lost or found then. */
 export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
-  const correcting = ({ lot, position }: Entry) => ({ corrects: position, ...(lot === trail.end ? {} : { load: lot }) });
-  const own = { ...correcting(trail.entry), cause: trail.entry.cause, change };
-  const { measurement } = trail;
-  if (!measurement) return [own];
-  const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
-  const lost = subtract(lossIn(subtract(difference, change)), lossIn(difference));
-  const offsets = [{ cause: 'lost', change: lost }, { cause: 'found', change: negated(add(change, lost)) }] as const;
-  const others = offsets.filter((one) => one.change.amount !== '0').map((one) => ({ ...correcting(measurement), ...one }));
+  const { entry, measurement, end } = trail;
+  const correcting = ({ lot, position }: Entry) => (one: Booking) => ({ corrects: position, ...(lot === end ? {} : { load: lot }), ...one });
+  const own = ownBookings(trail, change).map(correcting(entry));
+  const others = measurement ? lostOrFound(trail, measurement, negated(change)).map(correcting(measurement)) : [];
   // Additions go first, so that the lot is never below zero.
-  return isNegative(change) ? [...others, own] : [own, ...others];
+  return isNegative(change) ? [...others, ...own] : [...own, ...others];
+}
+
+/** The receiver still holds the lot, and turns out to have got no more than was offered. */
+export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boolean {
+  const arrival = arrivalOf(trail);
+  if (!trail.entry.weighed || arrival?.receiver !== lot.custodian) return false;
+  const offered = subtract(trail.entry.weighed.arrived, trail.entry.change);
+  return compare(add(arrival.arrived, change), offered) <= 0;
 }
 
 /** Handovers that passed the wrong amount on, once for each account that they counted against. */

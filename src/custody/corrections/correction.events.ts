@@ -8,12 +8,12 @@ import { CAUSES } from '../movements/movement.events.ts';
 
 export const correctionStream = (correction: string): string => `correction-${correction}`;
 
-/** `recovered`: taken material came back, which is booked against `taken`. */
-export const ENTRY_CAUSES = [...CAUSES, 'recovered'] as const;
+/** `recovered`: taken material came back, which is booked against `taken`. `arrival`: what a receiver says has arrived. */
+export const ENTRY_CAUSES = [...CAUSES, 'recovered', 'arrival'] as const;
 export type EntryCause = (typeof ENTRY_CAUSES)[number];
 
 /** Why one person cannot make a correction alone. */
-export const GROUNDS_FOR_A_SECOND = ['large', 'relied-on', 'not-the-author'] as const;
+export const GROUNDS_FOR_A_SECOND = ['large', 'relied-on', 'not-the-author', 'arrival'] as const;
 export type GroundForASecond = (typeof GROUNDS_FOR_A_SECOND)[number];
 
 export interface CorrectionTerms {
@@ -23,7 +23,7 @@ export interface CorrectionTerms {
   readonly entry: number;
   readonly cause: EntryCause;
   readonly material: string;
-  /** When the entry was made. */
+  /** When the entry was made; for an arrival, the receiver. */
   readonly custodian: PartyId;
   readonly was: Quantity;
   /** Zero strikes the entry out. */

@@ -11,17 +11,17 @@ import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertFree } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../rejections.ts';
-import { actOf, bookingsFor, causeOf, correctedTakings, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
+import { actOf, bookingsFor, causeOf, correctedTakings, isWithinOffer, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
 import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionFold, type Correction, type CorrectionEvent, type CorrectionTerms, type GroundForASecond } from './correction.events.ts';
-import { correctedChanges, type Step, type Trail } from './history.ts';
+import { arrivalOf, correctedChanges, partyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 
 /** `membership` is the proposer's. `lot`, `owner` and `custodian` are where the material is now. */
 export interface CorrectionContext extends IntakeContext {
   readonly trail: Trail;
   readonly lot: HeldLot;
-  /** Who held the lot when the entry was made. */
+  /** Who held the lot when the entry was made; for an arrival, the receiver. */
   readonly heldBy: Holder;
   /** Who can confirm. */
   readonly seconds: readonly string[];
@@ -32,11 +32,13 @@ type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 /** A refusal names the latest acts only. */
 const MOST_NAMED = 20;
 
-const amountOf = (trail: Trail): Quantity => sizeOf(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
+const amountOf = (trail: Trail): Quantity =>
+  arrivalOf(trail)?.arrived ?? sizeOf(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
 const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
 function groundForASecond({ was, quantity }: CorrectionTerms, { trail, charter, actor }: CorrectionContext): GroundForASecond | undefined {
   const { entry, since } = trail;
+  if (arrivalOf(trail)) return 'arrival';
   // Measured from the first amount too, so that many small corrections cannot add up to a large one.
   if ([was, sizeOf(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from)))) return 'large';
   if (outflows(trail).length > 0 || since.some(changesHands) || trail.measurement) return 'relied-on';
@@ -49,6 +51,8 @@ function deniedMore(quantity: Quantity, context: CorrectionContext): Denied | un
   const { lot, trail, charter, now, custodian: holder, owner, reckoning: { takings } } = context;
   const isUnderQuota = takingsOn(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
   if (!isUnderQuota) return deniedIntake(lot, context);
+  // Otherwise a receiver could understate a load, use up the quota, and so block the correction.
+  if (isWithinOffer(trail, lot, quantity)) return undefined;
   const gets = owner.id === holder.id ? 'ownership-and-custody' : 'custody';
   const asked = { act: 'acceptance', material: lot.material, madeOf: lot.madeOf, quantity, holder, gets, takings } as const;
   return deniedByLimits(charter, now, isOutside(holder) ? { ...asked, leaves: {} } : asked);
@@ -68,18 +72,20 @@ function assertPossible(change: Quantity, context: CorrectionContext): void {
   if (denied) throw denial(denied);
 }
 
-/** Later holders, and an owner or holder whose books somebody else corrects. */
+/** Later holders, the giver of a reweighed load, and an owner or holder whose books somebody else corrects. */
 function partiesToTell({ proposedBy }: CorrectionTerms, context: CorrectionContext): PartyId[] {
-  const { trail, owner, custodian, membership } = context;
+  const { trail, owner, custodian, membership, charter } = context;
   const proposer = { act: { ...context, actor: proposedBy }, membership };
   const others = [owner, custodian].filter((party) => party.kind !== 'community' && !actsFor(party, proposer, 'transfers'));
-  return [...new Set([...trail.since.filter(changesHands).map((step) => step.custodian), ...others.map(({ id }) => id)])];
+  const isCommunity = (party: PartyId) => charter.status !== 'absent' && party === charter.community;
+  const givers = arrivalOf(trail) ? [trail.entry.custodian, trail.entry.owner].filter((party) => !isCommunity(party)) : [];
+  return [...new Set([...givers, ...trail.since.filter(changesHands).map((step) => step.custodian), ...others.map(({ id }) => id)])];
 }
 
 function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[] {
   const { trail, lot } = context;
   const { correction: id, was, quantity, reason } = terms;
-  const change = isNegative(trail.entry.change) ? subtract(was, quantity) : subtract(quantity, was);
+  const change = terms.cause !== 'arrival' && isNegative(trail.entry.change) ? subtract(was, quantity) : subtract(quantity, was);
   assertPossible(change, context);
   const movement = new Movement(context, [lot]);
   for (const booking of bookingsFor(trail, change)) {
@@ -90,13 +96,15 @@ function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[
 }
 
 function termsOf({ lot, quantity: stated, reason }: CorrectEntry, { trail, newId, actor }: CorrectionContext): CorrectionTerms {
-  const { position: entry, material, custodian, partOf, corrects } = trail.entry;
-  const cause = causeOf(trail.entry);
-  if (cause === 'made' || partOf || corrects !== undefined) throw rejections.NoEntryToCorrect();
+  const { position: entry, material, partOf, corrects } = trail.entry;
+  const [arrival, custodian] = [arrivalOf(trail), partyOf(trail)];
+  const cause = arrival ? 'arrival' : causeOf(trail.entry);
+  if (cause === 'made' || (partOf && !arrival) || corrects !== undefined) throw rejections.NoEntryToCorrect();
   const was = amountOf(trail);
   const quantity = stated ? plain(stated.amount, stated.unit) : { ...was, amount: '0' };
   if (compare(quantity, was) === 0) throw rejections.EntrySaysSoAlready();
   if (cause === 'recovered' && compare(quantity, was) > 0) throw rejections.RecoveryCannotGrow();
+  if (arrival && !isPositive(arrival.refused ? subtract(quantity, arrival.refused) : quantity)) throw rejections.ArrivalTooSmall();
   if (!isPositive(quantity) && reason === undefined) throw rejections.StrikingOutNeedsReason();
   return { correction: newId(), lot, entry, cause, material, custodian, was, quantity, ...defined({ reason }), proposedBy: actor };
 }
@@ -120,7 +128,7 @@ export const correcting = decider<Events, Correction>()({
       const events = carriedOut(terms, context);
       const because = groundForASecond(terms, context);
       const isOnlyOfficer = seconds.length === 0 && holdsRole(membership, 'steward');
-      if (because === undefined || isOnlyOfficer) return accept(...events);
+      if (because === undefined || (isOnlyOfficer && because !== 'arrival')) return accept(...events);
       return accept<Events>({ type: 'CorrectionProposed', data: { ...terms, because } });
     },
 

@@ -39,10 +39,11 @@ export class CorrectionsController {
   @Describes(
     'Correct or strike out an intake, a write-off or a find',
     'For keepers, and anyone acting for the party that held the lot then. It takes effect at once if you made the entry, nothing rests on it '
-      + 'and the change is within the charter’s `largeDifference`. Otherwise it waits for a second keeper: see the correction’s `state`.',
+      + 'and the change is within the charter’s `largeDifference`. Otherwise it waits for a second keeper: see the correction’s `state`. '
+      + 'A keeper or the receiver can also correct a weight on arrival that differed from the offer. That always waits.',
   )
   @Rejects('NoSuchLot', 'NoEntryToCorrect', 'MayNotCorrect', 'InAnotherName', 'EntrySaysSoAlready', 'StrikingOutNeedsReason')
-  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', 'RecoveryCannotGrow', ...IMPOSSIBLE)
+  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', 'RecoveryCannotGrow', 'ArrivalTooSmall', ...IMPOSSIBLE)
   correct(@Command(CorrectEntry) command: CorrectEntry, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -73,7 +74,7 @@ export class CorrectionsController {
 
   @Get('lots/:lot/entries')
   @ForLinkedPersons()
-  @Describes('A lot’s entries that can be corrected', 'Its intake, write-offs and finds, and the loads that went into it. Newest first.')
+  @Describes('A lot’s entries that can be corrected', 'Its intake, arrivals, write-offs and finds, and the loads that went into it. Newest first.')
   @Answers(entryRow, 'page')
   async entries(@PathId('lot') lot: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(correctionsView, at);

@@ -12,7 +12,7 @@ import { takingsOn } from './consequences.ts';
 import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionStream } from './correction.events.ts';
 import { acknowledging, correcting, waitingTerms, type CorrectionContext } from './correction.ts';
-import { loadTrail } from './history.ts';
+import { loadTrail, partyOf } from './history.ts';
 import { correctionRejections } from './rejections.ts';
 import { ReviseYields, revising } from './shares.ts';
 
@@ -25,7 +25,7 @@ function loadCorrection(of: CorrectEntry & { readonly proposedBy?: string }, loa
   // The append touches these accounts, so it has to be guarded on them.
   for (const { party } of takingsOn(trail)) load(accountFold, accountStream(party));
   const intake = loadIntake(lot, load, { ...act, actor: proposedBy });
-  return { ...intake, trail, lot, heldBy: loadHolder(trail.entry.custodian, intake.charter, load), seconds: loadSeconds(proposedBy, load) };
+  return { ...intake, trail, lot, heldBy: loadHolder(partyOf(trail), intake.charter, load), seconds: loadSeconds(proposedBy, load) };
 }
 
 export const correctionHandlings: readonly Handling[] = [

@@ -11,7 +11,7 @@ const about = {
   lot: 'Id of the lot that the entry was made on.',
   entry: 'The log position of the entry.',
   cause: { enum: ENTRY_CAUSES, description: 'What the entry records.' },
-  custodian: 'Id of the party that held the lot when the entry was made.',
+  custodian: 'Id of the party that held the lot when the entry was made; for an arrival, the receiver.',
 };
 
 export const entryRow = rowOf(correctionsView.tables.entry, {

@@ -17,6 +17,8 @@ const tables = {
     },
     [['state'], ['lot'], ['bookedOn']],
   ),
+  /** By transfer: the position of a difference found on arrival, until the acceptance names the receiver. */
+  weighed: temporal({ entry: 'integer' }),
   unread: temporal({ party: 'text', correction: 'text' }, [['party']]),
 };
 
@@ -32,7 +34,7 @@ const proposed = ({ lot, entry, cause, material, custodian, was, quantity, reaso
 
 export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
   name: 'corrections',
-  version: 1,
+  version: 2,
   tables,
   project: {
     LotRegistered(event, rows) {
@@ -42,6 +44,14 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
     QuantityBooked(event, rows) {
       const { data, position } = event;
       if (!data.partOf) rows.entry.open(String(position), { ...entered(event, data), cause: causeOf(data), ...sizeOf(data.change) });
+      if (data.partOf?.kind === 'transfer') rows.weighed.open(data.partOf.id, { entry: position });
+    },
+    OfferAccepted(event, rows) {
+      const { lot, material, transfer, to: custodian, arrival } = event.data;
+      const entry = arrival && rows.weighed.current(transfer)?.entry;
+      if (!arrival || entry === undefined) return;
+      rows.entry.open(String(entry), { ...entered(event, { lot, material, custodian }), entry, cause: 'arrival', ...arrival.arrived });
+      rows.weighed.close(transfer);
     },
     LotMerged({ data: { lot, into } }, rows) {
       if (rows.entry.current(lot)) rows.entry.change(lot, { listedOn: into });

@@ -25,6 +25,8 @@ export interface Entry extends Signed {
   readonly occurredAt: Instant;
   readonly partOf?: Booking['partOf'];
   readonly corrects?: number | undefined;
+  /** For a difference found on arrival, and for corrections of that weight. */
+  readonly weighed?: Booking['reweighed'];
   readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[] | undefined;
 }
 
@@ -57,8 +59,9 @@ function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>): S
       return { ...signed(data), kind: 'registered', material, cause, change: quantity, sharedOut, occurredAt };
     }
     case 'QuantityBooked': {
-      const { material, cause, change, partOf, corrects, occurredAt = instantOf(time) } = data;
-      return { ...signed(data), kind: 'booked', material, cause, change, partOf, corrects, occurredAt };
+      const { material, cause, change, partOf, corrects, left, reweighed, occurredAt = instantOf(time) } = data;
+      const weighed = partOf?.kind === 'transfer' ? { transfer: partOf.id, arrived: left } : reweighed;
+      return { ...signed(data), kind: 'booked', material, cause, change, partOf, corrects, weighed, occurredAt };
     }
     case 'LotSplit':
       return { ...signed(data), kind: 'split', change: negated(data.quantity), part: data.part };
@@ -139,6 +142,19 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   }
   return { entry, since: since.flat(), measurement, end: history.lot ?? lot };
 }
+
+/** The handover, if the entry is a difference found on arrival. `arrived` is as last corrected. */
+export function arrivalOf({ entry, since }: Trail) {
+  const acceptance = since.find((step) => step.kind === 'handed-over');
+  if (!entry.weighed || entry.corrects !== undefined || !acceptance) return undefined;
+  const corrected = since.filter((step) => 'cause' in step).findLast((step) => step.corrects === entry.position && step.weighed);
+  // Only the split of a refused part comes between the difference and the acceptance.
+  const refused = since[0]?.kind === 'split' ? negated(since[0].change) : undefined;
+  return { ...(corrected?.weighed ?? entry.weighed), refused, receiver: acceptance.custodian };
+}
+
+/** The party whose entry it is. */
+export const partyOf = (trail: Trail): PartyId => arrivalOf(trail)?.receiver ?? trail.entry.custodian;
 
 /** What each step that changed a quantity comes to after its corrections, by position. */
 export function correctedChanges({ entry, since }: Trail): ReadonlyMap<number, Quantity> {

@@ -10,6 +10,7 @@ export const correctionRejections = defineRejections({
   EntrySaysSoAlready: [422, 'the entry already has this amount', 'Enter the amount it should have.'],
   StrikingOutNeedsReason: [422, 'an entry can only be struck out with a reason', 'Say why it should not be on the books.'],
   RecoveryCannotGrow: [422, 'a recovery can only be corrected downwards', 'If more has come back, record another recovery.'],
+  ArrivalTooSmall: [422, 'with this amount, nothing would have been accepted', 'Enter all that arrived, including any refused part.'],
   CorrectionBlocked: [409, 'later acts stand in the way of this correction', 'Correct or undo them first, then try again.'],
   NoSuchCorrection: [404, 'this correction could not be found', 'Check the link, or look for it on the lot’s page.'],
   CorrectionSettled: [409, 'this correction is no longer waiting', 'Reload to see where things stand.'],

@@ -10,7 +10,7 @@ const TOLERANCE_PERCENT = 2;
 /** Pieces are counted, so they have to match. */
 export const tolerancePercent = ({ unit }: Quantity): number => (dimensionOf(unit) === 'count' ? 0 : TOLERANCE_PERCENT);
 
-function differenceBetween(offered: Quantity, arrived: Quantity): Arrival['difference'] {
+export function differenceBetween(offered: Quantity, arrived: Quantity): Arrival['difference'] {
   const change = subtract(arrived, offered);
   const size = isNegative(change) ? negated(change) : change;
   if (!isPositive(size)) return undefined;

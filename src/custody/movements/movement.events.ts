@@ -61,6 +61,8 @@ export interface Booking {
   readonly corrects?: number;
   /** The load whose entry it corrects, when that has gone into this lot since. */
   readonly load?: LotId;
+  /** When it corrects a weight on arrival: what really arrived. */
+  readonly reweighed?: { readonly transfer: string; readonly arrived: Quantity };
 }
 
 /** `leaveBy`: an empty lot has material again. `overdue`: an overdue lot is empty now. */

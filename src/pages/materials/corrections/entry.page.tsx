@@ -16,9 +16,9 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
         <AmountField visit={visit} name="amount" label={words.amount} unit={entry.unit} required />
         <Field visit={visit} name="reason" label={words.reason} maxLength={500} autocomplete="off" />
         <div class="acts"><button class="btn wide">{words.save}</button></div>
-        <p class="soft">{words.next}</p>
+        <p class="soft">{entry.cause === 'arrival' ? words.because.arrival : words.next}</p>
       </PostForm>
-      {entry.amount !== '0' && (
+      {entry.amount !== '0' && entry.cause !== 'arrival' && (
         <details open={visit.refused?.typed.has('why')}>
           <summary>{words.never}</summary>
           <PostForm action={`${entryPath(entry)}/striking`}>

@@ -19,6 +19,7 @@ export const corrections: Words['custody']['corrections'] = {
     disposed: 'Entsorgung',
     lost: 'Verlust',
     taken: 'Unbefugte Entnahme',
+    arrival: 'Ankunft',
     recovered: 'Rückgabe',
     split: 'Teil abgetrennt',
     offered: 'Offenes Angebot',
@@ -49,6 +50,7 @@ export const corrections: Words['custody']['corrections'] = {
   },
   because: {
     large: 'Eine so große Änderung braucht eine zweite Person.',
+    arrival: 'Die Korrektur einer angekommenen Menge braucht immer eine zweite Person.',
     'relied-on': 'Spätere Vorgänge beruhen auf dem Eintrag, daher braucht es eine zweite Person.',
     'not-the-author': 'Wer fremde Einträge korrigiert, braucht eine zweite Person.',
   },

@@ -6,6 +6,7 @@ export const corrections = {
   EntrySaysSoAlready: 'Diese Menge steht schon im Eintrag. Geben Sie die richtige Menge ein.',
   StrikingOutNeedsReason: 'Ein Eintrag lässt sich nur mit Begründung streichen. Schreiben Sie, warum er nicht in die Bücher gehört.',
   RecoveryCannotGrow: 'Eine Rückgabe lässt sich nur nach unten korrigieren. Ist mehr zurückgekommen, tragen Sie eine weitere ein.',
+  ArrivalTooSmall: 'Bei dieser Menge wäre nichts angenommen worden. Geben Sie alles an, was ankam, auch einen abgelehnten Teil.',
   CorrectionBlocked: 'Spätere Vorgänge stehen dieser Korrektur im Weg. Korrigieren Sie diese zuerst oder machen Sie sie rückgängig.',
   NoSuchCorrection: 'Diese Korrektur wurde nicht gefunden. Prüfen Sie den Link oder sehen Sie auf der Seite des Postens nach.',
   CorrectionSettled: 'Diese Korrektur ist nicht mehr offen. Laden Sie die Seite neu, um den Stand zu sehen.',

@@ -17,6 +17,7 @@ export const corrections = {
     disposed: 'Disposal',
     lost: 'Loss',
     taken: 'Unauthorised removal',
+    arrival: 'Arrival',
     recovered: 'Recovery',
     split: 'Part split off',
     offered: 'Open offer',
@@ -47,6 +48,7 @@ export const corrections = {
   },
   because: {
     large: 'A change this large needs a second person.',
+    arrival: 'Correcting what arrived always needs a second person.',
     'relied-on': 'Later acts rest on this entry, so it needs a second person.',
     'not-the-author': 'Correcting what somebody else signed needs a second person.',
   },

@@ -19,6 +19,7 @@ export const corrections: Words['custody']['corrections'] = {
     disposed: 'Eliminação',
     lost: 'Perda',
     taken: 'Retirada indevida',
+    arrival: 'Chegada',
     recovered: 'Recuperação',
     split: 'Parte separada',
     offered: 'Oferta em aberto',
@@ -49,6 +50,7 @@ export const corrections: Words['custody']['corrections'] = {
   },
   because: {
     large: 'Uma alteração tão grande exige uma segunda pessoa.',
+    arrival: 'Corrigir a quantidade que chegou exige sempre uma segunda pessoa.',
     'relied-on': 'Há atos que dependem deste registo, por isso é precisa uma segunda pessoa.',
     'not-the-author': 'Corrigir o registo de outra pessoa exige confirmação.',
   },

@@ -6,6 +6,7 @@ export const corrections = {
   EntrySaysSoAlready: 'O registo já tem esta quantidade. Indique a quantidade certa.',
   StrikingOutNeedsReason: 'Só é possível anular um registo com um motivo. Explique porque não deve constar.',
   RecoveryCannotGrow: 'Uma recuperação só pode ser corrigida para menos. Se voltou mais material, registe outra.',
+  ArrivalTooSmall: 'Com esta quantidade, nada teria sido aceite. Indique tudo o que chegou, incluindo a parte recusada.',
   CorrectionBlocked: 'Há atos posteriores que impedem esta correção. Corrija-os ou desfaça-os primeiro e tente de novo.',
   NoSuchCorrection: 'Esta correção não foi encontrada. Verifique a ligação ou procure-a na página do lote.',
   CorrectionSettled: 'Esta correção já não está pendente. Atualize a página para ver a situação.',
