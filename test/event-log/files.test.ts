@@ -81,7 +81,7 @@ describe('a log file', () => {
 
   test('is refused when a newer program made it', async () => {
     await made();
-    change(60, Buffer.from([0, 0, 0, 2]));
+    change(60, Buffer.from([0, 0, 0, 3]));
     await expectRejected('newer');
     await expectRejected('newer', () => verifyLog(file));
   });

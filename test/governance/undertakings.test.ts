@@ -108,8 +108,10 @@ test('of who leaves much behind, so much is listed at a time, each once', async 
   const mo = await commons.member('mo');
   const ids = (of: string) => Array.from({ length: 2_001 }, (_, n) => idOf(`${of} ${n}`));
   const delegation = (person: string, to: string, scope: DelegationScope = 'all'): DelegationEvent => ({ type: 'DelegationGiven', data: { person, to, scope, named: false } });
-  await commons.tell<ProposalEvent>('drafts', ...ids('draft').map((proposal) => ({ ...drafted(mo), data: { ...drafted(mo).data, proposal } }) as ProposalEvent));
-  await commons.tell<DelegationEvent>('delegations', ...ids('draft').map((draft) => delegation(mo, NOOR, `proposal.${draft}`)), ...ids('voter').map((voter) => delegation(voter, mo)));
+  const drafts = ids('draft').map((proposal) => ({ ...drafted(mo), data: { ...drafted(mo).data, proposal } }) as ProposalEvent);
+  const delegations = [...ids('draft').map((draft) => delegation(mo, NOOR, `proposal.${draft}`)), ...ids('voter').map((voter) => delegation(voter, mo))];
+  while (drafts.length > 0) await commons.tell('drafts', ...drafts.splice(0, 1_000));
+  while (delegations.length > 0) await commons.tell('delegations', ...delegations.splice(0, 1_000));
   await commons.tell<MembershipEvent>(memberStream(mo), { type: 'MemberLeft', data: { person: mo, roles: ['member'] } });
   await commons.settle(undertakingsListing);
   const parts = commons.events('UndertakingsListed').map(({ data }) => data as Undertakings);

@@ -32,6 +32,7 @@ async function give(lot: string, to: string, taker: Somebody): Promise<void> {
 
 async function page(path: string, who?: Somebody): Promise<string> {
   await passes(0);
+  await yard.shown();
   const headers = { accept: 'text/html', ...(who ? { authorization: `Bearer ${who.token}` } : {}) };
   return (await fetch(yard.service.url + path, { headers })).text();
 }

@@ -1,5 +1,6 @@
 // A town with a yard, over HTTP: two keepers, a member, a facility, an outside party and a place.
 import { randomUUID } from 'node:crypto';
+import { communityView } from '../../src/community/index.ts';
 import { Commons } from '../journeys/people.ts';
 import { call, done, type CallOptions, type Reply } from './town.ts';
 
@@ -23,17 +24,21 @@ export async function openYard(options: Parameters<typeof Commons.found>[0] = {}
   const { body: seat } = await zara.posts(`/parties/${loom}/invitations`, { scope: ['requests', 'transfers'], until: commons.place.in({ days: 300 }) });
   await kim.accepts(seat.invitation, seat.code, 'Kim');
 
+  const { views, log } = service.service.stores;
+  /** Waits until pages show all that has happened: they are as of this view's position. */
+  const shown = () => views.read(communityView, { waitFor: log.head().position });
+
   /** A request is `METHOD /path`. */
   const by = (send: typeof call) => ({ token }: Somebody, request: string, body?: unknown, more: CallOptions = {}): Promise<Reply> => {
     const [method = '', path = ''] = request.split(' ');
     return send(service.url, method, path, { token, body, ...more });
   };
-  const [tries, does] = [by(call), by(done)];
+  const [tries, does] = [by(call), by((...request) => done(...request).finally(shown))];
   /** Gives the id of what the request made. */
   const makes = async (...request: Parameters<typeof does>) => (await does(...request)).body['id'] as string;
 
   return {
-    commons, service, community, zara, kim, lee, mara, meridian, rana, loom, tries, does, makes,
+    commons, service, community, zara, kim, lee, mara, meridian, rana, loom, tries, does, makes, shown,
     place: await makes(kim, 'POST /places', { name: 'East yard', party: community }),
 
     /** Once everything that is owed has been done, and the views show it. */
