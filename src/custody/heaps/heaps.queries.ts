@@ -15,9 +15,6 @@ export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
 /** Members, and whoever owned or held the lot at the time. */
 const audience = ({ owner, custodian }: ChangeRow | TheftRow) => membersAnd(owner, custodian);
 
-export const changesOf = ({ change }: HeapTables, viewer: Viewer, lot: string, page: PageOf): Page<ChangeRow> =>
-  visiblePage<ChangeRow>(viewer, audience, (later) => change.list({ where: { lot }, order: 'newest', ...paging(page, later) }) as Page<ChangeRow>);
-
 export const hasOtherLoads = ({ change }: HeapTables, lot: string): boolean =>
   change.list({ where: { lot, kind: 'mergedFrom' }, limit: 1 }).rows.length > 0;
 

@@ -29,7 +29,7 @@ async function post<T>(path: string, headers: Record<string, string>, body: Blob
 
 export async function send({ key, keeper, at, draft, photo }: Entry, words: YardWords): Promise<Outcome> {
   const refused = (status: number, badContent: string): Outcome =>
-    ({ state: 'refused', why: BAD_CONTENT.includes(status) ? badContent : `${words.entries.unreadable} (HTTP ${status})` });
+    ({ state: 'refused', why: BAD_CONTENT.includes(status) ? badContent : `${words.entries.turnedAway} (HTTP ${status})` });
   const filed = photo && (await post<{ hash: string }>('/evidence', { 'idempotency-key': `${key}-photo` }, photo, PATIENCE_FOR_PHOTOS));
   if (typeof filed === 'number') return refused(filed, words.entries.badPhoto);
   const entry = { ...draft, keeper, occurredAt: new Date(at).toISOString(), body: { ...draft.body, evidence: filed && [filed.hash] } };

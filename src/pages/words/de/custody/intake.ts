@@ -85,6 +85,7 @@ export const intake: Words['custody']['intake'] = {
     tooLate: 'Dieser Eintrag ist schon gesendet. Berichtigen Sie ihn auf der Seite des Postens.',
     notStored: 'Das Telefon konnte den Eintrag nicht speichern. Schaffen Sie Platz, und versuchen Sie es erneut.',
     badPhoto: 'Das Foto ist zu groß oder hat ein ungeeignetes Format. Machen Sie ein neues, oder entfernen Sie es.',
+    turnedAway: 'Der Dienst hat diesen Eintrag abgewiesen. Versuchen Sie es erneut, oder sagen Sie der Verwaltung Bescheid.',
     unreadable: 'Der Dienst konnte diesen Eintrag nicht lesen. Prüfen Sie Ihre Eingaben.',
     ofOthers: (n) => `${n === 1 ? 'Ein Eintrag wartet' : `${n} Einträge warten`} darauf, dass sich jemand anderes an diesem Telefon anmeldet.`,
     keepOpen: 'Lassen Sie die Seite offen: Ohne Netz kann dieser Browser sie nicht wieder öffnen.',

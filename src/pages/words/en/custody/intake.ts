@@ -80,6 +80,7 @@ export const intake = {
     tooLate: 'This entry has already been sent. Correct it on the lot’s page.',
     notStored: 'This phone could not store the entry. Free some space and try again.',
     badPhoto: 'The photo is too large, or of a type that cannot be stored. Take another, or remove it.',
+    turnedAway: 'The service turned this entry away. Try again, or tell a steward.',
     unreadable: 'The service could not read this entry. Check what you typed.',
     ofOthers: (n: number) => `${n === 1 ? 'One entry is' : `${n} entries are`} waiting for somebody else to sign in on this phone.`,
     keepOpen: 'Keep this page open: this browser cannot reopen it without a network.',

@@ -48,7 +48,7 @@ export const handovers: Words['custody']['handovers'] = {
     list: 'Quantidades entregues',
     received: (receiver, material) => `${receiver} recebeu ${material}.`,
     answer: 'Explique a diferença',
-    booksStay: 'A sua resposta fica registada. Em qualquer caso, mantém-se a quantidade que chegou.',
+    booksStay: 'A sua resposta fica registada. Em qualquer caso, mantém-se a quantidade que chegou. Se estiver errada, um fiel de armazém pode corrigi-la.',
     explanation: 'O que sabe sobre isto?',
     agree: 'Concordar com a quantidade',
     dispute: 'Contestar',

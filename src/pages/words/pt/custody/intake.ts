@@ -84,6 +84,7 @@ export const intake: Words['custody']['intake'] = {
     tooLate: 'Este registo já foi enviado. Corrija-o na página do lote.',
     notStored: 'O telemóvel não conseguiu guardar o registo. Liberte espaço e tente novamente.',
     badPhoto: 'A fotografia é demasiado grande ou tem um formato não aceite. Tire outra ou remova-a.',
+    turnedAway: 'O serviço rejeitou este registo. Tente de novo ou avise um administrador.',
     unreadable: 'O serviço não conseguiu ler este registo. Verifique o que escreveu.',
     ofOthers: (n) => `${n === 1 ? 'Um registo aguarda' : `${n} registos aguardam`} que outra pessoa inicie sessão neste telemóvel.`,
     keepOpen: 'Mantenha a página aberta: sem rede, este navegador não consegue voltar a abri-la.',
