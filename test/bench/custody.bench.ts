@@ -110,8 +110,10 @@ export const bench: Bench = {
   name: 'custody',
   async run({ quick }, emit) {
     const data = await filledStore({ members: 10, open: 0, events: 0 });
+    // Before the store is copied: this makes the key that signs tokens.
+    const voters = await Voters.of(data, 2);
     const bare = await startBare(copyOf(data));
-    const trial = { service: await startProduct(data), voters: await Voters.of(data, 2), rounds: quick ? 3 : 5, emit };
+    const trial = { service: await startProduct(data), voters, rounds: quick ? 3 : 5, emit };
     await runs(trial);
     await trace(trial);
     await handovers(trial, bare);

@@ -21,8 +21,9 @@ let routes: Route[];
 beforeAll(async () => {
   service = await startTestService({ argv: ['--clock', 'simulated'] });
   await service.passTime('2030-01-01T00:00:00Z');
-  const { zara } = await Town.found(service);
-  tokens = [zara.token, await service.operatorToken()];
+  const { zara, oren } = await Town.found(service);
+  // One of the routes makes Zara resign, so later ones need another steward.
+  tokens = [zara.token, await service.operatorToken(), oren.token];
   document = (await call(service.url, 'GET', '/openapi.json')).body as unknown as ApiDescription;
   routes = routesOf(document).filter(({ operation }) => operation.requestBody?.content['application/json']);
 });

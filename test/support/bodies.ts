@@ -25,7 +25,7 @@ type Schemas = Readonly<Record<string, Schema>>;
 type Path = readonly (string | number)[];
 
 /** Texts that the patterns of the API's texts take. */
-const SAMPLES = ['Told in words', 'pet-flakes', '12.5', '5.1.1', '150102', 'a1'.repeat(32), 'a1'.repeat(6), `letter-${'a1'.repeat(6)}.${'A'.repeat(22)}`, 'A'.repeat(43), '2020-06-21T12:00:00Z'];
+const SAMPLES = ['Told_in_words', 'pet-flakes', '12.5', '5.1.1', '150102', 'a1'.repeat(32), 'a1'.repeat(6), `letter-${'a1'.repeat(6)}.${'A'.repeat(22)}`, 'A'.repeat(43), '2020-06-21T12:00:00Z'];
 /** Texts that say more than their schema does. */
 const BY_NAME: Readonly<Record<string, string>> = { timeZone: 'Europe/Lisbon', language: 'pt-BR', views: 'material-custody' };
 

@@ -6,7 +6,7 @@ import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
 /** Lower-case letters, digits and hyphens: two spellings can never be two materials. */
 export const MATERIAL_CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
-const WASTE_CODE = /^(0[1-9]|1[0-9]|20) ?[0-9]{2} ?[0-9]{2} ?\*?$/;
+const WASTE_CODE = /^\s*(0[1-9]|1[0-9]|20) ?[0-9]{2} ?[0-9]{2} ?\*?\s*$/;
 
 const hazardIsMarked = {
   validate: (code: string) => !HAZARDOUS_WASTE.has(code),
