@@ -1,7 +1,7 @@
 // The floor of the benchmarks of votes and handovers: bare Nest + Fastify routes with the product's token check and body classes that do nothing.
 // Plain JavaScript, so that it runs as it is; decorators are applied by hand. Prints its port.
 import 'reflect-metadata';
-import { Controller, Module, Post, Put } from '@nestjs/common';
+import { Controller, HttpCode, Module, Post, Put } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { readConfig } from '../../dist/config.js';
@@ -37,7 +37,7 @@ class LotController {
 }
 for (const [method, command, path] of [['offer', OfferCustody, ':lot/offers'], ['accept', AcceptOffer, ':lot/offers/:transfer/acceptance']]) {
   Command(command)(LotController.prototype, method, 0);
-  Post(path)(LotController.prototype, method, Object.getOwnPropertyDescriptor(LotController.prototype, method));
+  for (const decorate of [Post(path), HttpCode(200)]) decorate(LotController.prototype, method, Object.getOwnPropertyDescriptor(LotController.prototype, method));
 }
 Controller('lots')(LotController);
 
