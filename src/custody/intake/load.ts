@@ -8,6 +8,7 @@ import { at, type Place } from '../movements/place.ts';
 import { improbable } from './improbable.ts';
 import type { TakeInLoad } from './intake.commands.ts';
 import type { LoadTakenIn } from './intake.events.ts';
+import { USUAL_METHOD } from '../lots/lot.events.ts';
 import { intakeRejections as rejections } from './rejections.ts';
 
 export const loadsStream = (heap: string): string => `loads-${heap}`;
@@ -18,8 +19,6 @@ interface LoadContext extends IntakeContext {
   readonly place: Place;
   readonly usual: Quantity | undefined;
 }
-
-const USUAL_METHOD = { mass: 'weighed', count: 'counted', volume: 'estimated' } as const;
 
 function weigh(command: TakeInLoad): { readonly net: Quantity; readonly gross?: Quantity; readonly tare?: Quantity } {
   const gross = measured(command.quantity);

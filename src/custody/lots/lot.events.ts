@@ -16,6 +16,9 @@ export type CustodyModel = (typeof CUSTODY_MODELS)[number];
 export const METHODS = ['weighed', 'counted', 'estimated'] as const;
 export type Method = (typeof METHODS)[number];
 
+/** By dimension, where nobody says how. */
+export const USUAL_METHOD = { mass: 'weighed', count: 'counted', volume: 'estimated' } as const;
+
 /** What a transfer passes: custody (responsibility) alone, or the right of ownership with it. */
 export const PASSES = ['custody', 'ownership-and-custody'] as const;
 export type Passes = (typeof PASSES)[number];

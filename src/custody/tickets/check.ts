@@ -10,6 +10,7 @@ import { readTickets, type Ticket } from './reading/read-tickets.ts';
 import { nameKey } from './reading/vocabulary.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { Intake } from './ticket-file.events.ts';
+import { USUAL_METHOD } from '../lots/lot.events.ts';
 import { typedKey, type TicketTables } from './ticket-files.view.ts';
 
 export interface Books {
@@ -31,8 +32,6 @@ export interface Checked {
 interface Checking extends Books, Omit<Checked, 'intakes'> {
   readonly clock: ReturnType<typeof clockIn>;
 }
-
-const METHODS = { mass: 'weighed', count: 'counted', volume: 'estimated' } as const;
 
 /** A ticket may be typed in days after the weighing. Beyond this, its number is taken to have come round again. */
 const TYPED_WITHIN_MS = 31 * 86_400_000;
@@ -63,7 +62,7 @@ function intakeOf(ticket: Ticket, checking: Checking): Intake | undefined {
   if (typed && Math.abs(msOf(typed.occurredAt) - weighedAt) <= TYPED_WITHIN_MS) {
     return findings.skip(typed.amount === inBaseUnit(quantity).amount ? 'known' : 'changed', ...lines);
   }
-  const method = ticket.isEstimate ? 'estimated' : METHODS[dimensionOf(quantity.unit)];
+  const method = ticket.isEstimate ? 'estimated' : USUAL_METHOD[dimensionOf(quantity.unit)];
   const occurredAt = instantOf(Math.min(weighedAt, now));
   return { lines, lot, ...defined({ ticket: ticket.ticket || undefined }), occurredAt, material, quantity, method, provenance };
 }

@@ -4,7 +4,7 @@ import { accept, compare, decider, defined, dimensionOf, negated, Rejection, typ
 import { sharingsOf } from '../../limits/yield.ts';
 import { actsFor, isInNameOf, type Holder } from '../../lots/holder.ts';
 import { registration, type IntakeContext } from '../../lots/intake.ts';
-import { CUSTODY_MODELS, type ClauseInForce, type CustodyModel } from '../../lots/lot.events.ts';
+import { USUAL_METHOD, CUSTODY_MODELS, type ClauseInForce, type CustodyModel } from '../../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../../lots/lot.ts';
 import { assertFree, type MovementContext } from '../../movements/in-hand.ts';
 import { measured, Movement, occurred } from '../../movements/movement.ts';
@@ -74,14 +74,12 @@ function modelOf(lots: readonly HeldLot[]): CustodyModel {
 const isRework = ({ protocol, clause }: ClauseInForce, lots: readonly HeldLot[], charter: Charter): boolean =>
   lots.every(({ material }) => sharingsOf(charter, material).some((one) => one.protocol === protocol && one.clause.id === clause));
 
-const METHODS = { mass: 'weighed', count: 'counted', volume: 'estimated' } as const;
-
 function product({ lot, material, quantity }: LotLine, lots: readonly HeldLot[], command: RecordRun, context: RunContext): AnyLotEvent {
   const { name } = operated(context);
   const { place, location = name } = context.facility.description ?? {};
   const registered = registration({
     lot, material, quantity, location, ...defined({ place }), ...occurred(command.occurredAt, context.now),
-    method: METHODS[dimensionOf(quantity.unit)],
+    method: USUAL_METHOD[dimensionOf(quantity.unit)],
     cause: 'made',
     provenance: name,
     model: modelOf(lots),
