@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { lotFold, lotStream, massOfAll, type HeldLot } from '../../src/custody/index.ts';
 import { checkCustody } from '../../src/custody/ledger/index.ts';
-import { compare, type Quantity, type Recorded } from '../../src/kernel/index.ts';
+import { isNegative, isPositive, subtract, type Quantity, type Recorded } from '../../src/kernel/index.ts';
 import { catalogue } from '../../src/registry.ts';
 import { recordedOf } from '../../src/runtime/index.ts';
 import { differingViews } from '../support/rebuilt.ts';
@@ -49,7 +49,12 @@ beforeAll(async () => {
   await yard.lot(silk, 1000, { custodian: yard.loom });
   await play(300, SEED);
   for (const held of ['owner', 'custodian']) await yard.lot(silk, 1000, { [held]: yard.meridian });
+  const inputs = [{ lot: await yard.lot(materials[1]!, 7, { owner: yard.meridian, custodian: yard.loom }) }];
+  const made = { outputs: [{ material: silk, quantity: kg(6) }], losses: [{ name: 'Water', mass: kg(1) }] };
+  const run = await yard.makes(yard.kim, 'POST /runs', { facility: yard.loom, inputs, ...made });
   enactedAt = await yard.commons.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' }]);
+  // Chance seldom finds this one: the outsider has less silk afterwards, but more material.
+  await yard.does(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice' });
   await play(1_200, SEED + 1);
   await yard.commons.place.passes({ hours: 1 });
   follow();
@@ -83,15 +88,17 @@ test('the holders together have each gram once', async () => {
 
 test.each(['owner', 'custodian'] as const)('no act leaves an outsider the %s of more silk, or of more that is made of it', (role) => {
   const then = new Map<string, HeldLot>();
-  const isKept = (lot: HeldLot) => lot[role] === yard.meridian && [lot.material, ...(lot.madeOf ?? [])].includes(silk);
+  const isSilk = ({ material, madeOf = [] }: HeldLot) => [material, ...madeOf].includes(silk);
+  const outsiders = (lot?: HeldLot) => (lot?.[role] === yard.meridian ? lot.quantity : kg(0));
   for (const act of Map.groupBy(history, ({ commandId }) => commandId).values()) {
     const before = new Map(then);
     for (const event of act) foldInto(then, event);
-    // Mixing can put a restriction on what the outsider had already, so all that it has in the act's lots is compared.
+    if (act[0]!.position <= enactedAt) continue;
     const changed = [...then.values()].filter((lot) => before.get(lot.lot) !== lot);
-    if (act[0]!.position <= enactedAt || !changed.some(isKept)) continue;
-    const has = (of: Map<string, HeldLot>) => massOfAll(changed.map(({ lot }) => (of.get(lot)?.[role] === yard.meridian ? of.get(lot)! : { quantity: kg(0) })));
-    expect(compare(has(then), has(before)) > 0 ? act : []).toEqual([]);
+    const gains = changed.map((lot) => ({ lot, quantity: subtract(outsiders(lot), outsiders(before.get(lot.lot))) }));
+    // Glass that the outsider had may be mixed into such a lot, so its loss counts. It may get as much glass as it likes.
+    const gained = massOfAll(gains.filter(({ lot, quantity }) => isSilk(lot) || isNegative(quantity)));
+    expect(isPositive(gained) ? act : []).toEqual([]);
   }
 });
 
