@@ -1,5 +1,8 @@
 // Events and states leave out what is not known, rather than say `undefined`.
 
 /** The properties that have a value: `{ lot, ...defined({ ticket, place }) }`. */
-export const defined = <T extends object>(of: T): { [K in keyof T]?: Exclude<T[K], undefined> } =>
-  Object.fromEntries(Object.entries(of).filter(([, value]) => value !== undefined)) as never;
+export function defined<T extends object>(of: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+  const known: Partial<T> = {};
+  for (const key in of) if (of[key] !== undefined) known[key] = of[key];
+  return known as never;
+}

@@ -28,6 +28,9 @@ const BASE: Record<Dimension, Unit> = { mass: 'KGM', volume: 'LTR', count: 'H87'
 /** At most 15 digits before and 9 after the point: amounts of any unit convert and add up exactly. */
 export const AMOUNT = /^(0|[1-9][0-9]{0,14})(\.[0-9]{1,9})?$/;
 
+/** Zeros at the end of a fraction: people may type them, but no result has them. */
+const PADDED = /\.\d*0$/;
+
 const Exact = Decimal.clone({ precision: 200, toExpNeg: -9e15, toExpPos: 9e15 });
 
 export const quantityRejections = defineRejections({
@@ -48,6 +51,7 @@ export const dimensionOf = (unit: Unit): Dimension => MEASURES[unit].dimension;
 
 /** Exact conversion within a dimension. @throws UnitsDoNotAgree */
 export function convert(from: Quantity, unit: Unit): Quantity {
+  if (from.unit === unit && !PADDED.test(from.amount)) return { amount: from.amount, unit };
   const [a, b] = [MEASURES[from.unit], MEASURES[unit]];
   if (a.dimension !== b.dimension) throw quantityRejections.UnitsDoNotAgree({ from: from.unit, to: unit });
   return { amount: new Exact(from.amount).times(a.factor).div(b.factor).toFixed(), unit };
@@ -86,7 +90,11 @@ export const isPositive = (q: Quantity): boolean => new Exact(q.amount).isPositi
 
 export const isNegative = (q: Quantity): boolean => new Exact(q.amount).lessThan(0);
 
-export const negated = (q: Quantity): Quantity => subtract({ amount: '0', unit: q.unit }, q);
+export function negated(q: Quantity): Quantity {
+  const { amount, unit } = convert(q, q.unit);
+  if (amount === '0') return { amount, unit };
+  return { amount: amount.startsWith('-') ? amount.slice(1) : `-${amount}`, unit };
+}
 
 /** As much of a quantity as `part` is of `whole`, rounded down to a billionth of its unit. @throws UnitsDoNotAgree */
 export function inProportion(q: Quantity, part: Quantity, whole: Quantity): Quantity {

@@ -76,7 +76,8 @@ export class Moment {
   private context<E extends Event, S>(fold: Fold<E, S>, stream: string): S {
     // Nothing is on it for another fold either: so it is with each first ballot.
     if (stream === this.stream && this.own.revision === 'none' && this.own.touchedAt === 0) return fold.initial;
-    const folded = this.cache.load(fold, stream, this.fresh);
+    // That a member is not also a party, say, is asked again and again.
+    const folded = this.cache.load(fold, stream, this.fresh, 'keep');
     if (stream === this.stream) {
       if (folded.revision !== this.own.revision || folded.touchedAt !== this.own.touchedAt) throw new StreamMoved(stream);
       return folded.state;

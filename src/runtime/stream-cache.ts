@@ -53,9 +53,9 @@ export class StreamCache {
 
   /**
    * Folds a stream: as this process's appends and what it has followed left it. With `fresh` the log is asked for what is new in any case: a
-   * followed event can be read a moment before anybody is told of it.
+   * followed event can be read a moment before anybody is told of it. Most empty streams are about to be begun, and not worth keeping.
    */
-  load<E extends Event, S>(fold: Fold<E, S>, stream: string, fresh = false): Folded<S> {
+  load<E extends Event, S>(fold: Fold<E, S>, stream: string, fresh = false, ifEmpty: 'keep' | 'forget' = 'forget'): Folded<S> {
     const entry = this.entries.get(stream);
     const held = entry?.held.find((one) => one.fold.name === fold.name);
     if (held && held.fold !== (fold as Fold<Event, unknown>) && held.fold.evolve !== (fold.evolve as unknown)) {
@@ -64,7 +64,7 @@ export class StreamCache {
     if (held && !fresh && !held.stale) return held.folded as Folded<S>;
     const before = held?.folded as Folded<S> | undefined;
     const { folded, bytes } = this.readOn(fold, stream, before);
-    if (folded.revision !== 'none' || folded.touchedAt > 0) this.keep(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
+    if (ifEmpty === 'keep' || folded.position > 0 || folded.revision !== 'none') this.keep(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
     return folded;
   }
 

@@ -50,7 +50,7 @@ describe('a stream loaded through the cache', () => {
           const events = log.readStream(stream);
           const inEffect = events.filter((event) => !event.void);
           const { state, revision, inEffect: effective, position } =
-            fold === 'texts' ? cache.load(texts, stream, what === 'load') : cache.load(last, stream, what === 'load');
+            fold === 'texts' ? cache.load(texts, stream, what === 'load') : cache.load(last, stream, what === 'load', 'keep');
           const expected = fold === 'texts' ? inEffect.map(({ data }) => (data as { text: string }).text) : (inEffect.at(-1)?.position ?? 0);
           expect({ state, revision, effective, position }).toEqual({
             state: expected,

@@ -275,7 +275,8 @@ function prepareReads(db: DatabaseSync) {
     statement.setReturnArrays(true);
     return statement;
   };
-  const inOrder = 'FROM event e JOIN stream s ON s.id = e.stream WHERE e.position > ? ORDER BY e.position LIMIT ?';
+  // With a bare parameter as its limit, SQLite would compile a statement again every time it runs.
+  const inOrder = 'FROM event e JOIN stream s ON s.id = e.stream WHERE e.position > ? ORDER BY e.position LIMIT +?';
   // The + keeps the planner on positions: a page is a range of them.
   const ofTypes = 'e.position > ? AND e.position <= ? AND +e.type IN (SELECT id FROM type WHERE name IN (SELECT value FROM json_each(?))) ORDER BY e.position';
   return {
@@ -285,7 +286,7 @@ function prepareReads(db: DatabaseSync) {
     streamId: prepare('SELECT id FROM stream WHERE hash = ? AND name = ?'),
     streamHead: prepare('SELECT revision, position, void FROM event WHERE stream = ? ORDER BY revision DESC LIMIT 1'),
     streamInEffect: prepare('SELECT revision FROM event WHERE stream = ? AND void = 0 ORDER BY revision DESC LIMIT 1'),
-    stream: prepare(`SELECT ${EVENT} FROM event e WHERE e.stream = ? AND e.revision BETWEEN ? AND ? ORDER BY e.revision LIMIT ?`),
+    stream: prepare(`SELECT ${EVENT} FROM event e WHERE e.stream = ? AND e.revision BETWEEN ? AND ? ORDER BY e.revision LIMIT +?`),
     place: prepare('SELECT position FROM event WHERE stream = ? AND revision = ?'),
     all: prepare(`SELECT ${EVENT}, s.name ${inOrder}`),
     rows: prepare(`SELECT ${EVENT}, s.name, e.chain ${inOrder}`),

@@ -13,7 +13,7 @@ export function touchesOf(row: { readonly void: boolean; readonly metadata: stri
 
 const prepare = (db: DatabaseSync) => ({
   last: db.prepare('SELECT position FROM touch WHERE stream = ? ORDER BY position DESC LIMIT 1'),
-  between: db.prepare('SELECT position FROM touch WHERE stream = ? AND position > ? AND position <= ? ORDER BY position LIMIT ?'),
+  between: db.prepare('SELECT position FROM touch WHERE stream = ? AND position > ? AND position <= ? ORDER BY position LIMIT +?'),
   count: db.prepare('SELECT count(*) AS n FROM touch WHERE position <= ?'),
   add: db.prepare('INSERT INTO touch VALUES (?, ?)'),
 });

@@ -42,7 +42,7 @@ export class FactReader {
     this.lists = new Map(
       layout.lists.map(({ at, columns }) => {
         const range = `FROM ${table} WHERE ${columns.length === 0 ? '? = 0' : `${quoted(at)} = ?`} AND _id BETWEEN ? AND ?`;
-        const page = (order: string) => prepare(`SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT ?`);
+        const page = (order: string) => prepare(`SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT +?`);
         return [at, { oldest: page('ASC'), newest: page('DESC'), count: prepare(`SELECT count(*) ${range}`) }];
       }),
     );

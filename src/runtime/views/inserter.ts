@@ -21,7 +21,8 @@ export class Inserter {
     this.full = rows * columns;
     this.pending = Array<SqlValue>(this.full).fill(null);
     this.one = db.prepare(`INSERT INTO ${target} VALUES ${row}`);
-    this.several = db.prepare(`INSERT INTO ${target} VALUES ${Array(rows).fill(row).join(', ')}`);
+    // An error ends the whole transaction anyway. Without OR FAIL, each statement would set a savepoint, which also flushes the text index.
+    this.several = db.prepare(`INSERT OR FAIL INTO ${target} VALUES ${Array(rows).fill(row).join(', ')}`);
   }
 
   /** Takes a row as the values before and the columns' own. They are copied: the caller may change them afterwards. */
