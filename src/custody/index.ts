@@ -37,5 +37,5 @@ export * from './lots/lot.ts';
 export * from './movements/movement.events.ts';
 export * from './movements/place.ts';
 export * from './movements/rejections.ts';
-export { numberOf } from './lot.rows.ts';
+export { numberOf } from './rows/lot.rows.ts';
 export { custodyCapabilities } from './custody.registry.ts';

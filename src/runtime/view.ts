@@ -61,6 +61,8 @@ export interface TemporalRows<C extends Columns> {
   /** @throws Error when the key is not open. */
   close(key: string): void;
   current(key: string): Row<C> | undefined;
+  /** One value of the current row, without the cost of reading a wide one whole. */
+  cell<N extends keyof C & string>(key: string, column: N): Row<C>[N] | undefined;
 }
 
 export interface FactRows<C extends Columns> {

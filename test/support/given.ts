@@ -173,6 +173,7 @@ function rowsIn(table: string, held: Map<string, object>) {
     change: (key: string, patch: object) => void held.set(key, { ...open(key), ...patch }),
     close: (key: string) => void (open(key), held.delete(key)),
     current: (key: string) => held.get(key),
+    cell: (key: string, column: string) => (held.get(key) as Record<string, unknown> | undefined)?.[column],
   };
 }
 

@@ -63,6 +63,10 @@ class RememberedRows {
     this.opened(key).to = this.place.position;
   }
 
+  cell(key: string, column: string): unknown {
+    return this.current(key)?.[column];
+  }
+
   current(key: string): Cells | undefined {
     return this.last(key)?.row;
   }

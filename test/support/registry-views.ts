@@ -57,7 +57,7 @@ export const yard = view<YardEvent>()({
       else owners.open(data.owner, { lots: 1 });
     },
     LotPassed: ({ data }, { lots }) => {
-      if (lots.current(data.lot)) lots.change(data.lot, { owner: data.owner });
+      if (lots.cell(data.lot, 'owner') !== undefined) lots.change(data.lot, { owner: data.owner });
     },
     LotWeighed: ({ data, time }, { lots }) => {
       if (!lots.current(data.lot)) return;

@@ -193,6 +193,13 @@ export class TemporalRowsWriter {
     return { ...held.row };
   }
 
+  cell(key: string, column: string): unknown {
+    const held = this.find(key);
+    const i = this.layout.columnIndex.get(column);
+    if (i === undefined) throw new TypeError(`${this.layout.name} has no column ${column}`);
+    return held?.to === null ? (this.layout.forms[i] as ColumnForm).decode(held.values[i] as SqlValue) : undefined;
+  }
+
   /** Writes everything that the file does not have. */
   flush(): void {
     if (this.index) {

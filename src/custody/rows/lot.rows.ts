@@ -1,7 +1,9 @@
 // Rows of lots, and how movements change them. An empty lot is in no list or sum, but its label still leads to it.
-import { temporal, type Row, type RowsOf } from '../runtime/index.ts';
-import type { LotMerged, LotSplit, QuantityBooked } from './movements/movement.events.ts';
-import { restocked, sourced, stockTables } from './stock.rows.ts';
+import { instantOf, type Recorded } from '../../kernel/index.ts';
+import { temporal, type Row, type RowsOf } from '../../runtime/index.ts';
+import type { LotEvent } from '../lots/lot.events.ts';
+import type { LotMerged, LotSplit, QuantityBooked } from '../movements/movement.events.ts';
+import { passedTo, restocked, sourced, stockTables, type Stocked } from './stock.rows.ts';
 
 const columns = {
   /** What people call it: the first eight digits of its id. */
@@ -55,23 +57,39 @@ type Lot = Row<typeof columns>;
 /** Eight digits are enough to find a lot by, and few enough to be read out. */
 export const numberOf = (lot: string): string => lot.slice(0, 8);
 
-export function lotIn(rows: Rows, id: string): Lot {
+function lotIn(rows: Rows, id: string): Lot {
   const row = rows.lot.current(id) ?? rows.emptied.current(id);
   if (!row) throw new Error(`there is no lot ${id}`);
   return row;
 }
 
 const tableOf = (rows: Rows, { amount }: Lot): Rows['lot'] => (amount === '0' ? rows.emptied : rows.lot);
+const tableWith = (rows: Rows, id: string): Rows['lot'] => (rows.lot.cell(id, 'amount') === undefined ? rows.emptied : rows.lot);
 
-export function openLot(rows: Rows, id: string, row: Lot): void {
+export function ofLot<N extends keyof Lot>(rows: Rows, id: string, column: N): Lot[N] {
+  const value = tableWith(rows, id).cell(id, column);
+  if (value === undefined) throw new Error(`there is no lot ${id}`);
+  return value;
+}
+
+const stockedOf = (rows: Rows, id: string): Stocked => ({
+  material: ofLot(rows, id, 'material'), amount: ofLot(rows, id, 'amount'), unit: ofLot(rows, id, 'unit'), custodian: ofLot(rows, id, 'custodian'),
+});
+
+function openLot(rows: Rows, id: string, row: Lot): void {
   rows.lot.open(id, row);
-  restocked(rows, { ...row, amount: '0' }, row);
+  restocked(rows, { amount: '0', unit: row.unit }, row);
+}
+
+/** Changes anything but its amount. */
+export function changeLot(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amount' | 'unit'>>): void {
+  if (patch.custodian !== undefined) passedTo(rows, stockedOf(rows, id), patch.custodian);
+  tableWith(rows, id).change(id, patch);
 }
 
 /** Keeps the sums of the stock in step, and moves the row when the lot is emptied or filled again. */
-export function changeLot(rows: Rows, id: string, patch: Partial<Lot>): void {
+function changeAmount(rows: Rows, id: string, patch: Partial<Omit<Lot, 'custodian'>>): void {
   const before = lotIn(rows, id);
-  if (patch.amount === undefined && patch.custodian === undefined) return tableOf(rows, before).change(id, patch);
   const after = { ...before, ...patch };
   restocked(rows, before, after);
   if (tableOf(rows, before) === tableOf(rows, after)) return tableOf(rows, before).change(id, patch);
@@ -79,18 +97,29 @@ export function changeLot(rows: Rows, id: string, patch: Partial<Lot>): void {
   tableOf(rows, after).open(id, { ...after, leaveBy: patch.leaveBy ?? null, overdue: null });
 }
 
+export function registered({ data, time }: Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>, rows: Rows): void {
+  const { lot, material, quantity, method, owner, custodian, location, provenance, model } = data;
+  const { instrument = null, ticket = null, place = null, madeOf = null, leaveBy = null } = data;
+  openLot(rows, lot, {
+    number: numberOf(lot), material, amount: quantity.amount, unit: quantity.unit, method, instrument, ticket, provenance, model, madeOf,
+    owner, custodian, heldFrom: instantOf(time), leaveBy, location, place,
+    inTrustFor: null, container: null, mergedInto: null, transfer: null, offeredTo: null, requests: [], overdue: null,
+  });
+  sourced(rows, data, quantity, 1);
+}
+
 export function split({ data: { lot, part, quantity, left, leaveBy } }: LotSplit, rows: Rows): void {
   const own = { number: numberOf(part), ticket: null, instrument: null, container: null, inTrustFor: null, transfer: null, offeredTo: null, requests: [] };
   openLot(rows, part, { ...lotIn(rows, lot), ...own, ...quantity, leaveBy: leaveBy ?? null, overdue: null });
-  changeLot(rows, lot, left);
+  changeAmount(rows, lot, left);
 }
 
 export function merged({ data: { lot, into, total, heldFrom, leaveBy, madeOf } }: LotMerged, rows: Rows): void {
-  changeLot(rows, lot, { amount: '0', mergedInto: into });
-  changeLot(rows, into, { ...total, heldFrom, leaveBy: leaveBy ?? null, madeOf: madeOf ?? null });
+  changeAmount(rows, lot, { amount: '0', mergedInto: into });
+  changeAmount(rows, into, { ...total, heldFrom, leaveBy: leaveBy ?? null, madeOf: madeOf ?? null });
 }
 
 export function booked({ data: { lot, load = lot, cause, change, left, leaveBy } }: QuantityBooked, rows: Rows): void {
-  changeLot(rows, lot, leaveBy === undefined ? left : { ...left, leaveBy });
+  changeAmount(rows, lot, leaveBy === undefined ? left : { ...left, leaveBy });
   if (cause === 'intake' || cause === 'made') sourced(rows, lotIn(rows, load), change);
 }

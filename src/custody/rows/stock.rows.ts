@@ -1,7 +1,7 @@
 // What is in stock: how much there is of what, who holds it, and where it came from. Kept up with every change of a lot, so that nobody has to add up lots
 // to see it.
-import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '../kernel/index.ts';
-import { temporal, type RowsOf } from '../runtime/index.ts';
+import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '../../kernel/index.ts';
+import { temporal, type RowsOf } from '../../runtime/index.ts';
 
 /** An exact sum in the base unit of its dimension, and of how many lots. */
 const summed = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
@@ -18,40 +18,47 @@ export const stockTables = {
 type Rows = RowsOf<typeof stockTables>;
 
 /** A lot, as far as it adds to the stock. */
-interface Stocked {
+export interface Stocked {
   readonly material: string;
   readonly amount: string;
   readonly unit: string;
   readonly custodian: string;
 }
 
-const baseOf = ({ amount, unit }: Stocked): Quantity => inBaseUnit({ amount, unit: unit as Unit });
-const countOf = ({ amount }: Stocked): number => (amount === '0' ? 0 : 1);
+type Amount = Pick<Stocked, 'amount' | 'unit'>;
+
+const baseOf = ({ amount, unit }: Amount): Quantity => inBaseUnit({ amount, unit: unit as Unit });
+const countOf = ({ amount }: Amount): number => (amount === '0' ? 0 : 1);
 const plus = (sum: { readonly amount: string }, change: Quantity): string => add(change, { amount: sum.amount, unit: change.unit }).amount;
 
-function hold({ holding }: Rows, { custodian, material }: Stocked, change: Quantity, lots: number): void {
+function hold({ holding }: Rows, { custodian, material }: Pick<Stocked, 'custodian' | 'material'>, change: Quantity, lots: number): void {
   const key = `${custodian} ${material} ${change.unit}`;
-  const before = holding.current(key);
-  if (!before) holding.open(key, { material, ...change, lots, custodian });
-  else if (before.lots + lots === 0) holding.close(key);
-  else holding.change(key, { amount: plus(before, change), lots: before.lots + lots });
+  const [amount, before = 0] = [holding.cell(key, 'amount'), holding.cell(key, 'lots')];
+  if (amount === undefined) holding.open(key, { material, amount: change.amount, unit: change.unit, lots, custodian });
+  else if (before + lots === 0) holding.close(key);
+  else holding.change(key, { amount: plus({ amount }, change), lots: before + lots });
 }
 
-/** A lot has another amount, or another custodian. A new lot had the amount zero before. */
-export function restocked(rows: Rows, before: Stocked, after: Stocked): void {
+/** A lot has another amount. A new lot had the amount zero before. */
+export function restocked(rows: Rows, before: Amount, after: Stocked): void {
   if (before.amount === '0' && after.amount === '0') return;
-  const has = baseOf(after);
-  const had = before.amount === after.amount ? has : baseOf(before);
-  const [change, lots] = [subtract(has, had), countOf(after) - countOf(before)];
-  if (before.custodian === after.custodian) hold(rows, after, change, lots);
-  else {
-    hold(rows, before, negated(had), -1);
-    hold(rows, after, has, 1);
-  }
-  const key = `${after.material} ${has.unit}`;
+  const [change, lots] = [subtract(baseOf(after), baseOf(before)), countOf(after) - countOf(before)];
+  hold(rows, after, change, lots);
+  const key = `${after.material} ${change.unit}`;
   const sum = rows.stock.current(key);
   if (sum) rows.stock.change(key, { amount: plus(sum, change), lots: sum.lots + lots, changes: sum.changes + 1 });
   else rows.stock.open(key, { material: after.material, ...change, lots, changes: 0 });
+}
+
+/** A lot has another custodian, and there is as much of it as before. */
+export function passedTo(rows: Rows, lot: Stocked, custodian: string): void {
+  if (lot.amount === '0') return;
+  const { material } = lot;
+  const quantity = baseOf(lot);
+  hold(rows, lot, negated(quantity), -1);
+  hold(rows, { material, custodian }, quantity, 1);
+  const key = `${material} ${quantity.unit}`;
+  rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
 }
 
 /** So much more has come from a source, or by a correction less. */
