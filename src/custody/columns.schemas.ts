@@ -81,7 +81,8 @@ export const REQUEST_COLUMNS = {
   unit: { enum: [...UNITS, null] },
   holder: 'Id of the party that has to answer: the lot’s custodian, or else the community. It follows the lot while the request is open.',
   purpose: 'What the party wants the material for.',
-  transfer: 'Id of the offer made in response, if any.',
+  transfer: 'Id of the offer that meets the request, if any.',
+  loads: { type: 'array', items: id, description: 'Ids of all offers made for the request, oldest first, whatever became of them.' },
   requestedBy: 'Id of the person who made the request.',
   requestedAt: 'When the request was made.',
 };

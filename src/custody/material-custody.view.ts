@@ -34,7 +34,7 @@ function passed(event: Recorded<Extract<LotEvent, { type: 'CustodyEntrusted' | '
 
 export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent | DifferenceEvent>()({
   name: 'material-custody',
-  version: 8,
+  version: 9,
   tables,
   project: {
     MaterialRegistered({ data }, rows) {

@@ -65,22 +65,28 @@ inBrowser('handing over', (browser) => {
     await kim.getByText('Kim disputed the amount: “It was all there.”').waitFor();
   });
 
-  test('an outside party asks for an amount, and accepts a part of a lot without script', async () => {
-    await yard.lot(await yard.material('Cullet'), 5000);
+  test('an outside party asks for an amount that takes two loads, and accepts one without script', async () => {
+    const cullet = await yard.material('Cullet');
+    await yard.lot(cullet, 5000);
+    await yard.lot(cullet, 1000, { location: 'North bay' });
     const rana = await opens(yard.rana, '/');
     await follow(rana, 'Ask for material');
     await rana.getByLabel('Material', { exact: true }).selectOption({ label: 'Cullet' });
-    await rana.getByLabel('How much?').fill('1.5');
+    await rana.getByLabel('How much?').fill('2.5');
     await rana.getByLabel('Unit', { exact: true }).selectOption('TNE');
     await rana.getByLabel('What do you want it for?').fill('Tiles');
     await shows(rana, 'on behalf of Meridian');
     await press(rana, 'Ask for it');
-    await rana.getByRole('heading', { name: '1.5 tonnes of cullet' }).waitFor();
+    await rana.getByRole('heading', { name: '2.5 tonnes of cullet' }).waitFor();
 
     const kim = await opens(yard.kim, '/');
-    await kim.getByText('1.5 tonnes of cullet').waitFor();
+    await kim.getByText('2.5 tonnes of cullet').waitFor();
     await kim.goto(rana.url());
-    await shows(kim, 'Choose a lot.');
+    await follow(kim, 'North bay');
+    await press(kim, 'Offer it');
+    await kim.getByText('offered it to Meridian').waitFor();
+    await kim.goto(rana.url());
+    await shows(kim, 'Still to send: 1.5');
     await follow(kim, 'East yard');
     await shows(kim, 'Amount to hand over');
     await press(kim, 'Offer it');

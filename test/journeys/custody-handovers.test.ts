@@ -110,6 +110,26 @@ describe('a request', () => {
     expect(await refusal(kim, `/requests/${request}/refusal`)).toBe('RequestSettled');
   });
 
+  test('stays open while more loads are to come, and the last one meets it', async () => {
+    const request = await yard.makes(yard.rana, 'POST /requests', wanted(glass));
+    const heap = await yard.lot(glass, 40);
+    const some = { request, quantity: kg(15), moreToCome: true };
+    const [first, second] = [await offer(heap, some), await offer(heap, some)];
+    await yard.does(yard.rana, `POST ${first.path}/acceptance`);
+    expect(await read(`/requests/${request}`)).toMatchObject({ state: 'open' });
+    const last = await offer(heap, { request });
+    for (const { path } of [last, second]) await yard.does(yard.rana, `POST ${path}/acceptance`);
+    expect(await read(`/requests/${request}`)).toMatchObject({ state: 'met', loads: [first.transfer, second.transfer, last.transfer] });
+    expect(await refusal(yard.kim, `/lots/${await yard.lot(glass, 40)}/offers`, terms(some))).toBe('RequestSettled');
+  });
+
+  test('for a lot is met by that whole lot, whatever else is promised', async () => {
+    const lot = await yard.lot(glass, 100);
+    const request = await yard.makes(yard.rana, 'POST /requests', { party: yard.meridian, lot, purpose: 'Tiles' });
+    await yard.does(yard.rana, `POST ${(await offer(lot, { request, moreToCome: true })).path}/acceptance`);
+    expect(await read(`/requests/${request}`)).toMatchObject({ state: 'met' });
+  });
+
   test('for a lot can be met with a part of it', async () => {
     const lot = await yard.lot(glass, 100);
     const request = await yard.makes(yard.rana, 'POST /requests', { party: yard.meridian, lot, purpose: 'Tiles' });

@@ -1,6 +1,6 @@
 // Commands on lots: intake, offers, and what becomes of offers.
 import 'reflect-metadata';
-import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '../../kernel/index.ts';
 import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
@@ -78,6 +78,11 @@ export class OfferCustody {
   @Optional()
   @IsUUID()
   readonly request?: string;
+
+  @Doc('Keeps the request open for further loads, which can be on their way at the same time. Otherwise this load meets it.')
+  @Optional()
+  @IsBoolean()
+  readonly moreToCome?: boolean;
 
   @Doc('The code of the purpose, if a clause allocates the material by purpose.')
   @Optional()

@@ -124,7 +124,8 @@ export type LotEvent =
         readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[];
       }
     >
-  | Event<'CustodyOffered', TransferEnds & { readonly expiresAt?: Instant; readonly occurredAt?: Instant }>
+  /** `towards`: a request that this load serves, but that stays open whatever becomes of it. */
+  | Event<'CustodyOffered', TransferEnds & { readonly towards?: RequestId; readonly expiresAt?: Instant; readonly occurredAt?: Instant }>
   /** `by`: a second person, who neither offered it nor takes it over. */
   | Event<'TransferConfirmed', TransferEnds & { readonly by: string }>
   | Event<'OfferAccepted', Accepted>

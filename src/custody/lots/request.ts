@@ -6,7 +6,7 @@ import { handoverRejections } from '../handovers/rejections.ts';
 import { attemptByRequest, countsAttempts, denial, denied, isKeptOut, leaving } from '../enforcement/denial.ts';
 import { actsFor, canHold, isInNameOf, isOutside, type Holder } from './holder.ts';
 import type { LapseForbiddenRequest } from '../enforcement/grandfathering.commands.ts';
-import type { LotId } from './lot.events.ts';
+import type { LotId, RequestId } from './lot.events.ts';
 import { isEmpty, type HeldLot, type Lot } from './lot.ts';
 import { measured } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
@@ -14,7 +14,7 @@ import { custodyRejections as rejections } from '../rejections.ts';
 import type { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import type { RequestContext } from './request.context.ts';
 import { requestFold, type Request, type RequestAnswered, type RequestEvent } from './request.events.ts';
-import type { OfferContext } from './transfer.context.ts';
+import type { OfferContext, OfferTerms } from './transfer.context.ts';
 
 /** Registered parties ask, through who is appointed for it; members and the community are offered lots without asking. */
 const mayAsk = (context: RequestContext): boolean =>
@@ -47,9 +47,16 @@ export function mayAnswer(lot: HeldLot, { request: named, recipient, membership 
   return waits(found) ? undefined : found;
 }
 
+/** Whether an offer would meet its request, or only goes towards it. Nothing more can come once the requested lot itself leaves. */
+export function requestServed({ lot }: HeldLot, { moreToCome }: OfferTerms, { request: named }: OfferContext): { request?: RequestId; towards?: RequestId } {
+  if (named?.state.status !== 'open') return {};
+  const { request, lot: requested } = named.state;
+  return moreToCome && requested !== lot ? { towards: request } : { request };
+}
+
 /** Tells a request which lot is on offer for it, unless it names that lot itself. */
-export function answeredWith(lot: LotId, { request: named, custodian }: OfferContext): RequestAnswered[] {
-  if (named?.state.status !== 'open' || named.state.lot === lot) return [];
+export function answeredWith({ lot, request }: { lot: LotId; request?: RequestId }, { request: named, custodian }: OfferContext): RequestAnswered[] {
+  if (request === undefined || named?.state.status !== 'open' || named.state.lot === lot) return [];
   return [{ type: 'RequestAnswered', data: { ...concerning(named.state, custodian), lot } }];
 }
 

@@ -19,7 +19,7 @@ import { at } from '../movements/place.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import type { RequestAnswered } from './request.events.ts';
-import { answeredWith, mayAnswer } from './request.ts';
+import { answeredWith, mayAnswer, requestServed } from './request.ts';
 import { partId, type AcceptanceTerms, type AnswerContext, type OfferContext, type OfferTerms, type TransferContext } from './transfer.context.ts';
 
 /**
@@ -90,7 +90,7 @@ export function decideOffer(lot: Lot, terms: OfferTerms, context: OfferContext, 
   if (lot.status === 'absent') return refuse(rejections.NoSuchLot());
   const unfit = unfitToOffer(lot, terms, context);
   if (unfit) return refuse(unfit);
-  const { to, passes, request, purpose } = terms;
+  const { to, passes, purpose } = terms;
   const { charter, now } = context;
   const expiresAt = terms.expiresAt === undefined ? undefined : instantOf(msOf(terms.expiresAt));
   if (expiresAt !== undefined && expiresAt <= now) return refuse(rejections.OfferEndsInThePast({ expiresAt }));
@@ -103,8 +103,9 @@ export function decideOffer(lot: Lot, terms: OfferTerms, context: OfferContext, 
   const by = denied(charter, now, { ...receiving(offered, passes, context), act: 'offer' }, ...passingOn(offered, passes, context));
   // Nothing is split then, so the record names the lot that the part was to come from.
   if (by) return refuse(denial(by, context.commandId), deniedOffer({ ...lot, quantity: offered.quantity }, terms, by, context));
+  const { request, towards } = requestServed(offered, terms, context);
   const ends = endsOf(offered, { transfer, from: lot.custodian, owner: lot.owner, to, passes, ...defined({ request, purpose }) });
-  const data = { ...ends, ...defined({ expiresAt }), ...occurred(terms.occurredAt, now) };
+  const data = { ...ends, ...defined({ towards, expiresAt }), ...occurred(terms.occurredAt, now) };
   return accept<AnyLotEvent>(...movement.events, { type: 'CustodyOffered', data });
 }
 
@@ -210,7 +211,7 @@ export const offering = decider<AnyLotEvent | RequestAnswered, Lot>()({
       const forbidden = mayOffer(command.passes, context, { act: context, membership: context.membership });
       const decision = refusedIfPacked(lot, forbidden) ?? decideOffer(lot, command, context);
       if (!decision.accepted) return decision;
-      const answers = decision.events.flatMap((event) => (event.type === 'CustodyOffered' ? answeredWith(event.data.lot, context) : []));
+      const answers = decision.events.flatMap((event) => (event.type === 'CustodyOffered' ? answeredWith(event.data, context) : []));
       return { ...decision, events: [...decision.events, ...answers] };
     },
   },

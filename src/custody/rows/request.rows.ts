@@ -19,6 +19,8 @@ export const requestTables = {
       /** open, offered (an offer that answers it is open), then met, declined, withdrawn or lapsed */
       state: 'text',
       transfer: 'text?',
+      /** Every transfer that was offered for it. */
+      loads: 'json',
       requestedBy: 'text',
       requestedAt: 'instant',
       /** The protocol that it lapsed by. */
@@ -34,9 +36,13 @@ const waitingFor = (rows: Rows, lot: string) => ofLot(rows, lot, 'requests') as 
 
 export function requested({ data, actor, time }: Recorded<Extract<RequestEvent, { type: 'MaterialRequested' }>>, rows: Rows): void {
   const { request, party, lot = null, material, quantity, holder, purpose } = data;
-  const asked = { party, lot, material, holder, purpose, state: 'open', transfer: null, requestedBy: actor };
+  const asked = { party, lot, material, holder, purpose, state: 'open', transfer: null, loads: [], requestedBy: actor };
   rows.request.open(request, { ...asked, amount: null, unit: null, ...quantity, requestedAt: instantOf(time), because: null });
   if (lot !== null) changeLot(rows, lot, { requests: [...waitingFor(rows, lot), request] });
+}
+
+export function addLoad(rows: Rows, request: string, transfer: string): void {
+  rows.request.change(request, { loads: [...(rows.request.cell(request, 'loads') as readonly string[]), transfer] });
 }
 
 export function settleRequest(rows: Rows, request: string, state: 'met' | 'declined' | 'withdrawn' | 'lapsed', because: object | null = null): void {

@@ -7,7 +7,7 @@ import type { LotEvent } from '../lots/lot.events.ts';
 import type { Booking } from '../movements/movement.events.ts';
 import { link, type linkTables } from './link.rows.ts';
 import { changeLot, ofLot, type lotTables } from './lot.rows.ts';
-import { passRequests, settleRequest, type requestTables } from './request.rows.ts';
+import { addLoad, passRequests, settleRequest, type requestTables } from './request.rows.ts';
 
 export const transferTables = {
   transfer: temporal(
@@ -59,7 +59,7 @@ type Rows = RowsOf<typeof transferTables & typeof lotTables & typeof linkTables 
 type Of<T extends LotEvent['type']> = Recorded<Extract<LotEvent, { type: T }>>;
 
 export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows): void {
-  const { lot, material, transfer, from, owner, to, passes, request = null, expiresAt = null, occurredAt: sentAt = null } = data;
+  const { lot, material, transfer, from, owner, to, passes, towards = null, request = towards, expiresAt = null, occurredAt: sentAt = null } = data;
   rows.transfer.open(transfer, {
     lot, material, from, owner, to, passes, request, amount: ofLot(rows, lot, 'amount'), unit: ofLot(rows, lot, 'unit'),
     state: 'offered', offeredBy: actor, offeredAt: instantOf(time), sentAt, expiresAt, confirmedBy: [],
@@ -67,7 +67,9 @@ export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows)
     place: null, arrivedAt: null, difference: null, explanation: null, explainedBy: null, explainedAt: null,
   });
   changeLot(rows, lot, { transfer, offeredTo: to });
-  if (request !== null) rows.request.change(request, { state: 'offered', transfer });
+  if (request === null) return;
+  addLoad(rows, request, transfer);
+  if (towards === null) rows.request.change(request, { state: 'offered', transfer });
 }
 
 export function confirmed({ data: { transfer, by } }: Of<'TransferConfirmed'>, rows: Rows): void {

@@ -5,7 +5,8 @@ import { AmountField, exactAmount } from '../kit/amount.tsx';
 import { materialWord } from '../kit/clause.ts';
 import { Field, PostForm, Select } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
-import { deadlines, onBehalfOf, partRequested, type Acts } from './acts.ts';
+import { deadlines, onBehalfOf, type Acts } from './acts.ts';
+import type { NextLoad } from './handovers/requested-loads.tsx';
 import { quantityOf, whoIs, whom } from './naming.ts';
 
 interface Props {
@@ -126,7 +127,7 @@ function ToWhom({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) 
   );
 }
 
-export function HandOver({ visit, row, acts, request }: Props & { readonly request?: RequestRow | undefined }) {
+export function HandOver({ visit, row, acts, request, part, moreToCome }: Props & Partial<NextLoad>) {
   const { words: { materials: { offer: words }, custody: { handovers: { offer: load } } }, say } = visit;
   const held = quantityOf(row);
   const { may, recipients, purposes } = acts;
@@ -143,7 +144,10 @@ export function HandOver({ visit, row, acts, request }: Props & { readonly reque
           : <ToWhom visit={visit} acts={acts} />}
         <input type="hidden" name="unit" value={held.unit} />
         <AmountField visit={visit} name="amount" label={load.amount} hint={load.amountHint(exactAmount(visit, held))} unit={held.unit}
-          value={partRequested(row, request)} />
+          value={part} />
+        {request && (
+          <Select visit={visit} name="afterwards" label={load.afterwards} options={[['', load.last], ['more', load.more]]} value={moreToCome ? 'more' : ''} />
+        )}
         <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
         {purposes.length > 0 && <Select visit={visit} name="purpose" label={words.purpose} options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]} />}
         <Select visit={visit} name="expiresAt" label={words.expires} options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]} />

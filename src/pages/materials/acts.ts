@@ -2,9 +2,8 @@
 import type { Clause, Role } from '../../community/index.ts';
 import { closedTo, lotById, mayWith, missingSeconds, requests, transferById, type CustodyTables, type LotMay, type LotRow, type RequestRow, type TransferRow } from '../../custody/index.ts';
 import type { GovernanceTables } from '../../governance/index.ts';
-import { compare, convert, dimensionOf, instantOf, isUuid } from '../../kernel/index.ts';
+import { instantOf, isUuid } from '../../kernel/index.ts';
 import type { Visit } from '../visit.ts';
-import { quantityOf } from './naming.ts';
 import { recipientsOf, type Recipients } from './recipients.ts';
 
 export interface Acts {
@@ -54,13 +53,6 @@ const purposesOf = ({ protocol }: GovernanceTables, { material }: LotRow): reado
 
 /** Nobody acts on behalf of themselves. */
 export const onBehalfOf = ({ viewer }: Visit, party: string): string | undefined => (party === viewer.person ? undefined : party);
-
-/** The amount requested, in the lot's unit; undefined unless it is a part of the lot. */
-export function partRequested(row: LotRow, request: RequestRow | undefined): string | undefined {
-  if (!request?.amount || !request.unit) return undefined;
-  const [held, wanted] = [quantityOf(row), quantityOf({ amount: request.amount, unit: request.unit })];
-  return dimensionOf(held.unit) === dimensionOf(wanted.unit) && compare(wanted, held) < 0 ? convert(wanted, held.unit).amount : undefined;
-}
 
 const HOUR = 3_600_000;
 

@@ -11,6 +11,7 @@ import type { Acts } from './acts.ts';
 import { Reply } from './acts.page.tsx';
 import { AskLink } from './handovers/ask-link.tsx';
 import { ChooseLot } from './handovers/asking.page.tsx';
+import { RequestedLoads } from './handovers/requested-loads.tsx';
 import { quantityOf, stuffOf } from './naming.ts';
 import type { RefusalExplained } from './refusal.ts';
 import { Refusal } from './refusal.page.tsx';
@@ -116,6 +117,7 @@ export function RequestPage({ seen }: { readonly seen: RequestSeen }) {
       {request.lot === null && request.state === 'open' && <ChooseLot visit={visit} tables={tables} request={request} />}
       {isOffered && <p class="yours row deed"><span>{becameOf(visit, governance, request)}</span><a class="btn" href={`/lots/${lotId}`}>{words.answerOffer}</a></p>}
       <div class="lead slim">
+        <RequestedLoads visit={visit} tables={tables} request={request} />
         <section><h2>{words.story}</h2>
           <Steps visit={visit} steps={steps} />
           {request.state === 'open' && <p class="quiet">{becameOf(visit, governance, request)}.</p>}

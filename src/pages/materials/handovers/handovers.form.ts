@@ -12,7 +12,11 @@ import { instantOfLocal } from '../../speech.ts';
 import type { Visit } from '../../visit.ts';
 import { quantityOf } from '../naming.ts';
 
-export class FilledOffer extends OmitType(OfferCustody, ['quantity', 'occurredAt'] as const) {
+export class FilledOffer extends OmitType(OfferCustody, ['quantity', 'occurredAt', 'moreToCome'] as const) {
+  @Optional()
+  @IsIn(['more'])
+  readonly afterwards?: 'more';
+
   @Optional()
   @IsText(40)
   readonly amount?: string;
@@ -64,9 +68,9 @@ function typedMoment({ say }: Visit, when: string | undefined): string | undefin
   return instantOf(ms);
 }
 
-export function offerOf(visit: Visit, { amount, unit, when, ...terms }: FilledOffer): OfferCustody {
+export function offerOf(visit: Visit, { amount, unit, when, afterwards, ...terms }: FilledOffer): OfferCustody {
   const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, unit);
-  return Object.assign(new OfferCustody(), terms, defined({ quantity, occurredAt: typedMoment(visit, when) }));
+  return Object.assign(new OfferCustody(), terms, defined({ quantity, moreToCome: afterwards && true, occurredAt: typedMoment(visit, when) }));
 }
 
 /** A field that still shows the amount offered states nothing new. */

@@ -7,6 +7,7 @@ import { numberShown, what } from '../naming.ts';
 import type { RefusalExplained } from '../refusal.ts';
 import { Refusal } from '../refusal.page.tsx';
 import { whatWasAsked } from '../requests.ts';
+import { nextLoad, RequestedLoads } from './requested-loads.tsx';
 
 interface OfferSeen {
   readonly visit: Visit;
@@ -25,7 +26,10 @@ export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferS
       <h1><b>{what(visit, tables, row)}</b></h1>
       {request && <p class="big">{materials.waits.request(visit.name(request.party), whatWasAsked(visit, tables, request))}</p>}
       <Refusal visit={visit} refusal={refusal} labels={{ amount: offer.amount, when: offer.when }} />
-      <div class="lead near">{acts && <HandOver visit={visit} row={row} acts={acts} request={request} />}</div>
+      <div class="lead near">
+        {acts && <HandOver visit={visit} row={row} acts={acts} {...(request && nextLoad({ visit, tables, request }, row))} />}
+        {request && <RequestedLoads visit={visit} tables={tables} request={request} />}
+      </div>
     </div>
   );
 }

@@ -10,6 +10,9 @@ export const handovers: Words['custody']['handovers'] = {
     amount: 'Menge für die Übergabe',
     amountHint: (all) => `Leer lassen für alles (${all}). Ein Teil bekommt ein eigenes Etikett.`,
     part: 'Einen Teil anbieten',
+    afterwards: 'Ist das die letzte Ladung für die Anfrage?',
+    last: 'Ja, Anfrage abschließen',
+    more: 'Nein, es folgt noch mehr',
     earlier: 'Es ist schon unterwegs',
     when: 'Wann ging es hinaus?',
   },
@@ -59,6 +62,12 @@ export const handovers: Words['custody']['handovers'] = {
     accepted: (receiver, amount) => `${receiver} hat ${amount} angenommen.`,
     agreed: (giver, quote) => `${giver} hat die Menge anerkannt: ${quote}`,
     disputed: (giver, quote) => `${giver} hat die Menge bestritten: ${quote}`,
+  },
+  loads: {
+    title: 'Bisherige Ladungen',
+    offered: (amount) => `${amount} unterwegs`,
+    accepted: (amount) => `${amount} angenommen`,
+    wanted: (amount) => `Noch zu liefern: ${amount}`,
   },
   asking: {
     title: 'Material anfragen',

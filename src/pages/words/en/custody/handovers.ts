@@ -8,6 +8,9 @@ export const handovers = {
     amount: 'Amount to hand over',
     amountHint: (all: string) => `Leave empty for all ${all}. A part gets its own label.`,
     part: 'Offer a part',
+    afterwards: 'Is this the last load for the request?',
+    last: 'Yes, close the request',
+    more: 'No, more will follow',
     earlier: 'It has already left',
     when: 'When did it leave?',
   },
@@ -57,6 +60,12 @@ export const handovers = {
     accepted: (receiver: string, amount: string) => `${receiver} accepted ${amount}.`,
     agreed: (giver: string, quote: string) => `${giver} agreed with the amount: ${quote}`,
     disputed: (giver: string, quote: string) => `${giver} disputed the amount: ${quote}`,
+  },
+  loads: {
+    title: 'Loads so far',
+    offered: (amount: string) => `${amount} on the way`,
+    accepted: (amount: string) => `${amount} accepted`,
+    wanted: (amount: string) => `Still to send: ${amount}`,
   },
   asking: {
     title: 'Ask for material',

@@ -10,6 +10,9 @@ export const handovers: Words['custody']['handovers'] = {
     amount: 'Quantidade a entregar',
     amountHint: (all) => `Deixe em branco para entregar tudo (${all}). Uma parte recebe etiqueta própria.`,
     part: 'Oferecer uma parte',
+    afterwards: 'É a última carga deste pedido?',
+    last: 'Sim, fechar o pedido',
+    more: 'Não, seguem-se mais',
     earlier: 'Já saiu',
     when: 'Quando saiu?',
   },
@@ -59,6 +62,12 @@ export const handovers: Words['custody']['handovers'] = {
     accepted: (receiver, amount) => `${receiver} aceitou ${amount}.`,
     agreed: (giver, quote) => `${giver} concordou com a quantidade: ${quote}`,
     disputed: (giver, quote) => `${giver} contestou a quantidade: ${quote}`,
+  },
+  loads: {
+    title: 'Cargas até agora',
+    offered: (amount) => `${amount} a caminho`,
+    accepted: (amount) => `Aceite: ${amount}`,
+    wanted: (amount) => `Falta enviar: ${amount}`,
   },
   asking: {
     title: 'Pedir material',

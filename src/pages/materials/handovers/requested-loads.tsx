@@ -1,0 +1,62 @@
+// A request that takes several loads: those sent so far, what is still wanted, and what to offer next.
+import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '../../../custody/index.ts';
+import { compare, convert, dimensionOf, isPositive, subtract, type Quantity } from '../../../kernel/index.ts';
+import { exactAmount } from '../../kit/amount.tsx';
+import type { Visit } from '../../visit.ts';
+import { quantityOf } from '../naming.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly request: RequestRow;
+}
+
+const loadsOf = ({ visit, tables, request }: Seen): TransferRow[] =>
+  (request.loads as readonly string[])
+    .flatMap((id) => transferById(tables, visit.viewer, id) ?? [])
+    .filter(({ state }) => state === 'offered' || state === 'accepted');
+
+const sizeOf = ({ accepted, amount, unit }: TransferRow): Quantity => quantityOf({ amount: accepted ?? amount, unit });
+const agree = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
+
+/** undefined if nothing is, or if it cannot be worked out: the request names a lot, or a load was measured in another way. */
+function stillWanted(seen: Seen): Quantity | undefined {
+  const { amount, unit } = seen.request;
+  if (amount === null || unit === null) return undefined;
+  const [wanted, sent] = [quantityOf({ amount, unit }), loadsOf(seen).map(sizeOf)];
+  const rest = sent.every((load) => agree(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
+  return rest && isPositive(rest) ? rest : undefined;
+}
+
+/** How the form starts out. */
+export interface NextLoad {
+  readonly request: RequestRow;
+  /** In the lot's unit. Absent: all of it. */
+  readonly part?: string;
+  readonly moreToCome?: boolean;
+}
+
+export function nextLoad(seen: Seen, lot: LotRow): NextLoad {
+  const [{ request }, held, wanted] = [seen, quantityOf(lot), stillWanted(seen)];
+  if (!wanted || !agree(held, wanted)) return { request };
+  const order = compare(wanted, held);
+  return order < 0 ? { request, part: convert(wanted, held.unit).amount } : { request, moreToCome: order > 0 };
+}
+
+export function RequestedLoads(seen: Seen) {
+  const { visit, request } = seen;
+  const { loads: words } = visit.words.custody.handovers;
+  const [loads, wanted] = [loadsOf(seen), stillWanted(seen)];
+  if (loads.length === 0) return null;
+  return (
+    <section><h2>{words.title}</h2>
+      <ul class="news">{loads.map((load) => (
+        <li>
+          <a href={visit.to(`/transfers/${load.key}`)}>{words[load.state === 'accepted' ? 'accepted' : 'offered'](exactAmount(visit, sizeOf(load)))}</a>
+          {' '}<span>{visit.say.day(load.settledAt ?? load.offeredAt)}</span>
+        </li>
+      ))}</ul>
+      {wanted && request.state === 'open' && <p><b>{words.wanted(exactAmount(visit, wanted))}</b></p>}
+    </section>
+  );
+}
