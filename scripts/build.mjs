@@ -50,6 +50,7 @@ async function bundleAssets(out) {
     copyFileSync(join(font, `files/atkinson-hyperlegible-next-${script}-wght-normal.woff2`), join(out, `${script}.woff2`));
   }
   copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
+  copyFileSync(join(dirname(require.resolve('qr')), 'LICENSE'), join(out, 'qr-reader-licence.txt'));
   copyFileSync(join(src, 'pages/assets/icon.svg'), join(out, 'icon.svg'));
 
   for (const name of readdirSync(out)) {

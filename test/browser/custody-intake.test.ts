@@ -1,7 +1,11 @@
 // A keeper's phone in a yard where the network comes and goes.
 import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
+import { Qr } from '../../src/pages/kit/qr.tsx';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { holdUp } from '../support/camera.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
@@ -45,6 +49,8 @@ inBrowser('the yard', (browser) => {
   });
 
   const rows = async (path: string) => (await yard.reads<{ rows: Record<string, unknown>[] }>(yard.kim, path)).rows;
+
+  const htmlOf = async (page: Page, path: string) => (await page.request.get(network.url + path, { headers: { accept: 'text/html' } })).text();
 
   async function openAs({ id }: Somebody, page: Page): Promise<Page> {
     const [name = '', value = ''] = (await browserOf(yard.service, id)).cookie.split('=');
@@ -106,11 +112,7 @@ inBrowser('the yard', (browser) => {
     const lot = await yard.lot('copper', 12_300, { custodian: yard.mara.id });
     const transfer = await yard.makes(yard.mara, `POST /lots/${lot}/offers`, { to: yard.community, passes: 'custody' });
     const page = await openAs(yard.kim, await browser.page(PHONE));
-    // Chromium on Linux has no reader for QR codes, and this machine may have no camera.
-    await page.evaluate(`
-      window.BarcodeDetector = class { detect = async () => [{ rawValue: '${network.url}/lots/${lot}' }] };
-      navigator.mediaDevices.getUserMedia = async () => new MediaStream();
-      void (HTMLVideoElement.prototype.play = async () => {});`);
+    await holdUp(page, await htmlOf(page, `/lots/${lot}`));
     await follow(page, 'Scan');
     await page.getByLabel('The scale shows').fill('11,400');
     await page.getByLabel('Refuse a part').fill('1,200');
@@ -124,6 +126,34 @@ inBrowser('the yard', (browser) => {
     await entry(page, 'Recorded', 'from Mara').waitFor();
     const [accepted, refused] = [{ amount: '10200', custodian: yard.community }, { amount: '1200', custodian: yard.mara.id }];
     expect(await rows('/lots?material=copper')).toMatchObject([accepted, refused]);
+  });
+
+  test('reads small and tilted labels without a network, and says when it cannot scan', async () => {
+    const lot = await yard.lot(await yard.material('Slate'), 75);
+    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    const label = await htmlOf(page, `/lots/${lot}`);
+    network.cut();
+    await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+    await page.reload();
+    await page.getByText('No network since').waitFor();
+    for (const pose of [{ scale: 3 }, { turn: 0.7, skew: 0.25 }, { scale: 4, turn: 2.8, skew: 0.15 }]) {
+      await holdUp(page, label, pose);
+      await follow(page, 'Scan');
+      await page.getByRole('button', { name: 'Hand over 75 kg' }).waitFor();
+      await page.evaluate('(async () => { while (filmed.active) await new Promise((again) => setTimeout(again, 50)); history.go(-2); })()');
+    }
+
+    const show = (text: string) => holdUp(page, render(h(Qr, { text, label: '' })));
+    await show('https://example.org/menu');
+    await follow(page, 'Scan');
+    await page.getByText('This QR code is not a lot’s label').waitFor();
+    await show(`${network.url}/containers/${lot}`);
+    expect(await page.getByRole('link', { name: 'Open this container' }).getAttribute('href')).toBe(`/containers/${lot}`);
+    await isAccessible(page);
+    await page.goBack();
+    await page.evaluate('void (navigator.mediaDevices.getUserMedia = () => Promise.reject(new DOMException("", "NotAllowedError")))');
+    await follow(page, 'Scan');
+    await page.getByText('Camera access is blocked').waitFor();
   });
 
   test('says why an entry was refused, and keeps it as an open matter if the material has left', async () => {

@@ -34,7 +34,15 @@ export const intake: Words['custody']['intake'] = {
     whose: 'Besitz und Eigentum', custodian: 'Wer hat es?', owner: 'Wer ist Eigentümer?',
     act: (what) => `${what} aufnehmen`,
   },
-  scan: { title: 'Scannen', aim: 'Richten Sie die Kamera auf das Etikett.', noCamera: 'Die Kamera liest hier keine Etiketten. Tippen Sie die Nummer ein.' },
+  scan: {
+    title: 'Scannen',
+    aim: 'Richten Sie die Kamera auf das Etikett.',
+    foreign: 'Dieser QR-Code gehört zu keinem Posten. Versuchen Sie einen anderen oder tippen Sie die Nummer ein.',
+    container: 'Diesen Behälter öffnen (braucht Netz)',
+    denied: 'Die Kamera ist gesperrt. Erlauben Sie den Zugriff in den Browser-Einstellungen oder tippen Sie die Nummer ein.',
+    noCamera: 'Es ist keine Kamera verfügbar. Tippen Sie die Nummer ein.',
+    notLoaded: 'Der Scanner wurde nicht geladen. Laden Sie die Seite neu, sobald Sie Netz haben, oder tippen Sie die Nummer ein.',
+  },
   lots: {
     search: 'Postennummer, Material oder Ort', arriving: 'Auf dem Weg hierher', held: 'In Ihren Händen', noNumber: 'noch ohne Nummer',
     from: (giver) => `von ${giver}`,

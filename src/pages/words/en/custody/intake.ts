@@ -32,7 +32,15 @@ export const intake = {
     whose: 'Holder and owner', custodian: 'Who holds it?', owner: 'Who owns it?',
     act: (what: string) => `Take in ${what}`,
   },
-  scan: { title: 'Scan', aim: 'Point the camera at the label.', noCamera: 'The camera cannot read labels here. Type the number on the label.' },
+  scan: {
+    title: 'Scan',
+    aim: 'Point the camera at the label.',
+    foreign: 'This QR code is not a lot’s label. Try another, or type the lot number.',
+    container: 'Open this container (needs a network)',
+    denied: 'Camera access is blocked. Allow it in your browser’s settings for this site, or type the lot number.',
+    noCamera: 'No camera is available. Type the lot number.',
+    notLoaded: 'The scanner could not load. Reload this page when you have a network, or type the lot number.',
+  },
   lots: {
     search: 'Lot number, material or place', arriving: 'On its way here', held: 'In your hands', noNumber: 'no number yet',
     from: (giver: string) => `from ${giver}`,

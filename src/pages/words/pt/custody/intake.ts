@@ -34,7 +34,15 @@ export const intake: Words['custody']['intake'] = {
     whose: 'Detentor e proprietário', custodian: 'Quem o guarda?', owner: 'Quem é o proprietário?',
     act: (what) => `Dar entrada de ${what}`,
   },
-  scan: { title: 'Ler etiqueta', aim: 'Aponte a câmara para a etiqueta.', noCamera: 'Aqui a câmara não lê etiquetas. Escreva o número do lote.' },
+  scan: {
+    title: 'Ler etiqueta',
+    aim: 'Aponte a câmara para a etiqueta.',
+    foreign: 'Este código QR não é a etiqueta de um lote. Tente outro ou escreva o número do lote.',
+    container: 'Abrir este contentor (precisa de rede)',
+    denied: 'O acesso à câmara está bloqueado. Permita-o nas definições do navegador ou escreva o número do lote.',
+    noCamera: 'Não há nenhuma câmara disponível. Escreva o número do lote.',
+    notLoaded: 'Não foi possível carregar o leitor. Recarregue a página quando tiver rede ou escreva o número do lote.',
+  },
   lots: {
     search: 'Número do lote, material ou local', arriving: 'A caminho', held: 'À sua guarda', noNumber: 'ainda sem número',
     from: (giver) => `de ${giver}`,

@@ -1,0 +1,21 @@
+// Reads QR codes from a camera. It is a script of its own, so that the yard opens without waiting for it.
+import { decodeQR } from 'qr/decode.js';
+
+const canvas = document.createElement('canvas');
+const context = canvas.getContext('2d', { willReadFrequently: true });
+
+/** Looks only at the square in the middle, which is what the screen shows. */
+export function codeIn(video: HTMLVideoElement): string | undefined {
+  const { videoWidth: width, videoHeight: height } = video;
+  const side = Math.min(width, height);
+  if (!context || side === 0) return undefined;
+  canvas.width = canvas.height = side;
+  context.drawImage(video, (side - width) / 2, (side - height) / 2);
+  const picture = context.getImageData(0, 0, side, side);
+  try {
+    return decodeQR(picture, { effort: Infinity, timeLimit: 50 });
+  } catch {
+    // The library throws whenever a picture has no readable code.
+    return undefined;
+  }
+}
