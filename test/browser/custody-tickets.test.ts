@@ -16,7 +16,7 @@ inBrowser('a file of tickets', (browser) => {
 
   test('is corrected, asked about, and recorded once', async () => {
     const { service: { url, service }, kim, commons } = yard;
-    await yard.material('Glass');
+    const glass = await yard.material('Glass');
     await yard.material('Sand');
     const page = await browser.page(PHONE);
     const press = (name: string) => page.getByRole('button', { name }).click();
@@ -58,5 +58,18 @@ inBrowser('a file of tickets', (browser) => {
     await sees('Latest files');
     await upload(['Ticket;Date;Net kg', '1;2024-04-03;1800']);
     await sees('This file has no new loads');
+
+    await page.getByRole('link', { name: 'Choose another file' }).click();
+    await upload(['No.;Date;Source;Material;Net kg', '1;2024-04-03;West gate;Glass;700', '2;2024-04-04;Harbour;Sand;4100']);
+    await page.getByLabel('The number on the ticket').check();
+    await press('Continue');
+    await sees('Are these loads already on record?');
+    await page.getByLabel('Different loads').check();
+    await page.getByLabel('The other answer applies to line 3').check();
+    await press('Continue');
+    await sees('1 load is ready to record');
+    await press('Record 1 load');
+    await page.getByRole('heading', { name: '1 load is on record' }).waitFor();
+    expect(await yard.reads(kim, `/lots?material=${glass}`)).toMatchObject({ rows: [{ amount: '2500' }] });
   });
 });

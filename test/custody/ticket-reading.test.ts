@@ -57,7 +57,7 @@ test('titles, sums, and outgoing, open and repeated tickets are listed by line',
   const head = 'Nr;Datum;Kunde;Sorte;Brutto;Tara;Richtung';
   const glass = '1;4.3.24;Total Süd;Glas;9000;7000;E';
   const lines = ['Hofwaage', head, ';;;;kg;kg;', glass, '', head, '2;4.3.24;Ott;Glas;9000;7000;A', '3;4.3.24;Ott;Glas;9000;;E', glass, ';;;;27000;14000;'];
-  expect(await read(lines, {}, 'latin1')).toMatchObject({
+  expect(await read(lines, { numbers: 'tickets' }, 'latin1')).toMatchObject({
     tickets: [{ source: 'Total Süd', quantity: { amount: '2000' } }],
     skipped: { title: [1, 5, 6], outgoing: [7], open: [8], repeated: [9], sum: [10] },
   });

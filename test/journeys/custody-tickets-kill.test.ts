@@ -26,14 +26,14 @@ async function head(): Promise<number> {
   return (body['checks'] as { log: { position: number } }).log.position;
 }
 
-test('a file of 5,000 lines finishes by itself after a kill, with every ticket recorded once', async () => {
+test('a file of 5,000 lines finishes by itself after a kill, with every ticket in the heap once', async () => {
   const town = await Town.found(service);
   const { token, person } = await town.member('Kim', ['keeper']);
   const send = async (method: string, path: string, body?: object) => (await done(service.url, method, path, { token, body })).body;
   const progress = async () => ((await send('GET', '/ticket-files'))['rows'] as { partsLeft: number }[])[0];
   await send('POST', '/materials', { material: 'sand', name: 'Sand', productClass: 'reclaimed' });
   const { id: place } = await send('POST', '/places', { name: 'Pit', party: town.community });
-  const upload = () => uploadTickets(service.url, token, `place=${place as string}`, LINES);
+  const upload = () => uploadTickets(service.url, token, `place=${place as string}&heap=sand=new`, LINES);
 
   const start = await head();
   const interrupted = upload().catch(() => 'interrupted');
@@ -44,6 +44,6 @@ test('a file of 5,000 lines finishes by itself after a kill, with every ticket r
   service = await spawnTestService({ data: directory.path });
   while ((await progress())?.partsLeft !== 0) await sleep(100);
   expect(await progress()).toMatchObject({ keeper: person, recorded: TICKETS, skipped: [] });
-  expect(await send('GET', `/lots?material=sand&limit=1&waitFor=${await head()}`)).toMatchObject({ total: TICKETS });
+  expect(await send('GET', `/lots?material=sand&limit=1&waitFor=${await head()}`)).toMatchObject({ total: 1, rows: [{ amount: '12997500' }] });
   expect(await upload()).toMatchObject({ recorded: 0, skipped: [{ reason: 'known', lines: LINES.slice(1).map((_, n) => n + 2) }] });
 });

@@ -1,7 +1,7 @@
 // A keeper takes in files of tickets.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { uploadTickets } from '../support/ticket-file.ts';
-import { openYard, type Yard } from '../support/yard.ts';
+import { kg, openYard, type Yard } from '../support/yard.ts';
 
 let yard: Yard;
 beforeAll(async () => {
@@ -11,7 +11,8 @@ afterAll(() => yard.close());
 
 const upload = (lines: readonly string[], answers = '', headers = {}, { token }: { token: string | undefined } = yard.kim) =>
   uploadTickets(yard.service.url, token, `place=${yard.place}${answers}`, ['Ticket;Date;Source;Material;Net kg', ...lines], headers);
-const lotsOf = async (material: string) => (await yard.reads<{ rows: object[] }>(yard.kim, `/lots?material=${material}`)).rows;
+const lotsOf = async (material: string) => (await yard.reads<{ rows: { key: string }[] }>(yard.kim, `/lots?material=${material}`)).rows;
+const asks = (about: string, ...lines: number[]) => ({ details: { questions: lines.map((line) => ({ about, line })) } });
 
 test('tickets become lots in the keeper’s name, and a dry run records nothing', async () => {
   const slate = await yard.material('Slate');
@@ -44,10 +45,66 @@ test('a waste code matches as long as only one material has it', async () => {
 test('an overlapping file adds only what is new, and says what has changed', async () => {
   const clay = await yard.material('Clay');
   await upload(['040;4.3.24;Ott;Clay;5', '41;4.3.24;Ott;Clay;6', '42;4.3.24;Ott;Clay;7']);
-  expect(await upload(['40;2024-03-04;Ott;Clay;5', '41;4.3.24;Ott;Clay;60', '42;4.3.24;Ott;Clay;-7', '43;4.3.24;Ott;Clay;8'])).toMatchObject({
+  const lines = ['40;2024-03-04;Ott;Clay;5', '41;4.3.24;Ott;Clay;60', '42;4.3.24;Ott;Clay;-7', '43;4.3.24;Ott;Clay;8'];
+  expect(await upload(lines)).toMatchObject(asks('lookalikes', 3));
+  expect(await upload(lines, '&lookalikes=same')).toMatchObject({
     skipped: [{ reason: 'changed', lines: [3] }, { reason: 'cancelled-since', lines: [4] }, { reason: 'known', lines: [2] }],
   });
   expect(await lotsOf(clay)).toHaveLength(4);
+});
+
+test('two weighbridges can use the same numbers, and each ticket counts once', async () => {
+  const lime = await yard.material('Lime');
+  const east = ['1;6.3.24 08:00;Ott;Lime;5', '2;6.3.24 09:00;Ott;Lime;6', '3;6.3.24 10:00;Ott;Lime;7', '4;6.3.24;Ott;Lime;8'];
+  const west = ['1;6.3.24 08:30;Ott;Lime;5', '2;6.3.24 09:00;Roe;Lime;6', '3;6.3.24 10:00;Ott;Lime;9'];
+  await upload(east);
+  expect(await upload(west)).toMatchObject(asks('lookalikes', 2, 3, 4));
+  expect(await upload(west, '&lookalikes=separate')).toMatchObject({ recorded: 3 });
+  for (const file of [east, west]) expect(await upload(file, '&lookalikes=separate')).toMatchObject({ recorded: 0, skipped: [{ reason: 'known' }] });
+  const later = await upload(['3;6.3.24 10:00;Ott;Lime;90', '4;6.3.24;Roe;Lime;2'], '&lookalikes=separate&except=2');
+  expect(later).toMatchObject({ recorded: 1, skipped: [{ reason: 'changed', lines: [2] }] });
+  expect(await lotsOf(lime)).toHaveLength(8);
+});
+
+test('a column that may only count rows is asked about, and a different answer doubles nothing', async () => {
+  const peat = await yard.material('Peat');
+  const send = (amounts: readonly number[], answers = '') => {
+    const lines = ['No.;Date;Source;Material;Net kg', ...amounts.map((amount, row) => `${row + 1};7.3.24;Ott;Peat;${amount}`)];
+    return uploadTickets(yard.service.url, yard.kim.token, `place=${yard.place}${answers}`, lines);
+  };
+  expect(await send([5, 6])).toMatchObject(asks('numbers', 2));
+  await send([5, 6], '&numbers=rows');
+  await send([6, 7], '&numbers=rows');
+  expect(await send([6, 7], '&numbers=tickets')).toMatchObject(asks('lookalikes', 2, 3));
+  expect(await lotsOf(peat)).toMatchObject(['5', '6', '7'].map((amount) => ({ amount, ticket: null })));
+});
+
+test('loads go into a heap that is there or a new one, and each can still be corrected', async () => {
+  const [grit, bark] = [await yard.material('Grit'), await yard.material('Bark')];
+  await upload([';8.3.24;Ott;Grit;100']);
+  const heap = (await lotsOf(grit))[0]?.key;
+  const lines = [';8.3.24;Ott;Grit;10', ';8.3.24;Ott;Bark;20', ';8.3.24;Ott;Grit;30', ';8.3.24;Ott;Bark;40'];
+  expect(await upload(lines, `&heap=${bark}=${heap}`)).toMatchObject({ name: 'LotsDoNotMix' });
+  expect(await upload(lines, `&heap=${bark}=${yard.place}`)).toMatchObject({ name: 'NoSuchLot' });
+  const { file } = await upload(lines, `&heap=${grit}=${heap}&heap=${bark}=new`);
+  expect([await lotsOf(grit), await lotsOf(bark)]).toMatchObject([[{ key: heap, amount: '140' }], [{ amount: '60' }]]);
+  const { rows } = await yard.reads<{ rows: { key: string }[] }>(yard.kim, `/ticket-files/${file as string}/tickets`);
+  for (const { key } of rows) await yard.does(yard.kim, `POST /lots/${key}/corrections`, { quantity: kg(1) });
+  expect([await lotsOf(grit), await lotsOf(bark)]).toMatchObject([[{ amount: '102' }], [{ amount: '2' }]]);
+});
+
+test.each<[string, (heap: string, material: string) => Promise<unknown>]>([
+  ['offered', (heap) => yard.does(yard.kim, `POST /lots/${heap}/offers`, { to: yard.mara.id, passes: 'custody' })],
+  ['packed', (heap) => yard.does(yard.kim, 'POST /containers', { name: 'Skip', place: yard.place, lots: [heap] })],
+  ['merged', async (heap, material) => yard.does(yard.kim, `POST /lots/${await yard.lot(material, 1)}/merges`, { lots: [heap] })],
+])('loads stay separate lots if their heap has been %s', async (_, change) => {
+  const material = await yard.material();
+  const load = (amount: number) => `;9.3.24;Ott;${material};${amount}`;
+  await upload([load(100)]);
+  const heap = (await lotsOf(material))[0]?.key ?? '';
+  await change(heap, material);
+  expect(await upload([load(5), load(6)], `&heap=${material}=${heap}`)).toMatchObject({ recorded: 2, keptApart: 2 });
+  expect(await lotsOf(material)).toHaveLength(3);
 });
 
 test('equal loads without numbers stay apart, and count once when two keepers send them together', async () => {
@@ -65,7 +122,9 @@ test('a ticket that was typed in by hand is not taken in again', async () => {
 
 test('a ticket that was typed in with another amount is pointed out, and not taken in again', async () => {
   await yard.lot(await yard.material('Mohair'), 90, { ticket: '51' });
-  expect(await upload([`51;${yard.commons.place.in({})};Ott;Mohair;9`])).toMatchObject({ recorded: 0, skipped: [{ reason: 'changed' }] });
+  const lines = [`51;${yard.commons.place.in({})};Ott;Mohair;9`];
+  expect(await upload(lines)).toMatchObject(asks('lookalikes', 2));
+  expect(await upload(lines, '&lookalikes=same')).toMatchObject({ recorded: 0, skipped: [{ reason: 'changed' }] });
 });
 
 test('one faulty or improbable line holds back the whole file', async () => {

@@ -1,5 +1,6 @@
 // What pages need for taking in files of tickets.
 export type { Checked } from './check.ts';
+export { heapsFor, NEW_HEAP, NO_HEAP } from './heaps.ts';
 export { LEFT_OUT, splitAnswer } from './matching.ts';
 export * from './reading/findings.ts';
 export * from './rejections.ts';

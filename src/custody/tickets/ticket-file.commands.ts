@@ -3,7 +3,7 @@ import { Transform } from 'class-transformer';
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { UNITS, type Unit } from '../../kernel/index.ts';
 import { Doc, Optional } from '../../validation/index.ts';
-import { DATE_ORDERS, DECIMAL_MARKS, WEIGHTS } from './reading/findings.ts';
+import { DATE_ORDERS, DECIMAL_MARKS, LOOKALIKES, NUMBERS, WEIGHTS } from './reading/findings.ts';
 import type { AcceptedFile, Intake } from './ticket-file.events.ts';
 
 const AsList = (): PropertyDecorator => Transform(({ value }: { value: unknown }) => [value].flat());
@@ -42,6 +42,28 @@ export class TicketFileOptions {
   @Optional()
   @IsIn(WEIGHTS)
   readonly weights?: (typeof WEIGHTS)[number];
+
+  @Doc('Whether a column such as “No.” holds ticket numbers or only counts rows.')
+  @Optional()
+  @IsIn(NUMBERS)
+  readonly numbers?: (typeof NUMBERS)[number];
+
+  @Doc('For lines that partly match a load on record, such as by number and day: `same` skips them, `separate` records them too.')
+  @Optional()
+  @IsIn(LOOKALIKES)
+  readonly lookalikes?: (typeof LOOKALIKES)[number];
+
+  @Doc('A line for which the opposite of `lookalikes` is true. Repeatable.')
+  @Optional()
+  @AsList()
+  @Matches(/^\d{1,6}$/, { each: true, message: 'except must be a line number' })
+  readonly except?: readonly string[];
+
+  @Doc('`CODE=LOT` puts a material’s loads into that heap, `CODE=new` into a new one. The default, `CODE=none`, keeps them apart. Repeatable.')
+  @Optional()
+  @AsList()
+  @Matches(/^[a-z0-9-]{1,64}=(new|none|[0-9a-f-]{36})$/, { each: true, message: 'heap must be a material code, "=" and a lot id, "new" or "none"' })
+  readonly heap?: readonly string[];
 
   @Doc('`TEXT=CODE` matches a name in the file to a material, and is remembered. `TEXT=-` leaves its lines out this time. Repeatable.')
   @Optional()

@@ -26,14 +26,14 @@ export class TicketFileController {
   @TriesFile()
   @Describes(
     'Take in a file of tickets',
-    'Keepers only. Send a CSV file from a weighbridge or a spreadsheet. Each new ticket becomes a lot. Nothing is recorded while the '
-      + 'file has `faults` or leaves `questions` open: the refusal lists them by line, and each question names the parameter that '
-      + 'answers it. A dry run lists the intakes. Once recording has begun, it finishes even after a crash.',
+    'Keepers only. Send a CSV file from a weighbridge or a spreadsheet. Each new ticket becomes a lot, which can go into a `heap`. '
+      + 'Nothing is recorded while the file has `faults` or leaves `questions` open: the refusal lists them by line, and each question '
+      + 'names the parameter that answers it. A dry run lists the intakes. Once recording has begun, it finishes even after a crash.',
   )
   @Answers(UPLOAD_ANSWER)
   @Rejects('MayNotTakeInFile', 'InvalidTicketFile', 'TicketFileUnclear', 'TicketFileTooLarge', 'TicketFileIncomplete', 'NoSuchPlace')
   @Rejects('CommunityNotInForce', 'MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'DeniedByProtocol', 'DeniedByBarrier')
-  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake')
+  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'NoSuchLot', 'LotsDoNotMix')
   async takeIn(
     @FileContent() { content }: FileContent,
     @Listing(TicketFileOptions) options: TicketFileOptions,
@@ -47,7 +47,7 @@ export class TicketFileController {
     const { findings: { faults, questions, skipped }, intakes, position } = outcome;
     if (faults.length > 0) throw ticketRejections.InvalidTicketFile({ faults: faults.slice(0, MOST_LISTED), total: faults.length });
     if (questions.length > 0) throw ticketRejections.TicketFileUnclear({ questions: questions.slice(0, MOST_LISTED), total: questions.length });
-    return { file: null, position, recorded: 0, skipped: byReason(skipped), ...(acting.dryRun ? { intakes } : {}) };
+    return { file: null, position, recorded: 0, keptApart: 0, skipped: byReason(skipped), ...(acting.dryRun ? { intakes } : {}) };
   }
 
   @Get()

@@ -20,6 +20,8 @@ export interface Intake {
   readonly quantity: Quantity;
   readonly method: Method;
   readonly provenance: string;
+  /** The heap that it is meant for. */
+  readonly into?: LotId;
 }
 
 export interface Destination {
@@ -51,10 +53,13 @@ interface OnFile {
   readonly keeper: string;
 }
 
-export type TicketsRecorded = Event<
-  'TicketsRecorded',
-  OnFile & { readonly recorded: number; readonly skipped: readonly Skipped[]; readonly partsLeft: number }
->;
+export type TicketsRecorded = Event<'TicketsRecorded', OnFile & {
+  readonly recorded: number;
+  /** How many of those their heap could not take. */
+  readonly keptApart?: number;
+  readonly skipped: readonly Skipped[];
+  readonly partsLeft: number;
+}>;
 
 export type TicketFileEvent =
   | Event<'TicketsStaged', { readonly intakes: readonly Intake[] }>

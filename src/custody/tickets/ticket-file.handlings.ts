@@ -13,10 +13,11 @@ function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load,
   const place = load(placeFold, placeStream(to.place));
   const contexts = new Map<string, IntakeContext>();
   return intakes.map((intake) => {
-    const { material, lot } = intake;
+    const { material, lot, into } = intake;
     const context = contexts.get(material) ?? { ...act, ...loadIntake({ ...to, material }, load, act) };
     contexts.set(material, context);
-    return { intake, place, context, isKnown: load(lotFold, lotStream(lot)).status !== 'absent' };
+    const heap = into === undefined ? lotFold.initial : load(lotFold, lotStream(into));
+    return { intake, place, context, heap, isKnown: load(lotFold, lotStream(lot)).status !== 'absent' };
   });
 }
 

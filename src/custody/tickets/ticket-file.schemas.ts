@@ -11,6 +11,10 @@ const text = (description: string) => ({ type: 'string', description });
 
 const lines = { type: 'array', items: { type: 'integer' }, description: 'Line numbers, counted from 1 at the top of the file.' };
 const recorded = { type: 'integer', description: 'How many tickets have become lots.' };
+const keptApart = {
+  type: 'integer',
+  description: 'How many loads stayed separate lots because their heap was on offer, packed, elsewhere, in other hands or in another kind of unit.',
+};
 const ticket = text('The ticket’s number.');
 const measure = { amount: text('The net amount, as a decimal.'), unit: { ...text('UN/CEFACT code of the unit.'), enum: UNITS } };
 const load = {
@@ -21,6 +25,7 @@ const load = {
 };
 
 const REASON = 'Why they were skipped. `known`: already on record. `changed`, `cancelled-since`: on record, but the file now says otherwise. '
+  + '`overtaken`: another file recorded that number meanwhile; send this one again. '
   + '`refused`: a protocol or the keeper’s rights changed during recording. `negative`: cancels no ticket in this file.';
 
 const skipped = {
@@ -29,9 +34,9 @@ const skipped = {
   items: objectOf<Skipped>({ reason: { ...text(REASON), enum: SKIP_REASONS }, lines }),
 };
 
-const INTAKE = objectOf<Intake, 'ticket'>(
+const INTAKE = objectOf<Intake, 'ticket' | 'into'>(
   { lines, lot: text('The id that the lot will get.'), quantity: { ...objectOf<Quantity>(measure), description: 'The net load.' }, ...load },
-  { ticket },
+  { ticket, into: text('Id of the heap that it is meant for.') },
 );
 
 export type UploadAnswer = Omit<TakenIn, 'file'> & { readonly file: string | null; readonly intakes?: readonly Intake[] };
@@ -41,6 +46,7 @@ export const UPLOAD_ANSWER = objectOf<UploadAnswer, 'intakes'>(
     file: { type: ['string', 'null'], description: 'The file’s id. Null in a dry run, or if it has no new tickets.' },
     position: { type: 'integer', description: 'Pass this log position as `waitFor` to read the result.' },
     recorded,
+    keptApart,
     skipped,
   },
   { intakes: { type: 'array', items: INTAKE, description: 'In a dry run: what would be recorded.' } },
@@ -54,6 +60,7 @@ export const FILE_ROW = rowOf(ticketFilesView.tables.file, {
   digest: 'SHA-256 hash of the upload’s options and content.',
   tickets: 'How many of its tickets were new when it was checked.',
   recorded,
+  keptApart,
   partsLeft: 'How many parts are still to be recorded.',
   skipped,
 });

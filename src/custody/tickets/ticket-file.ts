@@ -1,7 +1,10 @@
 // Decisions on a file of tickets. Every part is judged by the keeper's rights and the protocols in force when it is recorded.
 import { accept, decider, refuse, Rejection, type Act } from '../../kernel/index.ts';
 import { registration, type IntakeContext } from '../lots/intake.ts';
-import type { LotEvent } from '../lots/lot.events.ts';
+import type { CustodyModel } from '../lots/lot.events.ts';
+import type { AnyLotEvent, Lot } from '../lots/lot.ts';
+import { assertFree } from '../movements/in-hand.ts';
+import { Movement } from '../movements/movement.ts';
 import { at, type Place } from '../movements/place.ts';
 import { byReason, Findings } from './reading/findings.ts';
 import type { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
@@ -17,6 +20,8 @@ export const stagedPart = decider<TicketFileEvent, readonly Intake[]>()({
 export interface Candidate {
   readonly intake: Intake;
   readonly isKnown: boolean;
+  /** As it was before this part. */
+  readonly heap: Lot;
   readonly place: Place;
   readonly context: IntakeContext;
 }
@@ -26,10 +31,58 @@ type Context = Act & { readonly candidates: readonly Candidate[] };
 /** `parts`: those not yet recorded. */
 type TicketFile = (Destination & { readonly keeper: string; readonly parts: readonly string[] }) | null;
 
-const register = ({ intake: { lines: _lines, ...lot }, place, context }: Candidate) =>
-  registration({ ...lot, ...at(place), model: 'segregated' }, context);
+const register = ({ intake: { lines: _lines, into: _into, ...lot }, place, context }: Candidate, model: CustodyModel = 'segregated') =>
+  registration({ ...lot, ...at(place), model }, context);
 
-export const ticketFile = decider<TicketFileEvent | LotEvent, TicketFile>()({
+/** Registers a load and merges it, or gives undefined if the heap cannot take it. */
+function tipped(candidate: Candidate, heap: Lot): Movement | undefined {
+  const { intake: { lot, occurredAt }, place, context } = candidate;
+  if (heap.status !== 'held' || heap.place !== at(place).place) return undefined;
+  try {
+    assertFree(heap);
+    const movement = new Movement(context, [heap], occurredAt);
+    movement.add(register(candidate, heap.model));
+    movement.merge(lot, heap.lot);
+    return movement;
+  } catch (error) {
+    if (error instanceof Rejection) return undefined;
+    throw error;
+  }
+}
+
+/** Registers a load as a separate lot, or gives undefined if it is refused. */
+function setDown(candidate: Candidate): Movement | undefined {
+  const registered = register(candidate);
+  if (registered instanceof Rejection) return undefined;
+  const movement = new Movement(candidate.context, []);
+  movement.add(registered);
+  return movement;
+}
+
+/** A part is never refused, because the rest of the file would wait behind it. */
+function recordPart(candidates: readonly Candidate[]) {
+  const findings = new Findings();
+  const events: AnyLotEvent[] = [];
+  const changed = new Map<string, Lot>();
+  const counts = { recorded: 0, keptApart: 0 };
+  for (const candidate of candidates) {
+    const { intake: { lot, into, lines }, isKnown, heap } = candidate;
+    const merged = into && !isKnown ? tipped(candidate, changed.get(into) ?? heap) : undefined;
+    const movement = isKnown ? undefined : (merged ?? setDown(candidate));
+    if (!movement) {
+      findings.skip(isKnown ? 'overtaken' : 'refused', ...lines);
+      continue;
+    }
+    const filled = into && merged ? into : lot;
+    changed.set(filled, movement.lot(filled));
+    events.push(...movement.events);
+    counts.recorded += 1;
+    if (into && !merged) counts.keptApart += 1;
+  }
+  return { events, ...counts, skipped: byReason(findings.skipped) };
+}
+
+export const ticketFile = decider<TicketFileEvent | AnyLotEvent, TicketFile>()({
   name: 'ticket-file',
   initial: null,
   evolve(file, { type, data }) {
@@ -51,15 +104,9 @@ export const ticketFile = decider<TicketFileEvent | LotEvent, TicketFile>()({
 
     RecordTickets({ file }: RecordTickets, state: TicketFile, { candidates }: Context) {
       if (!state || state.parts.length === 0) return accept();
-      const findings = new Findings();
-      const lots = candidates.flatMap((candidate) => {
-        const outcome = candidate.isKnown ? undefined : register(candidate);
-        if (outcome && !(outcome instanceof Rejection)) return [outcome];
-        findings.skip(outcome ? 'refused' : 'known', ...candidate.intake.lines);
-        return [];
-      });
-      const progress = { recorded: lots.length, skipped: byReason(findings.skipped), partsLeft: state.parts.length - 1 };
-      return accept<TicketFileEvent | LotEvent>(...lots, { type: 'TicketsRecorded', data: { file, keeper: state.keeper, ...progress } });
+      const { events, ...progress } = recordPart(candidates);
+      const data = { file, keeper: state.keeper, ...progress, partsLeft: state.parts.length - 1 };
+      return accept<TicketFileEvent | AnyLotEvent>(...events, { type: 'TicketsRecorded', data });
     },
   },
 });

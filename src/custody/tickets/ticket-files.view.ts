@@ -1,5 +1,5 @@
 // Files that were taken in, their tickets, and what the names in files stand for.
-import { inBaseUnit, instantOf } from '../../kernel/index.ts';
+import { instantOf } from '../../kernel/index.ts';
 import { temporal, view, type ReaderOf } from '../../runtime/index.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { byReason, type Skipped } from './reading/findings.ts';
@@ -9,15 +9,15 @@ import { fileOf, type Intake, type Match, type TicketFileEvent } from './ticket-
 const tables = {
   file: temporal({
     keeper: 'text', acceptedAt: 'instant', place: 'text', digest: 'text',
-    tickets: 'integer', recorded: 'integer', partsLeft: 'integer', skipped: 'json',
+    tickets: 'integer', recorded: 'integer', keptApart: 'integer', partsLeft: 'integer', skipped: 'json',
   }),
   /** By lot, as the file had it. */
   ticket: temporal(
     { file: 'text', ticket: 'text?', occurredAt: 'instant', material: 'text', amount: 'text', unit: 'text', method: 'text', provenance: 'text' },
-    [['file']],
+    [['file'], ['occurredAt', 'amount']],
   ),
   /** By `typedKey`: tickets that somebody entered by hand. */
-  typed: temporal({ occurredAt: 'instant', amount: 'text' }),
+  typed: temporal({ load: 'json' }),
   /** By `matchKey`. */
   match: temporal({ means: 'text' }),
 } as const;
@@ -30,11 +30,12 @@ export const typedKey = ({ ticket = '', material }: Pick<Intake, 'ticket' | 'mat
 
 export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
   name: 'ticket-files',
-  version: 2,
+  version: 3,
   tables,
   project: {
     TicketFileAccepted({ data: { file, keeper, place, digest, tickets, parts, skipped, matches }, time }, rows) {
-      rows.file.open(file, { keeper, acceptedAt: instantOf(time), place, digest, tickets, recorded: 0, partsLeft: parts.length, skipped });
+      const progress = { recorded: 0, keptApart: 0, partsLeft: parts.length, skipped };
+      rows.file.open(file, { keeper, acceptedAt: instantOf(time), place, digest, tickets, ...progress });
       for (const { kind, written, means } of matches) {
         const key = matchKey(kind, written);
         if (rows.match.current(key)) rows.match.change(key, { means });
@@ -42,15 +43,15 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
       }
     },
 
-    TicketsRecorded({ data: { file, recorded, skipped, partsLeft } }, rows) {
+    TicketsRecorded({ data: { file, recorded, keptApart = 0, skipped, partsLeft } }, rows) {
       const before = rows.file.current(file);
       if (!before) throw new Error(`there is no ticket file ${file}`);
       const allSkipped = byReason([...(before.skipped as Skipped[]), ...skipped]);
-      rows.file.change(file, { recorded: before.recorded + recorded, partsLeft, skipped: allSkipped });
+      rows.file.change(file, { recorded: before.recorded + recorded, keptApart: before.keptApart + keptApart, partsLeft, skipped: allSkipped });
     },
 
     LotRegistered({ data, stream, time }, rows) {
-      const { lot, ticket = null, occurredAt = instantOf(time), material, quantity, method, provenance, cause } = data;
+      const { lot, ticket = null, occurredAt = instantOf(time), material, quantity, method, provenance, place = null, cause } = data;
       if (cause !== undefined) return;
       const source = matchKey('source', provenance);
       if (!rows.match.current(source)) rows.match.open(source, { means: provenance });
@@ -58,7 +59,7 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
       if (file) return rows.ticket.open(lot, { file, ticket, occurredAt, material, ...quantity, method, provenance });
       if (ticket === null) return;
       const key = typedKey(data);
-      rows.typed[rows.typed.current(key) ? 'change' : 'open'](key, { occurredAt, amount: inBaseUnit(quantity).amount });
+      rows.typed[rows.typed.current(key) ? 'change' : 'open'](key, { load: { lot, ticket, occurredAt, material, quantity, provenance, place } });
     },
   },
 });

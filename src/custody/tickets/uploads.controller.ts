@@ -28,6 +28,7 @@ export interface TakenIn {
   readonly file: string;
   readonly position: number;
   readonly recorded: number;
+  readonly keptApart: number;
   readonly skipped: readonly Skipped[];
 }
 
@@ -88,8 +89,8 @@ export class TicketUploads {
     }
     const { partsLeft } = await this.progressOf(file, upload);
     for (let left = partsLeft; left > 0; ) left = await this.recordPart(file, stepOf(acting, `record ${left}`));
-    const { since: position, recorded, skipped } = await this.progressOf(file, upload);
-    return { file, position, recorded, skipped: skipped as Skipped[] };
+    const { since: position, recorded, keptApart, skipped } = await this.progressOf(file, upload);
+    return { file, position, recorded, keptApart, skipped: skipped as Skipped[] };
   }
 
   private async booksAt(position: number) {

@@ -1,9 +1,10 @@
 // What each row says: its day, its net amount, and whether it is an intake at all.
 import { compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '../../../kernel/index.ts';
+import { MOST_LINES } from '../rejections.ts';
 import { writtenAmount } from './amounts.ts';
 import type { Findings, Notation, Question } from './findings.ts';
 import { MEASURES, type Measure, type Row } from './rows.ts';
-import { saysCancelled, saysNo, stateOf, unitOf } from './vocabulary.ts';
+import { numberKey, saysCancelled, saysNo, stateOf, unitOf } from './vocabulary.ts';
 
 export interface Entry {
   readonly lines: readonly [number, ...number[]];
@@ -26,6 +27,13 @@ function shownBy<Way extends string>(cells: readonly Partial<Record<Way, string>
   return ways.size === 1 ? [...ways][0] : undefined;
 }
 
+/** A heading such as "No." may stand over ticket numbers or row numbers. Sorting and filtering leave the latter in any order. */
+function numbersIn(rows: readonly Row[], findings: Findings): Notation['numbers'] {
+  const vague = rows.filter(({ heading, cell }) => heading('ticket')?.column === 'number' && /[1-9]/.test(cell('ticket')));
+  const small = vague.find(({ cell }) => Number(numberKey(cell('ticket'))) <= MOST_LINES);
+  return small ? findings.ask({ about: 'numbers', line: small.line, text: small.cell('ticket') }) : 'tickets';
+}
+
 /** Too long, garbled, or a long number that a spreadsheet has rounded. */
 const DAMAGED = /^.{201}|[\p{Cc}\ufffd]|Ã[\u00a1-\u00bf]|^\d[.,]\d+E\+\d+$/u;
 
@@ -33,9 +41,14 @@ export class EntryReader {
   private readonly notation: Notation;
   private readonly findings: Findings;
 
-  constructor(rows: readonly Row[], { decimal, dates, unit }: Notation, findings: Findings) {
+  constructor(rows: readonly Row[], { decimal, dates, unit, numbers }: Notation, findings: Findings) {
     const amounts = rows.flatMap(({ cell }) => MEASURES.flatMap((measure) => writtenAmount(cell(measure))?.readings ?? []));
-    this.notation = { unit, decimal: decimal ?? shownBy(amounts), dates: dates ?? shownBy(rows.map(({ date }) => date.readings)) };
+    this.notation = {
+      unit,
+      decimal: decimal ?? shownBy(amounts),
+      dates: dates ?? shownBy(rows.map(({ date }) => date.readings)),
+      numbers: numbers ?? numbersIn(rows, findings),
+    };
     this.findings = findings;
   }
 
@@ -46,7 +59,7 @@ export class EntryReader {
     if (!state) return undefined;
     if (state === 'open' || state === 'outgoing') return this.findings.skip(state, line);
     // "0" and "n/a" stand for a missing number.
-    const ticket = /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';
+    const ticket = this.notation.numbers !== 'rows' && /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';
     const names = { ticket, material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
     const damaged = Object.values(names).find((text) => DAMAGED.test(text));
     if (damaged) return this.findings.fault('text', line, damaged);

@@ -1,8 +1,9 @@
 // What checking a file finds besides tickets: lines to skip, lines to correct, and questions for the keeper.
-import type { Quantity, Unit } from '../../../kernel/index.ts';
+import type { Instant, Quantity, Unit } from '../../../kernel/index.ts';
 
 export const SKIP_REASONS = [
-  'changed', 'cancelled-since', 'refused', 'negative', 'open', 'cancelled', 'outgoing', 'zero', 'left-out', 'repeated', 'known', 'sum', 'title',
+  'changed', 'cancelled-since', 'refused', 'overtaken', 'negative',
+  'open', 'cancelled', 'outgoing', 'zero', 'left-out', 'repeated', 'known', 'sum', 'title',
 ] as const;
 export type SkipReason = (typeof SKIP_REASONS)[number];
 
@@ -33,7 +34,7 @@ export const FAULTS = {
   pieces: 'Pieces must be a whole number.',
   net: 'Gross minus tare does not equal net.',
   status: 'The status or direction is unknown. Use “in”, “out”, “done”, “open” or “void”.',
-  conflict: 'Another line has the same ticket number but disagrees with this one.',
+  conflict: 'Another line has the same ticket number but disagrees with this one. Use a separate file for each weighbridge.',
 } as const;
 export type FaultKind = keyof typeof FAULTS;
 
@@ -47,6 +48,8 @@ export interface Fault {
 export const DECIMAL_MARKS = ['point', 'comma'] as const;
 export const DATE_ORDERS = ['day-first', 'month-first'] as const;
 export const WEIGHTS = ['net', 'vehicle'] as const;
+export const NUMBERS = ['tickets', 'rows'] as const;
+export const LOOKALIKES = ['same', 'separate'] as const;
 
 /** How a file is written, where the file itself does not show it. */
 export interface Notation {
@@ -54,6 +57,7 @@ export interface Notation {
   readonly dates?: (typeof DATE_ORDERS)[number] | undefined;
   readonly unit?: Unit | undefined;
   readonly weights?: (typeof WEIGHTS)[number] | undefined;
+  readonly numbers?: (typeof NUMBERS)[number] | undefined;
 }
 
 /** By the parameter that answers them. */
@@ -62,10 +66,22 @@ const QUESTIONS = {
   dates: 'Does the day or the month come first? Answer with dates=day-first or dates=month-first.',
   unit: 'The amount has no unit. Answer with a unit code, such as unit=KGM.',
   weights: 'Is this the weight of the load or of the whole vehicle? Answer with weights=net or weights=vehicle.',
+  numbers: 'Does this column hold ticket numbers, or only count rows? Answer with numbers=tickets or numbers=rows.',
+  lookalikes: 'Is this the load on record, or another? Answer with lookalikes=same or lookalikes=separate, and except=LINE for exceptions.',
   material: 'Which material is this? Answer with material=TEXT=CODE, or material=TEXT=- to leave its lines out.',
   source: 'The line names no source. Answer with source==NAME.',
   confirmed: 'This amount is improbable. Correct the file, or answer with confirmed=true.',
 } as const;
+
+/** What a keeper can tell two loads apart by. */
+export interface LoadFacts {
+  readonly ticket?: string | null;
+  readonly occurredAt: Instant;
+  readonly material: string;
+  readonly quantity: Quantity;
+  readonly provenance: string;
+  readonly place: string | null;
+}
 
 export interface Question {
   readonly about: keyof typeof QUESTIONS;
@@ -75,6 +91,7 @@ export interface Question {
   /** What the text would mean, by answer. */
   readonly readings?: Readonly<Record<string, string>>;
   readonly quantity?: Quantity;
+  readonly loads?: { readonly inFile: LoadFacts; readonly onRecord: LoadFacts };
 }
 
 /** Of faults, and of questions, in one answer. */

@@ -78,15 +78,9 @@ function findConflicts(loads: readonly Entry[], findings: Findings): void {
   }
 }
 
-/** A ticket is known by its number and day, or without a number by all it says. Equal ones are counted, so that two stay two. */
-function identified(entries: readonly Entry[]): Ticket[] {
-  const counts = new Map<string, number>();
-  return entries.map((entry) => {
-    const key = entry.ticket === '' ? `${timeOf(entry)}|${loadOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}`;
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-    return { ...entry, identity: `${key}|${counts.get(key)}` };
-  });
-}
+/** A ticket is known by its number and day, or without a number by all it says. Several loads can share an identity. */
+const identified = (entry: Entry): Ticket =>
+  ({ ...entry, identity: entry.ticket === '' ? `${timeOf(entry)}|${loadOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}` });
 
 /** Cancelled and negative tickets come last: an earlier file may have recorded them. Yields so that other requests get their turn. */
 export function* readTickets(bytes: Buffer, notation: Notation, findings: Findings): Generator<void, Ticket[]> {
@@ -108,5 +102,5 @@ export function* readTickets(bytes: Buffer, notation: Notation, findings: Findin
   const loads = weights === 'net' ? incoming : groups.flatMap((weighings) => loadBetween(weighings, findings) ?? []);
   findConflicts(loads, findings);
   yield;
-  return identified([...loads, ...entries.filter(({ state }) => state !== 'incoming')]);
+  return [...loads, ...entries.filter(({ state }) => state !== 'incoming')].map(identified);
 }

@@ -19,6 +19,7 @@ export function FilePage({ files, file, ...seen }: FileSeen) {
       <h1><b>{words.loads(say.number(file.recorded), file.recorded)}</b> {words.recorded(file.recorded)}</h1>
       <p class="big">{words.takenInBy(visit.name(file.keeper), say.dayAndTime(file.acceptedAt), custody.place.get(file.place)?.name ?? '')}</p>
       {file.partsLeft > 0 && <p role="status">{words.underWay(say.number(file.tickets))}</p>}
+      {file.keptApart > 0 && <p>{words.keptApart(words.loads(say.number(file.keptApart), file.keptApart))}</p>}
       <div class="two">
         <section>
           <h2>{words.loadsTitle}</h2>

@@ -1,12 +1,14 @@
 // What a file would record: totals to compare with the weighbridge's own, its first loads, and what is skipped.
-import { byReason, MOST_LISTED } from '../../../custody/tickets/index.ts';
+import { byReason, heapsFor, MOST_LISTED, NEW_HEAP, NO_HEAP, splitAnswer, type Intake } from '../../../custody/tickets/index.ts';
 import { add, dimensionOf } from '../../../kernel/index.ts';
 import { exactAmount } from '../../kit/amount.tsx';
 import { Field } from '../../kit/form.tsx';
+import { lotName, quantityOf } from '../naming.ts';
 import { MaterialChoice, materialName, SkippedLines, StepForm, TicketItem, type Step } from './step.tsx';
 import { LONGEST_SOURCE, sourceField } from './upload.form.ts';
 
 const LOADS_SHOWN = 10;
+const HEAPS_SHOWN = 20;
 
 function Totals(step: Step) {
   const { visit, checked: { intakes } } = step;
@@ -39,6 +41,25 @@ function Matches(step: Step) {
   );
 }
 
+/** Proposes the largest lot that is there, or else a new heap. */
+function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake }) {
+  const { visit, custody, options, checked: { to } } = step;
+  const { tickets: words } = visit.words.custody;
+  const heaps = heapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
+  const named = heaps.map((row) => [row.key, `${lotName(visit, row.key)}, ${visit.amount(quantityOf(row))}`]);
+  const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
+  return (
+    <label class="field">
+      {words.whichHeap(materialName(step, load.material))}
+      <select class="f" name="heap[]">
+        {[...named, [NEW_HEAP, words.newHeap], [NO_HEAP, words.noHeap]].map(([heap, name]) => (
+          <option value={`${load.material}=${heap}`} selected={heap === chosen}>{name}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
 export function PreviewPage(step: Step) {
   const { visit, custody, checked: { intakes, findings, to } } = step;
   const { words: { custody: { tickets: words } }, say } = visit;
@@ -54,6 +75,8 @@ export function PreviewPage(step: Step) {
         <div>
           <div class="yours">
             <p>{words.destination(custody.place.get(to.place)?.name ?? '', visit.name(to.custodian), visit.name(to.owner))}</p>
+            {[...Map.groupBy(intakes, ({ material }) => material).values()].map(([load]) => load && <HeapChoice step={step} load={load} />)}
+            <p>{words.heapsHow}</p>
             <button class="btn wide" formaction="/ticket-files/record">{words.record(loads)}</button>
           </div>
           <section>

@@ -1,5 +1,5 @@
 // What a file leaves open. No answer is preselected.
-import { MOST_LISTED, WEIGHTS, type Question } from '../../../custody/tickets/index.ts';
+import { MOST_LISTED, NUMBERS, WEIGHTS, type Question } from '../../../custody/tickets/index.ts';
 import { UNITS } from '../../../kernel/index.ts';
 import { exactAmount, exactNumber, unitName } from '../../kit/amount.tsx';
 import { Field } from '../../kit/form.tsx';
@@ -12,6 +12,7 @@ function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly
   const { tickets: words } = visit.words.custody;
   if (about === 'unit') return UNITS.map((unit) => [unit, unitName(visit, unit)]);
   if (about === 'weights') return WEIGHTS.map((weights) => [weights, words.weights[weights]]);
+  if (about === 'numbers') return NUMBERS.map((numbers) => [numbers, words.numbers[numbers]]);
   const calendar = new Speech(visit.say.language, 'UTC', visit.say.now);
   const number = (amount: string): string => (Number(amount) < 1000 ? words.decimals(exactNumber(visit, amount)) : words.thousands(amount));
   return Object.entries(readings).map(([answer, reading]) => [answer, about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading)]);
@@ -21,7 +22,7 @@ function Ask({ step, question }: { readonly step: Step; readonly question: Quest
   const { visit } = step;
   const { tickets: words } = visit.words.custody;
   const { about, line, text } = question;
-  if (about === 'confirmed') return null;
+  if (about === 'confirmed' || about === 'lookalikes') return null;
   if (about === 'material') return <MaterialChoice {...step} written={text} />;
   if (about === 'source') return <Field visit={visit} name={sourceField('')} label={words.noSource} maxLength={LONGEST_SOURCE} required />;
   return (

@@ -20,12 +20,12 @@ export interface Step extends Seen {
 export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
 
 export function StepForm({ step, to, children }: { readonly step: Step; readonly to: string; readonly children: ComponentChildren }) {
-  const { material = [], source = [], ...single } = step.options;
+  const { material = [], source = [], heap = [], except = [], ...single } = step.options;
   return (
     <PostForm action={`/ticket-files/${to}`} enctype="multipart/form-data" class="ticket-step">
       {Object.entries({ ...single, kept: step.kept }).map(([name, value]) => value && <input type="hidden" name={name} value={value} />)}
-      {material.map((answer) => <input type="hidden" name="material[]" value={answer} />)}
-      {source.map((answer) => <input type="hidden" name="source[]" value={answer} />)}
+      {Object.entries({ material, source, heap, except }).flatMap(([name, answers]) =>
+        answers.map((answer) => <input type="hidden" name={`${name}[]`} value={answer} />))}
       {children}
     </PostForm>
   );

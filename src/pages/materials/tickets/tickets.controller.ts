@@ -11,6 +11,7 @@ import { FileForm, Page, Visiting } from '../../routing.ts';
 import type { Visit } from '../../visit.ts';
 import { Visits } from '../../visits.ts';
 import { FilePage } from './file.page.tsx';
+import { LookalikesPage } from './lookalikes.page.tsx';
 import { NothingNewPage, PreviewPage } from './preview.page.tsx';
 import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
@@ -66,6 +67,7 @@ export class TicketFilePages {
     const { findings: { faults, questions }, intakes } = checked;
     const step = { visit, custody: await visit.read(materialCustody), options, checked, kept: await keptOf(bytes) };
     if (faults.length > 0) return this.show(visit, FaultsPage(step), { status: 422 });
+    if (questions[0]?.about === 'lookalikes') return this.show(visit, LookalikesPage(step));
     if (questions.length > 0) return this.show(visit, QuestionsPage(step));
     return this.show(visit, intakes.length > 0 ? PreviewPage(step) : NothingNewPage(step));
   }

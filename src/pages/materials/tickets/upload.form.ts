@@ -31,7 +31,7 @@ export class FilledUpload extends TicketFileOptions {
 const latest = (answers: readonly string[]): string[] => [...new Map(answers.map(splitAnswer))].map((pair) => pair.join('='));
 
 export async function uploadOf(filled: FilledUpload, file: FileContent | undefined): Promise<Upload> {
-  const { kept, named, material = [], source = [], ...rest } = filled;
-  const options = { ...rest, material: latest(material), source: latest([...source, ...named]) };
+  const { kept, named, material = [], source = [], heap = [], ...rest } = filled;
+  const options = { ...rest, material: latest(material), source: latest([...source, ...named]), heap: latest(heap) };
   return { bytes: await sentBytes(file, kept, TICKET_UPLOAD), options };
 }

@@ -1,0 +1,49 @@
+// The heaps that a file's loads go into.
+import { communityRejections } from '../../community/index.ts';
+import { compare, dimensionOf, type Quantity, type Unit } from '../../kernel/index.ts';
+import { anyLot } from '../lots.queries.ts';
+import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import { movementRejections } from '../movements/rejections.ts';
+import { custodyRejections } from '../rejections.ts';
+import { splitAnswer } from './matching.ts';
+import type { Destination, Intake } from './ticket-file.events.ts';
+
+/** In place of a heap's id. */
+export const NEW_HEAP = 'new';
+export const NO_HEAP = 'none';
+
+/** At each end of the list: a heap keeps its id, so it is often among the oldest lots. */
+const LOTS_SEARCHED = 100;
+
+const quantityOf = ({ amount, unit }: LotRow): Quantity => ({ amount, unit: unit as Unit });
+
+/** Lots that could take a load, largest first. */
+export function heapsFor({ lot }: CustodyTables, { material, quantity }: Intake, to: Destination): LotRow[] {
+  const search = { where: { ...to, material }, limit: LOTS_SEARCHED };
+  const rows = new Map([...lot.find(search).rows, ...lot.find({ ...search, order: 'newest' }).rows].map((row) => [row.key, row]));
+  const isFree = (row: LotRow): boolean => row.transfer === null && row.container === null && row.inTrustFor === null;
+  const mixes = (row: LotRow): boolean => row.model !== 'identity-preserved' && dimensionOf(row.unit as Unit) === dimensionOf(quantity.unit);
+  return [...rows.values()].filter(isFree).filter(mixes).toSorted((a, b) => compare(quantityOf(b), quantityOf(a)));
+}
+
+/** As in the yard, a new heap is its first load. @throws Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix */
+export function withHeaps(intakes: readonly Intake[], answers: readonly string[], custody: CustodyTables): Intake[] {
+  const chosen = new Map(answers.map(splitAnswer));
+  for (const [material, into] of chosen) {
+    if (!custody.material.get(material)) throw communityRejections.NotInTheCatalogue({ materials: [material] });
+    if (into === NEW_HEAP || into === NO_HEAP) continue;
+    const heap = anyLot(custody, into);
+    if (!heap) throw custodyRejections.NoSuchLot({ lot: into });
+    if (heap.material !== material) throw movementRejections.LotsDoNotMix({ material, into });
+  }
+  const started = new Map<string, string>();
+  return intakes.map((intake) => {
+    const choice = chosen.get(intake.material) ?? NO_HEAP;
+    if (choice === NO_HEAP) return intake;
+    const kind = `${intake.material} ${dimensionOf(intake.quantity.unit)}`;
+    const into = choice === NEW_HEAP ? started.get(kind) : choice;
+    if (into) return { ...intake, into };
+    started.set(kind, intake.lot);
+    return intake;
+  });
+}
