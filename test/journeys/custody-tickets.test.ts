@@ -79,6 +79,12 @@ test('a column that may only count rows is asked about, and a different answer d
   expect(await lotsOf(peat)).toMatchObject(['5', '6', '7'].map((amount) => ({ amount, ticket: null })));
 });
 
+test('a load without a number is asked about when only its source differs', async () => {
+  await yard.material('Flax');
+  await upload([';7.3.24 08:10;Mill Ln;Flax;5']);
+  expect(await upload([';7.3.24 08:10;Mill Lane;Flax;5'])).toMatchObject(asks('lookalikes', 2));
+});
+
 test('loads go into a heap that is there or a new one, and each can still be corrected', async () => {
   const [grit, bark] = [await yard.material('Grit'), await yard.material('Bark')];
   await upload([';8.3.24;Ott;Grit;100']);

@@ -62,7 +62,7 @@ export class Recognition {
 
   /** A load on record that may be this one: only the keeper can tell. */
   lookalike(ticket: Ticket, load: LoadFacts): RecordedLoad | undefined {
-    const row = this.namesake(ticket, ({ material }) => material === load.material) ?? this.namesake(ticket) ?? this.equalButForNumber(load);
+    const row = this.namesake(ticket, ({ material }) => material === load.material) ?? this.namesake(ticket) ?? this.equalLoad(ticket, load);
     if (!row) return this.typed(ticket);
     const { key: lot, occurredAt, material, provenance } = row;
     // A row of another material stays available: a later line of the same ticket may be the one that it belongs to.
@@ -120,12 +120,13 @@ export class Recognition {
     return isSameTime && isSameSource && (material ? material === row.material : materialText(ticket) === '');
   }
 
-  /** The same load may come once with a number and once without. */
-  private equalButForNumber({ ticket, occurredAt, material, quantity: { amount }, provenance }: LoadFacts): TicketRow | undefined {
+  /** The same load may come once with a number and once without. If even its time matches, its source may have been respelled. */
+  private equalLoad({ ticket, time }: Ticket, { occurredAt, material, quantity: { amount }, provenance }: LoadFacts): TicketRow | undefined {
     const key = `${occurredAt} ${amount}`;
     const rows = this.equalLoads.get(key) ?? [...this.books.files.ticket.scan({ occurredAt, amount })];
     this.equalLoads.set(key, rows);
-    return rows.find((row) => !(ticket && row.ticket) && row.material === material && row.provenance === provenance && !this.claimed.has(row.key));
+    const isAlike = (row: TicketRow): boolean => row.material === material && (time !== '' || row.provenance === provenance);
+    return rows.find((row) => !(ticket && row.ticket) && isAlike(row) && !this.claimed.has(row.key));
   }
 
   private typed(ticket: Ticket): RecordedLoad | undefined {
