@@ -101,6 +101,9 @@ export function unpackNode(no: number, bytes: Uint8Array): HistoryNode {
 const before = (list: number, id: number, otherList: number, otherId: number): boolean =>
   list < otherList || (list === otherList && id < otherId);
 
+/** A node that has only just been begun is small too, but merging it would undo the split that made it. */
+const hasDwindled = ({ alive, entries }: HistoryNode): boolean => alive === 0 || (alive < FEW && alive < entries);
+
 export class HistoryTree {
   private readonly nodes: HistoryNodes;
   /** From the root to the leaf of the operation under way. */
@@ -125,9 +128,10 @@ export class HistoryTree {
     const path = this.pathTo(list, id);
     const leaf = path.at(-1) as HistoryNode;
     const { words } = leaf;
-    let i = 0;
-    while (i < leaf.entries && !(words[i * STRIDE + ID] === id && words[i * STRIDE + LIST] === list && words[i * STRIDE + TO] === FOREVER)) i++;
-    if (i === leaf.entries) throw new Error(`history tree: ${id} is not in list ${list}`);
+    // From the end, since the newest entries are the likeliest to leave.
+    let i = leaf.entries - 1;
+    while (i >= 0 && !(words[i * STRIDE + ID] === id && words[i * STRIDE + LIST] === list && words[i * STRIDE + TO] === FOREVER)) i--;
+    if (i < 0) throw new Error(`history tree: ${id} is not in list ${list}`);
     end(leaf, i, position);
     this.nodes.changed(leaf);
     this.settle(path, path.length - 1, position);
@@ -158,7 +162,7 @@ export class HistoryTree {
     const parent = path[depth - 1] as HistoryNode;
     if (node.entries > CAPACITY) {
       if (!this.splitLast(node, parent, position)) this.copy(node, parent, position);
-    } else if (node.alive < FEW && parent.alive > 1) {
+    } else if (hasDwindled(node) && parent.alive > 1) {
       this.copy(node, parent, position);
     } else return;
     this.nodes.changed(parent);

@@ -150,6 +150,11 @@ describe('the history tree', () => {
     agree(history, 13, evenly(history.head, 30));
   });
 
+  test('copies nothing while ids come in order', () => {
+    const { nodes } = grown(Array.from({ length: 2_000 }, (_, id) => ({ list: 0, id, step: 1 })));
+    expect(nodes.buried.size).toBe(0);
+  });
+
   test('reads few nodes for a page, however much has come and gone', () => {
     // One holder: 60,000 lots came and went; 50 at a time.
     const moves = Array.from({ length: 60_000 }, (_, i) => [{ list: 3, id: i + 1, step: 1 }, ...(i >= 50 ? [{ list: 3, id: i - 49, step: 1 }] : [])]).flat();
