@@ -180,24 +180,32 @@ function balancesIn(sums: readonly Balance[]): Balances {
   return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
 }
 
-/** The whole stock, or a holder's, is summed already; undefined for what has to be added up. */
-function known({ stock, holding }: Pick<CustodyTables, 'stock' | 'holding'>, viewer: Viewer, { search, owner, custodian, material, place }: LotsAsked): Balances | undefined {
-  if (!maySee(viewer, ['community']) || search !== undefined || owner !== undefined || place !== undefined) return undefined;
+type SumTables = Pick<CustodyTables, 'lot' | 'stock' | 'holder' | 'holding'>;
+
+const isByCustodianAndMaterial = (viewer: Viewer, { search, owner, place }: LotsAsked): boolean =>
+  maySee(viewer, ['community']) && search === undefined && owner === undefined && place === undefined;
+
+/** The whole stock, or a party's, is summed already; undefined for what has to be added up. */
+function known({ stock, holder, holding }: SumTables, viewer: Viewer, asked: LotsAsked): Balances | undefined {
+  const { custodian, material } = asked;
+  if (!isByCustodianAndMaterial(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
   const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter((row) => row.lots > 0 && (material ?? row.material) === row.material);
   return balancesIn(rows.map(({ material: of, amount, unit, lots: n }) => ({ material: of, quantity: { amount, unit: unit as Unit }, lots: n })));
 }
 
-/** How many lots fit a filter, where the sums of the stock say so. */
-export function lotCount(tables: Pick<CustodyTables, 'stock' | 'holding'>, viewer: Viewer, asked: LotsAsked): number | undefined {
+/** How many lots fit a filter, where that is known without reading them. */
+export function lotCount(tables: SumTables, viewer: Viewer, asked: LotsAsked): number | undefined {
   const sums = known(tables, viewer, asked);
-  return sums && [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
+  if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
+  const { custodian, material } = asked;
+  return custodian && !material && isByCustodianAndMaterial(viewer, asked) ? tables.lot.count({ custodian }) : undefined;
 }
 
 /**
  * What a holder or owner has, or the whole stock, as far as the viewer may see it. Where no sum is kept up it reads every lot, in steps between
  * which others may have their turn: the past that is read stays as it is.
  */
-export function* summing(tables: Pick<CustodyTables, 'lot' | 'stock' | 'holding'>, viewer: Viewer, asked: LotsAsked = {}): Generator<void, Balances> {
+export function* summing(tables: SumTables, viewer: Viewer, asked: LotsAsked = {}): Generator<void, Balances> {
   const ready = known(tables, viewer, asked);
   if (ready) return ready;
   const sums = new Map<string, Balance>();

@@ -1,4 +1,5 @@
 // Material custody: who owns, who holds what, where; the offers on their way and the requests that wait.
+import type { CharterEvent, PartyEvent } from '../community/index.ts';
 import { instantOf, type Recorded } from '../kernel/index.ts';
 import { temporal, view, type RowsOf } from '../runtime/index.ts';
 import type { GrandfatheringEvent } from './enforcement/grandfathering.ts';
@@ -32,11 +33,15 @@ function passed(event: Recorded<Extract<LotEvent, { type: 'CustodyEntrusted' | '
   passRequests(rows, lot, custodian);
 }
 
-export const materialCustody = view<MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent | DifferenceEvent>()({
+type CustodyEvent = MaterialEvent | PlaceEvent | LotEvent | MovementEvent | RequestEvent | GrandfatheringEvent | DifferenceEvent;
+
+export const materialCustody = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
   version: 9,
   tables,
   project: {
+    CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
+    PartyRegistered: ({ data }, rows) => rows.holder.open(data.party, {}),
     MaterialRegistered({ data }, rows) {
       rows.material.open(data.material, { name: data.name, wasteCode: data.wasteCode ?? null, productClass: data.productClass ?? null });
     },

@@ -16,7 +16,7 @@ export interface Flows {
   readonly holders: readonly Flow[];
   /** What has no mass, by material: never converted by assumption. */
   readonly unweighed: readonly { readonly material: string; readonly quantity: Quantity }[];
-  /** Position of the last lot or handover. */
+  /** Position of the last change to the sums. */
   readonly since: number;
 }
 
@@ -53,7 +53,7 @@ function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[
   });
 }
 
-/** Position of the last lot or handover; 0 before the first. */
+/** Position of the last change to the sums; 0 before the first. */
 export const stockSince = ({ stock }: Pick<StockTables, 'stock'>): number => Math.max(0, ...[...stock.scan()].map(({ since }) => since));
 
 /** For who may see all lots. `holders`: registered parties and the community; what they do not have is with persons. */

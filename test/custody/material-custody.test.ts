@@ -285,8 +285,9 @@ describe('whatever happens', () => {
     const added = (some: World['lots']): string[] => totalsOf(some).map(({ material, quantity, lots: n }) => `${material}: ${quantity.amount} ${quantity.unit} in ${n}`).toSorted();
     expect(kept(tables.stock.scan())).toEqual(added(of));
     expect(kept(tables.source.scan())).toEqual(added(of));
-    for (const { id } of HOLDERS) expect(kept(tables.holding.scan({ custodian: id }))).toEqual(added(of.filter(({ custodian }) => custodian === id)));
-    const { sources, holders } = flows(tables, HOLDERS.filter(({ kind }) => kind !== 'member').map(({ id }) => id));
+    const parties = HOLDERS.filter(({ kind }) => kind !== 'member').map(({ id }) => id);
+    for (const id of parties) expect(kept(tables.holding.scan({ custodian: id }))).toEqual(added(of.filter(({ custodian }) => custodian === id)));
+    const { sources, holders } = flows(tables, parties);
     expect(massOfAll(holders)).toEqual(massOfAll(sources));
   }
 

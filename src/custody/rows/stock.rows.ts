@@ -9,7 +9,9 @@ const summed = { material: 'text', amount: 'text', unit: 'text', lots: 'integer'
 export const stockTables = {
   /** By material and unit. It counts every change, and stays when no lot is left: what was worked out of the other tables holds until it changes. */
   stock: temporal({ ...summed, changes: 'integer' }),
-  /** By custodian, material and unit: what it has. */
+  /** The community and registered parties. People are many and hold few lots each, so theirs are added up when somebody asks. */
+  holder: temporal({}),
+  /** By holder, material and unit: what it has. */
   holding: temporal({ ...summed, custodian: 'text' }, [['custodian']]),
   /** By material, unit and provenance, of all that was taken in. */
   source: temporal({ ...summed, provenance: 'text' }),
@@ -31,7 +33,8 @@ const baseOf = ({ amount, unit }: Amount): Quantity => inBaseUnit({ amount, unit
 const countOf = ({ amount }: Amount): number => (amount === '0' ? 0 : 1);
 const plus = (sum: { readonly amount: string }, change: Quantity): string => add(change, { amount: sum.amount, unit: change.unit }).amount;
 
-function hold({ holding }: Rows, { custodian, material }: Pick<Stocked, 'custodian' | 'material'>, change: Quantity, lots: number): void {
+function hold({ holder, holding }: Rows, { custodian, material }: Pick<Stocked, 'custodian' | 'material'>, change: Quantity, lots: number): void {
+  if (!holder.current(custodian)) return;
   const key = `${custodian} ${material} ${change.unit}`;
   const [amount, before = 0] = [holding.cell(key, 'amount'), holding.cell(key, 'lots')];
   if (amount === undefined) holding.open(key, { material, amount: change.amount, unit: change.unit, lots, custodian });
@@ -52,7 +55,7 @@ export function restocked(rows: Rows, before: Amount, after: Stocked): void {
 
 /** A lot has another custodian, and there is as much of it as before. */
 export function passedTo(rows: Rows, lot: Stocked, custodian: string): void {
-  if (lot.amount === '0') return;
+  if (lot.amount === '0' || !(rows.holder.current(lot.custodian) ?? rows.holder.current(custodian))) return;
   const { material } = lot;
   const quantity = baseOf(lot);
   hold(rows, lot, negated(quantity), -1);
