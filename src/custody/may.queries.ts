@@ -1,5 +1,5 @@
 // What somebody may do with a lot, and why not: which forms make sense. Whether an act is taken, the deciders say when it is done.
-import { affiliatesOf, evaluate, quotasIn, representativeKey, type Clause, type CommunityTables, type Role, type Scope, type Viewer } from '../community/index.ts';
+import { affiliatesOf, appliesTo, evaluate, quotasIn, representativeKey, type Clause, type CommunityTables, type Role, type Scope, type Viewer } from '../community/index.ts';
 import { bindingOn, type GovernanceTables } from '../governance/index.ts';
 import type { Instant } from '../kernel/index.ts';
 import { anyLot } from './lots.queries.ts';
@@ -140,16 +140,16 @@ export function closedTo({ people, governance, now }: Omit<Asking, 'viewer' | 'p
 }
 
 /** Open offers that the viewer can confirm as a second person, where a clause asks for one: at most `limit`. */
-export function secondsAwaited({ lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>, asking: Asking, limit: number): TransferRow[] {
+export function secondsAwaited({ lot, transfer, onOffer }: CustodyTables, asking: Asking, limit: number): TransferRow[] {
   const { viewer, governance } = asking;
-  const pairs = [...governance.protocol.scan()].flatMap(({ clauses }) => (clauses as readonly Clause[]).filter((clause) => clause.kind === 'two-person' && viewer.roles.includes(clause.second)));
-  const materials = pairs.some((clause) => clause.materials === 'all') ? [undefined] : [...new Set(pairs.flatMap(({ materials: codes }) => codes))];
+  const inForce = [...governance.protocol.scan()].flatMap(({ clauses }) => clauses as readonly Clause[]);
+  const pairs = inForce.filter((clause) => clause.kind === 'two-person' && viewer.roles.includes(clause.second));
+  if (pairs.length === 0) return [];
   const awaited: TransferRow[] = [];
-  for (const material of materials) {
-    for (const row of lot.scan(material === undefined ? {} : { material })) {
-      const offer = row.transfer === null ? undefined : transfer.get(row.transfer);
-      if (offer && mayConfirm(asking, offer).may && awaited.push(offer) === limit) return awaited;
-    }
+  for (const open of onOffer.scan()) {
+    const { material = '', madeOf = null } = lot.get(open.key) ?? {};
+    const offer = pairs.some((clause) => appliesTo(clause, { material, madeOf: codesIn(madeOf) })) && transfer.get(open.transfer);
+    if (offer && mayConfirm(asking, { ...offer, madeOf }).may && awaited.push(offer) === limit) break;
   }
   return awaited;
 }

@@ -92,6 +92,20 @@ describe('a load', () => {
   });
 });
 
+test('Today asks for a second person when only a product’s input needs one', async () => {
+  const { kim, lee, loom, mara, service } = yard;
+  const resin = await yard.material('Resin');
+  await yard.commons.enacts(resin, [{ kind: 'two-person', id: 'pair', materials: [resin], second: 'keeper' }]);
+  const inputs = [{ lot: await yard.lot(resin, 10, { custodian: loom }) }];
+  const run = await yard.makes(kim, 'POST /runs', { facility: loom, inputs, outputs: [{ material: glass, quantity: kg(10) }], losses: [] });
+  const [product] = (await read(`/runs/${run}`))['outputs'] as { lot: string }[];
+  const { lot, path } = await offer(product!.lot, { to: mara.id });
+  const today = async () => (await fetch(service.url, { headers: { accept: 'text/html', authorization: `Bearer ${lee.token}` } })).text();
+  expect(await today()).toContain(`/lots/${lot}`);
+  await yard.does(lee, `POST ${path}/confirmation`);
+  expect(await today()).not.toContain(`/lots/${lot}`);
+});
+
 describe('a request', () => {
   const wanted = (material: string) => ({ party: yard.meridian, material, quantity: kg(40), purpose: 'Tiles' });
 

@@ -51,6 +51,8 @@ export const transferTables = {
     },
     [['lot'], ['to', 'state'], ['from', 'state']],
   ),
+  /** By lot: those that are on offer now. */
+  onOffer: temporal({ transfer: 'text' }),
   /** Transfers whose difference waits for the giver's answer. */
   unexplained: temporal({ from: 'text' }, [['from']]),
 };
@@ -67,6 +69,7 @@ export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows)
     place: null, arrivedAt: null, difference: null, explanation: null, explainedBy: null, explainedAt: null,
   });
   changeLot(rows, lot, { transfer, offeredTo: to });
+  rows.onOffer.open(lot, { transfer });
   if (request === null) return;
   addLoad(rows, request, transfer);
   if (towards === null) rows.request.change(request, { state: 'offered', transfer });
@@ -94,6 +97,7 @@ export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
   received(event, rows);
   const heldFrom = instantOf(event.time);
   changeLot(rows, lot, { custodian, owner, heldFrom, leaveBy, inTrustFor: null, overdue: null, transfer: null, offeredTo: null });
+  rows.onOffer.close(lot);
   if (location !== undefined) changeLot(rows, lot, { location, place });
   if (request !== undefined) settleRequest(rows, request, 'met');
   passRequests(rows, lot, custodian);
@@ -107,6 +111,7 @@ export function calledOff({ type, data, actor, time }: Of<keyof typeof ENDED>, r
   const because = type === 'OfferLapsed' ? data.because : undefined;
   rows.transfer.change(transfer, { state: ENDED[type], settledBy: actor, settledAt: instantOf(time), because: because ?? null });
   changeLot(rows, lot, { transfer: null, offeredTo: null });
+  rows.onOffer.close(lot);
   if (request !== undefined) rows.request.change(request, { state: 'open', transfer: null });
 }
 

@@ -1,6 +1,6 @@
 // The stock: what there is, lot by lot, and what waits for whoever looks at it.
 import { Controller } from '@nestjs/common';
-import { anyLot, emptiedByNumber, materialCustody, materials, offersTo, requestsTo, secondsAwaited, summing, type CustodyTables } from '../../custody/index.ts';
+import { anyLot, emptiedByNumber, materialCustody, materials, offersTo, requestsTo, summing, type CustodyTables } from '../../custody/index.ts';
 import { protocolStatus } from '../../governance/index.ts';
 import { inTurns, notFound, SeeOther, type Html } from '../../http/index.ts';
 import { strong } from '../kit/phrase.tsx';
@@ -20,12 +20,11 @@ import type { Waiting } from './waiting.tsx';
 const MOST = 20;
 const MATERIALS = 60;
 
-/** Offers to answer or to confirm, and requests to answer: for the reader, and for whom the reader acts. */
+/** Offers and requests to answer: for the reader, and for whom the reader acts. */
 async function waitingFor(visit: Visit, tables: CustodyTables): Promise<Waiting[]> {
-  const { viewer, isPast, words: { materials: { waits } }, people, now } = visit;
+  const { viewer, isPast, words: { materials: { waits } } } = visit;
   if (isPast || viewer.person === undefined) return [];
   const parties = [viewer.person, ...viewer.parties];
-  const seconds = viewer.member ? secondsAwaited(tables, { viewer, people, now, governance: await visit.read(protocolStatus) }, MOST) : [];
   const lotOf = (lot: string): string => {
     const row = anyLot(tables, lot);
     return row ? what(visit, tables, row) : '';
@@ -34,7 +33,6 @@ async function waitingFor(visit: Visit, tables: CustodyTables): Promise<Waiting[
     ...parties.flatMap((party) => looseOffers(tables, offersTo(tables, party, MOST)))
       .map(({ lot, to }) => ({ text: waits.offer(lotOf(lot), whom(visit, to)), href: `/lots/${lot}`, act: waits.answer })),
     ...parties.flatMap((party) => requestsTo(tables, party, MOST)).map((row) => ({ text: waits.request(visit.name(row.party), whatWasAsked(visit, tables, row)), href: `/requests/${row.key}`, act: waits.answer })),
-    ...seconds.map(({ lot }) => ({ text: waits.second(lotOf(lot)), href: `/lots/${lot}`, act: waits.confirm })),
     ...await custodyWaiting(visit),
   ];
 }

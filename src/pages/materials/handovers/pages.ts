@@ -1,7 +1,10 @@
 // The pages for handing over loads.
-import { actsAs, materialCustody, openDifferences, transfers } from '../../../custody/index.ts';
+import { actsAs, materialCustody, openDifferences, secondsAwaited, transfers } from '../../../custody/index.ts';
+import { protocolStatus } from '../../../governance/index.ts';
+import type { Visit } from '../../visit.ts';
 import type { CustodyPages } from '../custody-pages.ts';
-import { stuffOf } from '../naming.ts';
+import { stuffOf, what } from '../naming.ts';
+import type { Waiting } from '../waiting.tsx';
 import { mayAsk } from './ask-link.tsx';
 import { HandoverPages } from './handovers.controller.ts';
 import { differenceInWords, loadOf } from './load.tsx';
@@ -9,20 +12,30 @@ import { Handovers } from './record.page.tsx';
 
 const MOST = 20;
 
+async function offersToConfirm(visit: Visit): Promise<Waiting[]> {
+  const { viewer, people, now, words: { materials: { waits } } } = visit;
+  if (!viewer.member) return [];
+  const [tables, governance] = [await visit.read(materialCustody), await visit.read(protocolStatus)];
+  return secondsAwaited(tables, { viewer, people, now, governance }, MOST)
+    .map((offer) => ({ text: waits.second(what(visit, tables, offer)), href: `/lots/${offer.lot}`, act: waits.confirm }));
+}
+
+async function differencesToExplain(visit: Visit): Promise<Waiting[]> {
+  const { viewer, words } = visit;
+  const tables = await visit.read(materialCustody);
+  const givers = [viewer.person ?? '', ...viewer.parties].filter((party) => actsAs(visit, party, 'transfers'));
+  return givers.flatMap((from) => openDifferences(tables, viewer, { from, limit: MOST }).rows).map((row) => {
+    const received = words.custody.handovers.record.received(visit.name(row.to), stuffOf(visit, tables, row.material));
+    return { text: `${received} ${differenceInWords(visit, loadOf(row))}`, href: `/transfers/${row.key}/arrival`, act: words.materials.waits.answer };
+  });
+}
+
 export const handoversPages: CustodyPages = {
   routes: [HandoverPages],
 
   links: (visit) => (mayAsk(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : []),
 
-  async waiting(visit) {
-    const { viewer, words } = visit;
-    const tables = await visit.read(materialCustody);
-    const givers = [viewer.person ?? '', ...viewer.parties].filter((party) => actsAs(visit, party, 'transfers'));
-    return givers.flatMap((from) => openDifferences(tables, viewer, { from, limit: MOST }).rows).map((row) => {
-      const received = words.custody.handovers.record.received(visit.name(row.to), stuffOf(visit, tables, row.material));
-      return { text: `${received} ${differenceInWords(visit, loadOf(row))}`, href: `/transfers/${row.key}/arrival`, act: words.materials.waits.answer };
-    });
-  },
+  waiting: async (visit) => [...await offersToConfirm(visit), ...await differencesToExplain(visit)],
 
   onLot(visit, { key: lot }, tables) {
     const accepted = transfers(tables, visit.viewer, { lot, state: 'accepted', limit: MOST }).rows;
