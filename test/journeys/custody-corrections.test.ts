@@ -187,6 +187,29 @@ describe('in a town with two keepers', () => {
     }
   });
 
+  test('a handover that was accepted as offered is corrected too, on the giver’s side', async () => {
+    const { kim, rana, meridian, community, does, makes, reads } = yard;
+    const material = await yard.material();
+    const offer = { to: meridian, passes: 'ownership-and-custody', ...to(1000) };
+    const transfer = await makes(kim, `POST /lots/${await yard.lot(material, 3000)}/offers`, offer);
+    const { lot } = await reads<{ lot: string }>(kim, `/transfers/${transfer}`);
+    await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
+    expect(await rows(`/lots/${lot}/entries`, rana)).toMatchObject([{ cause: 'arrival', amount: '1000' }]);
+    for (const arrived of [1010, 940]) await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(arrived) }, rana));
+    expect(await rows(`/ledger?material=${material}&owner=${community}`)).toMatchObject([{ lost: '60', found: '0', given: '940' }]);
+    expect(await rows(`/transfers?lot=${lot}`)).toMatchObject([{ arrived: '940' }]);
+    expect(await reads(kim, `/lots/${lot}/trace`)).toMatchObject({ down: { ends: [{ kind: 'lost', share: kg(60) }, { kind: 'held' }] } });
+  });
+
+  test('an arrival follows a corrected intake until it is weighed itself', async () => {
+    const lot = await handedOver(glass, 1000);
+    await confirms(await corrects(lot, to(900)));
+    expect(await rows(`/lots/${lot}/entries`, yard.rana)).toMatchObject([{ amount: '900' }]);
+    await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(890) }));
+    await confirms(await corrects(lot, to(895)));
+    expect(await amountOf(lot)).toBe('890');
+  });
+
   test('an intake and the weight on arrival are corrected independently', async () => {
     const lot = await handedOver(glass, 1000, { arrived: kg(10) });
     await confirms(await corrects(lot, to(100)));
@@ -252,11 +275,26 @@ describe('in a town with one keeper', () => {
   beforeAll(open);
   afterAll(() => yard.close());
 
-  test('a steward confirms what is above the threshold that the town voted for', async () => {
+  test('a steward confirms what is above the town’s threshold, and waits for nobody once the other officers have gone', async () => {
     await yard.does(yard.lee, 'POST /roles/keeper/resignation');
     await votesFor({ largeDifference: 5 });
     const id = await corrects(await yard.lot(glass, 20), to(14));
     await confirms(id, yard.zara);
     expect(await shown(id)).toMatchObject({ state: 'made', because: 'large', settledBy: yard.zara.id });
+
+    const { zara, loom: facility, place, does, makes, reads } = yard;
+    const lot = await yard.lot(glass, 1000, { custodian: facility });
+    await does(yard.kim, 'POST /roles/keeper/resignation');
+    for (const steward of [yard.commons.oren, yard.commons.iva]) await does(steward, 'POST /roles/steward/resignation');
+    const { body: seat } = await zara.posts(`/parties/${facility}/invitations`, { scope: ['transfers'], until: yard.commons.place.in({ days: 9 }) });
+    await zara.accepts(seat.invitation, seat.code, 'Zara');
+    await yard.commons.place.passes({});
+    await corrects(lot, to(900), zara);
+    expect(await amountOf(lot)).toBe('900');
+    await does(zara, 'POST /counts', { place, lots: [{ lot, ...to(800) }] });
+    const run = await makes(zara, 'POST /runs', { facility, inputs: [{ lot, ...to(100) }], outputs: [{ material: glass, ...to(50) }] });
+    await does(zara, `POST /runs/${run}/corrections`, { lots: [{ lot, ...to(200) }], reason: 'Misread' });
+    await does(zara, `POST /runs/${run}/review`, { note: 'Wet' });
+    expect([await amountOf(lot), await reads(zara, `/runs/${run}`)]).toMatchObject(['600', { state: 'reviewed' }]);
   });
 });

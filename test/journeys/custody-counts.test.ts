@@ -153,3 +153,64 @@ test('a count that is entered late absorbs corrections only of what came before 
     expect(await amount(heap)).toBe(1010);
   }
 });
+
+const booked = async (count: string) => Number((await read(count)).lots[0]?.booked);
+
+async function page(path: string): Promise<string> {
+  return (await fetch(`${yard.service.url}${path}`, { headers: { accept: 'text/html', authorization: `Bearer ${yard.kim.token}` } })).text();
+}
+
+test('loads that are entered late explain what a count found, and are traced into what has left since', async () => {
+  const heap = await yard.lot(glass, 100);
+  const tipped = await anHourAgo();
+  const count = await counts({ [heap]: 400 });
+  const part = await yard.makes(yard.kim, `POST /lots/${heap}/splits`, { parts: [kg(200)] });
+  await delivers(heap, 7, await anHourAgo());
+  const { body: first } = await delivers(heap, 220, tipped);
+  expect([await amount(heap), await booked(count)]).toEqual([207, 80]);
+  expect(await page(`/counts/${count}`)).toContain('changed the find to 80');
+  const { body: second } = await delivers(heap, 80, tipped);
+  expect([await amount(heap), await booked(count)]).toEqual([207, 0]);
+  expect(await page(`/counts/${count}`)).toContain('explain this difference');
+  expect(await page(`/counts/new?place=${yard.place}`)).toContain('Heap of several loads');
+  const ends = [{ lot: second['id'], share: kg(40) }, { lot: first['id'], share: kg(110) }, { lot: heap, share: kg(50) }];
+  expect(await yard.reads(yard.kim, `/lots/${part}/trace`)).toMatchObject({ up: { ends } });
+});
+
+test('a part and a write-off that are entered late explain a loss, but never make a find', async () => {
+  const material = await yard.material();
+  const heap = await yard.lot(material, 400);
+  const occurredAt = await anHourAgo();
+  const count = await counts({ [heap]: 50 });
+  await yard.does(yard.kim, `POST /lots/${heap}/offers`, { to: yard.mara.id, passes: 'custody', quantity: kg(200), occurredAt });
+  expect([await amount(heap), await booked(count)]).toEqual([50, -150]);
+  await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, { cause: 'used', quantity: kg(160), occurredAt });
+  const account = { held: '240', used: '160', lost: '0', found: '0', difference: '0' };
+  expect(await yard.reads(yard.kim, `/ledger?material=${material}`)).toMatchObject({ rows: [account] });
+});
+
+test('a late entry explains more or less of the difference as it is corrected', async () => {
+  const [heap, lot] = [await yard.lot(glass, 100), await yard.lot(glass, 100)];
+  const occurredAt = await anHourAgo();
+  const [surplus, loss] = [await counts({ [heap]: 300 }), await counts({ [lot]: 0 })];
+  const corrects = async (id: unknown, body: object) => {
+    const correction = await yard.makes(yard.kim, `POST /lots/${String(id)}/corrections`, { ...body, reason: 'Misread' });
+    await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+  };
+  const { body: load } = await delivers(heap, 20, occurredAt);
+  for (const [kilograms, held, found] of [[2000, 2100, 0], [200, 300, 0], [0, 300, 200], [150, 300, 50]] as const) {
+    await corrects(load['id'], { quantity: kg(kilograms) });
+    expect([await amount(heap), await booked(surplus)]).toEqual([held, found]);
+  }
+  const { body: use } = await yard.does(yard.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(100), occurredAt });
+  await corrects(lot, { entry: use['position'] });
+  expect([await amount(lot), await booked(loss)]).toEqual([0, -100]);
+});
+
+test('an outside party cannot get a loss back by backdating a split', async () => {
+  const lot = await yard.lot(glass, 100, { custodian: yard.meridian });
+  const occurredAt = await anHourAgo();
+  const count = await yard.makes(yard.rana, 'POST /counts', sheet({ [lot]: 60 }));
+  await yard.does(yard.rana, `POST /lots/${lot}/splits`, { parts: [kg(40)], occurredAt });
+  expect([await amount(lot), await booked(count)]).toEqual([20, -40]);
+});

@@ -39,6 +39,8 @@ describe('a load', () => {
     expect(await refusalOf(copper, 5, { tare: kg(5) })).toContain('TareTooHeavy');
     expect(await refusalOf(copper, 5, { tare: { amount: '1', unit: 'LTR' } })).toContain('TareNeedsMass');
     expect(await refusalOf(copper, 5, { place: randomUUID() })).toContain('NoSuchPlace');
+    const depot = await yard.makes(yard.rana, 'POST /places', { name: 'Depot', party: yard.meridian });
+    expect(await refusalOf(copper, 5, { place: depot })).toContain('PlaceIsInOtherHands');
     expect(await answerTo(yard.mara, 'POST /intakes', load(glass, 5, { into }))).toContain('MayNotTakeIn');
     await yard.does(yard.kim, `POST /lots/${into}/offers`, { to: yard.loom, passes: 'custody' });
     expect(await refusalOf(glass, 5, { into })).toContain('AlreadyOffered');

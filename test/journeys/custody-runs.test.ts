@@ -141,11 +141,28 @@ describe('a run', () => {
     expect(await reads(kim, `/lots/${product}/trace`)).toMatchObject({ down: { ends: [{ kind: 'held', lot: heap, share: kg(78) }] } });
   });
 
-  test('cannot be struck out once its product has left, and says which lot is in the way', async () => {
+  test('is corrected after its products were handed over: the holder is told, and the quota follows', async () => {
+    const { kim, lee, rana, meridian, does, makes, reads } = yard;
+    const { runs, silk } = await workshop();
+    await yard.commons.enacts(silk, [keptHere(silk, { quotas: [{ party: meridian, quantity: kg(85), window: { days: 30 } }] })]);
+    const { run, product, outputs } = await runs({ outputs: [40, 40].map((made) => ({ material: silk, quantity: kg(made) })) });
+    for (const { lot } of outputs) await does(rana, `POST /lots/${lot}/offers/${await makes(kim, ...offer(lot, meridian))}/acceptance`, {});
+    const path = `POST /runs/${run}/corrections`;
+    const slip = (...made: number[]) => ({ lots: made.map((one, n) => ({ lot: outputs[n]?.lot, quantity: kg(one) })), losses: [], reason: 'Tare.' });
+    expect([await outcome(path, slip(46)), await outcome(path, slip(44, 44))]).toEqual(['DeniedByProtocol', 'RaiseOneLotAtATime']);
+    await does(lee, `${path}/${await makes(kim, path, slip(43))}/confirmation`);
+    expect(await amountIn(product)).toBe('43');
+    expect((await reads(kim, '/quotas'))['rows']).toContainEqual(expect.objectContaining({ taken: kg(83) }));
+    const { rows } = await reads<{ rows: { key: string }[] }>(rana, `/corrections?lot=${product}`);
+    expect(rows).toMatchObject([{ cause: 'made', was: kg(40), quantity: kg(43), told: [meridian] }]);
+    await does(rana, `POST /corrections/${rows[0]?.key}/acknowledgement`);
+  });
+
+  test('cannot be struck out once its product is used, and says which lot is in the way', async () => {
     const { run, product } = await (await workshop()).runs();
-    await yard.does(yard.mara, `POST /lots/${product}/offers/${await yard.makes(yard.kim, ...offer(product, yard.mara.id))}/acceptance`, {});
+    await yard.does(yard.kim, `POST /lots/${product}/write-offs`, { cause: 'used', quantity: kg(1) });
     const { body } = await yard.tries(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
-    expect(body).toMatchObject({ name: 'RunIsBuiltOn', details: { obstacles: [{ lot: product, act: 'handed-over' }] } });
+    expect(body).toMatchObject({ name: 'RunIsBuiltOn', details: { obstacles: [{ lot: product, act: 'used' }] } });
   });
 });
 

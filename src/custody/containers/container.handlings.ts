@@ -1,12 +1,12 @@
 // What the acts on a container are decided with: always every lot inside.
 import { defined, type Act } from '../../kernel/index.ts';
 import { handles, type Load } from '../../runtime/index.ts';
+import { loadDestination } from '../heaps/destination.ts';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold, type HeldLot } from '../lots/lot.ts';
 import { loadAcceptance, loadOffer } from '../lots/transfer.context.ts';
 import { loadMovement } from '../movements/in-hand.ts';
-import { placeFold, placeStream } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
 import {
   AcceptContainer, DeclineContainer, MoveContainer, OfferContainer, PackLots, RegisterContainer, UnpackLots, WithdrawContainer,
@@ -30,7 +30,7 @@ function loadNew({ lots = [], place }: RegisterContainer, load: Load, act: Act) 
   const [first] = movement.lots;
   if (!first) throw containerRejections.NoLotChosen();
   if (first.status === 'absent') throw custodyRejections.NoSuchLot({ lot: lots[0] });
-  return { ...movement, contents: [], holder: loadHolder(first.custodian, movement.charter, load), place: load(placeFold, placeStream(place)) };
+  return { ...movement, contents: [], holder: loadHolder(first.custodian, movement.charter, load), ...loadDestination(place, load) };
 }
 
 /** A container follows its lots when the community takes them in trust. */
@@ -38,18 +38,13 @@ function loadKnown({ lots = [], place }: Partial<PackLots & MoveContainer>, load
   const contents = loadContents(state, load);
   const movement = loadMovement([...contents.map(({ lot }) => lot), ...lots], load, act);
   const holder = loadHolder((contents[0] ?? state).custodian, movement.charter, load);
-  const standsAt = place ?? state.place;
-  return { ...movement, contents, holder, place: standsAt === null ? placeFold.initial : load(placeFold, placeStream(standsAt)) };
+  return { ...movement, contents, holder, ...loadDestination(place ?? state.place, load) };
 }
 
 export const containerHandlings = [
   handles(packing, [RegisterContainer, PackLots, UnpackLots, MoveContainer], {
     stream: (command, act) => containerStream('container' in command ? command.container : act.newId()),
-    context(command, load, act, state) {
-      const context = 'container' in command ? loadKnown(command, load, act, known(state)) : loadNew(command, load, act);
-      const { place, charter } = context;
-      return { ...context, host: place.status === 'absent' ? undefined : loadHolder(place.party, charter, load) };
-    },
+    context: (command, load, act, state) => ('container' in command ? loadKnown(command, load, act, known(state)) : loadNew(command, load, act)),
   }),
   handles(offeringContainer, [OfferContainer], {
     stream: ({ container }) => containerStream(container),

@@ -1,24 +1,21 @@
 // Packing, unpacking and moving a container, by whoever acts for its holder.
 import { accept, decider, type Act } from '../../kernel/index.ts';
-import { heapRejections } from '../heaps/rejections.ts';
-import { actsFor, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
+import { placeFor, type Destination } from '../heaps/destination.ts';
+import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertInHand, type MovementContext } from '../movements/in-hand.ts';
 import { MOST_LOTS, Movement } from '../movements/movement.ts';
-import { at, type Place } from '../movements/place.ts';
+import { at } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
 import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './container.commands.ts';
 import { asLoose, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
 
-export interface PackingContext extends MovementContext, Act {
+/** The destination is where the container stands after the act. */
+export interface PackingContext extends MovementContext, Destination, Act {
   readonly holder: Holder;
   readonly contents: readonly HeldLot[];
-  /** Where the container stands after the act. */
-  readonly place: Place;
-  /** Whose place that is. */
-  readonly host: Holder | undefined;
 }
 
 type Packing = ContainerEvent | AnyLotEvent;
@@ -32,13 +29,8 @@ function begin(context: PackingContext): Movement {
   return new Movement(context, lots);
 }
 
-/** Like a single lot, a container enters or leaves the community only by a handover, which protocols can judge. */
-function destination({ holder, host, place }: PackingContext): Place {
-  if (host && host.id !== holder.id && [host, holder].some(isOutside)) throw heapRejections.PlaceIsInOtherHands();
-  return place;
-}
-
-const placed = (container: string, context: PackingContext) => ({ container, custodian: context.holder.id, ...at(destination(context)) });
+const placed = (container: string, context: PackingContext) =>
+  ({ container, custodian: context.holder.id, ...at(placeFor(context.holder, context)) });
 
 function pack(container: string, ids: readonly LotId[], context: PackingContext): readonly AnyLotEvent[] {
   const { holder, contents, place } = context;
@@ -49,7 +41,7 @@ function pack(container: string, ids: readonly LotId[], context: PackingContext)
     const lot = movement.lot(id);
     assertInHand(lot, context);
     if (lot.custodian !== holder.id) throw rejections.ContainerHasOneHolder({ lot: id });
-    if (place.status === 'registered' && lot.place !== place.place) movement.move(id, destination(context));
+    if (place.status === 'registered' && lot.place !== place.place) movement.move(id, placeFor(holder, context));
     movement.pack(id, container);
   }
   return movement.events;

@@ -3,6 +3,7 @@ import { add, compare, defined, isNegative, isPositive, massOf, negated, subtrac
 import type { AccountEvent } from '../limits/account.events.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';
+import { overlap } from '../movements/late-entry.ts';
 import type { Booking } from '../movements/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
 import { arrivalOf, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
@@ -29,12 +30,37 @@ function ownBookings(trail: Trail, change: Quantity): Booking[] {
   return lostOrFound(trail, trail.entry, change).map((one) => ({ ...one, reweighed }));
 }
 
+/** How much more, or less, of a count's difference a late entry explains once it is corrected. */
+function newlyExplained(trail: Trail, change: Quantity): Quantity {
+  const { entry, explained } = trail;
+  if (!explained) return { ...change, amount: '0' };
+  const corrected = add(correctedChanges(trail).get(entry.position) ?? entry.change, change);
+  const difference = explained.rest ? add(explained.change, overlap(explained.rest, corrected)) : explained.change;
+  return subtract(overlap(difference, corrected), explained.change);
+}
+
+/** The part of a correction that reaches whatever happened to the lot after the entry. */
+export const carriedForward = (trail: Trail, change: Quantity): Quantity => subtract(change, newlyExplained(trail, change));
+
+/** Handovers that passed the wrong amount on. */
+const handoversOn = ({ since, measurement }: Trail) =>
+  since.filter((step) => step.kind === 'handed-over').filter(({ position }) => position < (measurement?.position ?? Infinity));
+
 /** If the lot was measured since, it keeps its amount, and the correction changes what was lost or found then. */
 export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
-  const { entry, measurement, end } = trail;
-  const correcting = ({ lot, position }: Entry) => (one: Booking) => ({ corrects: position, ...(lot === end ? {} : { load: lot }), ...one });
-  const own = ownBookings(trail, change).map(correcting(entry));
-  const others = measurement ? lostOrFound(trail, measurement, negated(change)).map(correcting(measurement)) : [];
+  const { entry, measurement, explained, end } = trail;
+  const correcting = ({ lot, position }: Pick<Entry, 'lot' | 'position'>) => ({ corrects: position, ...(lot === end ? {} : { load: lot }) });
+  const passedOn = handoversOn(trail).map(({ position }) => position).filter((position) => position > entry.position);
+  const passed = passedOn.length > 0 ? { passedOn } : {};
+  const more = newlyExplained(trail, change);
+  const explains = explained && { position: explained.position, change: add(explained.change, more) };
+  const own = ownBookings(trail, change).map((one) => ({ ...one, ...correcting(entry), ...passed, ...defined({ explains }) }));
+  const others: Booking[] = measurement
+    ? lostOrFound(trail, measurement, subtract(more, change)).map((one) => ({ ...one, ...correcting(measurement) }))
+    : [];
+  if (explained && more.amount !== '0') {
+    others.push({ cause: isNegative(entry.change) ? 'lost' : 'found', change: negated(more), ...correcting(explained), ...passed });
+  }
   // Additions go first, so that the lot is never below zero.
   return isNegative(change) ? [...others, ...own] : [...own, ...others];
 }
@@ -47,17 +73,12 @@ export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boo
   return compare(add(arrival.arrived, change), offered) <= 0;
 }
 
-/** Handovers that passed the wrong amount on, once for each account that they counted against. */
-export function takingsOn({ since, measurement }: Trail) {
-  const measuredAt = measurement?.position ?? Infinity;
-  return since
-    .filter((step) => step.kind === 'handed-over')
-    .filter(({ position }) => position < measuredAt)
-    .flatMap(({ lot, transfer, accounts }) => accounts.map((party) => ({ party, lot, transfer })));
-}
+/** Each handover of the wrong amount, once for each account that it counted against. */
+export const takingsOn = (trail: Trail) =>
+  handoversOn(trail).flatMap(({ lot, transfer, accounts }) => accounts.map((party) => ({ party, lot, transfer })));
 
 export function correctedTakings(trail: Trail, change: Quantity): AccountEvent[] {
-  const mass = massOf(change);
+  const mass = massOf(carriedForward(trail, change));
   return mass ? takingsOn(trail).map((taking) => ({ type: 'TakingCorrected', data: { ...taking, change: mass } })) : [];
 }
 
@@ -65,7 +86,7 @@ export function correctedTakings(trail: Trail, change: Quantity): AccountEvent[]
 export function outflows(trail: Trail): Step[] {
   const changes = correctedChanges(trail);
   return trail.since.flatMap((step) => {
-    const change = changes.get(step.position);
+    const change = 'change' in step && changes.get(step.position);
     return change && isNegative(change) ? [{ ...step, change }] : [];
   });
 }
@@ -85,7 +106,7 @@ export function stepsInTheWay(trail: Trail, lot: HeldLot, change: Quantity): rea
   if (lot.container !== undefined) return latest('packed');
   const recoveries = recoveriesInTheWay(trail, change);
   if (recoveries.length > 0) return recoveries;
-  return !trail.measurement && isNegative(add(lot.quantity, change)) ? outflows(trail) : undefined;
+  return !trail.measurement && isNegative(add(lot.quantity, carriedForward(trail, change))) ? outflows(trail) : undefined;
 }
 
 /** An act, as a refusal names it. */

@@ -41,7 +41,11 @@ export type CorrectionEvent =
 
 export const correctionEvents = describeEvents<CorrectionEvent>({
   CorrectionProposed: { wire: 'custody.correction-proposed.v1', visibility: ({ custodian }) => membersAnd(custodian) },
-  CorrectionMade: { wire: 'custody.correction-made.v1', visibility: ({ custodian, told }) => membersAnd(custodian, ...told) },
+  CorrectionMade: {
+    wire: 'custody.correction-made.v1',
+    visibility: ({ custodian, told }) => membersAnd(custodian, ...told),
+    touches: ({ correction }) => [correctionStream(correction)],
+  },
   CorrectionDropped: { wire: 'custody.correction-dropped.v1', visibility: ({ custodian }) => membersAnd(custodian) },
   CorrectionAcknowledged: { wire: 'custody.correction-acknowledged.v1', visibility: ({ party }) => membersAnd(party) },
 });

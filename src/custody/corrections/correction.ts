@@ -1,5 +1,5 @@
 // Correcting an entry. Its author does so alone while it is a small matter and nothing rests on it. Otherwise a second person confirms.
-import { holdsRole, isLargeDifference, isMember, type PartyId } from '../../community/index.ts';
+import { holdsRole, isLargeDifference, isMember, isOnlyOfficer, type PartyId } from '../../community/index.ts';
 import {
   accept, compare, decider, defined, isNegative, isPositive, quantity as plain, refuse, subtract, type Act, type Quantity,
 } from '../../kernel/index.ts';
@@ -11,16 +11,21 @@ import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import { assertFree } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../rejections.ts';
-import { actOf, bookingsFor, causeOf, correctedTakings, isWithinOffer, outflows, sizeOf, stepsInTheWay, takingsOn } from './consequences.ts';
+import {
+  actOf, bookingsFor, carriedForward, causeOf, correctedTakings, isWithinOffer, outflows, sizeOf, stepsInTheWay, takingsOn,
+} from './consequences.ts';
 import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionFold, type Correction, type CorrectionEvent, type CorrectionTerms, type GroundForASecond } from './correction.events.ts';
 import { arrivalOf, correctedChanges, partyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 
 /** `membership` is the proposer's. `lot`, `owner` and `custodian` are where the material is now. */
-export interface CorrectionContext extends IntakeContext {
+export interface TrailContext extends IntakeContext {
   readonly trail: Trail;
   readonly lot: HeldLot;
+}
+
+export interface CorrectionContext extends TrailContext {
   /** Who held the lot when the entry was made; for an arrival, the receiver. */
   readonly heldBy: Holder;
   /** Who can confirm. */
@@ -34,20 +39,20 @@ const MOST_NAMED = 20;
 
 const amountOf = (trail: Trail): Quantity =>
   arrivalOf(trail)?.arrived ?? sizeOf(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
-const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
+export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
 function groundForASecond({ was, quantity }: CorrectionTerms, { trail, charter, actor }: CorrectionContext): GroundForASecond | undefined {
   const { entry, since } = trail;
   if (arrivalOf(trail)) return 'arrival';
   // Measured from the first amount too, so that many small corrections cannot add up to a large one.
   if ([was, sizeOf(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from)))) return 'large';
-  if (outflows(trail).length > 0 || since.some(changesHands) || trail.measurement) return 'relied-on';
+  if (outflows(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.explained) return 'relied-on';
   const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
   return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';
 }
 
 /** A holder who took the lot under a quota may have more within that quota. For anybody else, more is like an intake. */
-function deniedMore(quantity: Quantity, context: CorrectionContext): Denied | undefined {
+function deniedMore(quantity: Quantity, context: TrailContext): Denied | undefined {
   const { lot, trail, charter, now, custodian: holder, owner, reckoning: { takings } } = context;
   const isUnderQuota = takingsOn(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
   if (!isUnderQuota) return deniedIntake(lot, context);
@@ -66,14 +71,21 @@ function assertPossible(change: Quantity, context: CorrectionContext): void {
     throw rejections.CorrectionBlocked({ acts: visible.slice(-MOST_NAMED).map(actOf) });
   }
   assertFree(lot);
-  if (isNegative(change) || trail.measurement) return;
+  assertMayHave(change, context);
+}
+
+/** Protocols judge whatever a correction adds to the lot that has the material now. */
+export function assertMayHave(change: Quantity, context: TrailContext): void {
+  const { trail, lot } = context;
+  const more = carriedForward(trail, change);
+  if (!isPositive(more) || trail.measurement) return;
   if (!canHold(context.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
-  const denied = deniedMore(change, context);
+  const denied = deniedMore(more, context);
   if (denied) throw denial(denied);
 }
 
 /** Later holders, the giver of a reweighed load, and an owner or holder whose books somebody else corrects. */
-function partiesToTell({ proposedBy }: CorrectionTerms, context: CorrectionContext): PartyId[] {
+function partiesToTell({ proposedBy }: CorrectionTerms, context: TrailContext): PartyId[] {
   const { trail, owner, custodian, membership, charter } = context;
   const proposer = { act: { ...context, actor: proposedBy }, membership };
   const others = [owner, custodian].filter((party) => party.kind !== 'community' && !actsFor(party, proposer, 'transfers'));
@@ -81,6 +93,9 @@ function partiesToTell({ proposedBy }: CorrectionTerms, context: CorrectionConte
   const givers = arrivalOf(trail) ? [trail.entry.custodian, trail.entry.owner].filter((party) => !isCommunity(party)) : [];
   return [...new Set([...givers, ...trail.since.filter(changesHands).map((step) => step.custodian), ...others.map(({ id }) => id)])];
 }
+
+export const correctionMade = (terms: CorrectionTerms, context: TrailContext): CorrectionEvent =>
+  ({ type: 'CorrectionMade', data: { ...terms, bookedOn: context.lot.lot, told: partiesToTell(terms, context) } });
 
 function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[] {
   const { trail, lot } = context;
@@ -91,8 +106,7 @@ function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[
   for (const booking of bookingsFor(trail, change)) {
     movement.book(lot.lot, { ...booking, ...defined({ reason }), partOf: { kind: 'correction', id } });
   }
-  const made = { ...terms, bookedOn: lot.lot, told: partiesToTell(terms, context) };
-  return [{ type: 'CorrectionMade', data: made }, ...movement.events, ...correctedTakings(trail, change)];
+  return [correctionMade(terms, context), ...movement.events, ...correctedTakings(trail, change)];
 }
 
 function termsOf({ lot, quantity: stated, reason }: CorrectEntry, { trail, newId, actor }: CorrectionContext): CorrectionTerms {
@@ -119,7 +133,7 @@ export const correcting = decider<Events, Correction>()({
   ...correctionFold,
   decide: {
     CorrectEntry(command: CorrectEntry, _, context: CorrectionContext) {
-      const { membership, heldBy, seconds } = context;
+      const { membership, heldBy } = context;
       const may = holdsRole(membership, 'keeper') || actsFor(heldBy, { act: context, membership }, 'transfers');
       if (!may) return refuse(rejections.MayNotCorrect());
       if (!isInNameOf(context, heldBy)) return refuse(custodyRejections.InAnotherName());
@@ -127,8 +141,7 @@ export const correcting = decider<Events, Correction>()({
       // Worked out even if it has to wait: nobody is asked to confirm what cannot be done.
       const events = carriedOut(terms, context);
       const because = groundForASecond(terms, context);
-      const isOnlyOfficer = seconds.length === 0 && holdsRole(membership, 'steward');
-      if (because === undefined || (isOnlyOfficer && because !== 'arrival')) return accept(...events);
+      if (because === undefined || isOnlyOfficer(context)) return accept(...events);
       return accept<Events>({ type: 'CorrectionProposed', data: { ...terms, because } });
     },
 

@@ -40,7 +40,7 @@ export class CorrectionsController {
     'Correct or strike out an intake, a write-off or a find',
     'For keepers, and anyone acting for the party that held the lot then. It takes effect at once if you made the entry, nothing rests on it '
       + 'and the change is within the charter’s `largeDifference`. Otherwise it waits for a second keeper: see the correction’s `state`. '
-      + 'A keeper or the receiver can also correct a weight on arrival that differed from the offer. That always waits.',
+      + 'A keeper or the receiver can also correct the weight of any accepted handover. That waits too. A town’s only officer never waits.',
   )
   @Rejects('NoSuchLot', 'NoEntryToCorrect', 'MayNotCorrect', 'InAnotherName', 'EntrySaysSoAlready', 'StrikingOutNeedsReason')
   @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', 'RecoveryCannotGrow', 'ArrivalTooSmall', ...IMPOSSIBLE)

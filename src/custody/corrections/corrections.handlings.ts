@@ -11,12 +11,14 @@ import { custodyRejections } from '../rejections.ts';
 import { takingsOn } from './consequences.ts';
 import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionStream } from './correction.events.ts';
-import { acknowledging, correcting, waitingTerms, type CorrectionContext } from './correction.ts';
+import { acknowledging, correcting, waitingTerms, type CorrectionContext, type TrailContext } from './correction.ts';
 import { loadTrail, partyOf } from './history.ts';
 import { correctionRejections } from './rejections.ts';
 import { ReviseYields, revising } from './shares.ts';
 
-function loadCorrection(of: CorrectEntry & { readonly proposedBy?: string }, load: Load, act: Act): Omit<CorrectionContext, keyof Act> {
+type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
+
+export function loadTrailContext(of: EntryToCorrect, load: Load, act: Act): TrailContext {
   const { proposedBy = act.actor } = of;
   const trail = loadTrail(of.lot, of.entry, load);
   const lot = load(lotFold, lotStream(trail?.end ?? of.lot));
@@ -24,8 +26,13 @@ function loadCorrection(of: CorrectEntry & { readonly proposedBy?: string }, loa
   if (!trail) throw correctionRejections.NoEntryToCorrect();
   // The append touches these accounts, so it has to be guarded on them.
   for (const { party } of takingsOn(trail)) load(accountFold, accountStream(party));
-  const intake = loadIntake(lot, load, { ...act, actor: proposedBy });
-  return { ...intake, trail, lot, heldBy: loadHolder(partyOf(trail), intake.charter, load), seconds: loadSeconds(proposedBy, load) };
+  return { ...act, ...loadIntake(lot, load, { ...act, actor: proposedBy }), trail, lot };
+}
+
+function loadCorrection(of: EntryToCorrect, load: Load, act: Act): CorrectionContext {
+  const context = loadTrailContext(of, load, act);
+  const heldBy = loadHolder(partyOf(context.trail), context.charter, load);
+  return { ...context, heldBy, seconds: loadSeconds(of.proposedBy ?? act.actor, load) };
 }
 
 export const correctionHandlings: readonly Handling[] = [

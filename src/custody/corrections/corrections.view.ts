@@ -1,7 +1,8 @@
 // The entries that can be corrected, their corrections, and who has yet to read of one.
-import { instantOf, type Recorded } from '../../kernel/index.ts';
-import { temporal, view } from '../../runtime/index.ts';
+import { add, instantOf, type Quantity, type Recorded, type Unit } from '../../kernel/index.ts';
+import { temporal, view, type RowsOf } from '../../runtime/index.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
+import { quantitiesAfter, type QuantityEvent } from '../movements/quantities.ts';
 import { causeOf, sizeOf } from './consequences.ts';
 import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
 
@@ -19,6 +20,8 @@ const tables = {
   ),
   /** By transfer: the position of a difference found on arrival, until the acceptance names the receiver. */
   weighed: temporal({ entry: 'integer' }),
+  /** By lot: what is in it, unless its intake still says so. An acceptance need not name the amount. */
+  held: temporal({ amount: 'text', unit: 'text' }),
   unread: temporal({ party: 'text', correction: 'text' }, [['party']]),
 };
 
@@ -32,28 +35,45 @@ const proposed = ({ lot, entry, cause, material, custodian, was, quantity, reaso
   state: 'waiting', because: null, bookedOn: null, told: [], settledBy: null, settledAt: null,
 });
 
+const quantityIn = ({ amount, unit }: Record<keyof Quantity, string>): Quantity => ({ amount, unit: unit as Unit });
+
+function noteHeld(event: QuantityEvent, { held }: RowsOf<typeof tables>): void {
+  for (const [lot, quantity] of quantitiesAfter(event)) held[held.current(lot) ? 'change' : 'open'](lot, quantity);
+}
+
 export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
   name: 'corrections',
-  version: 2,
+  version: 3,
   tables,
   project: {
     LotRegistered(event, rows) {
       const { lot, cause = 'intake', quantity } = event.data;
-      if (cause !== 'made') rows.entry.open(lot, { ...entered(event, event.data), cause, ...quantity });
+      if (cause === 'made') rows.held.open(lot, quantity);
+      else rows.entry.open(lot, { ...entered(event, event.data), cause, ...quantity });
     },
     QuantityBooked(event, rows) {
       const { data, position } = event;
       if (!data.partOf) rows.entry.open(String(position), { ...entered(event, data), cause: causeOf(data), ...sizeOf(data.change) });
       if (data.partOf?.kind === 'transfer') rows.weighed.open(data.partOf.id, { entry: position });
+      for (const key of (data.passedOn ?? []).map(String)) {
+        const arrival = rows.entry.current(key);
+        if (arrival) rows.entry.change(key, add(quantityIn(arrival), data.change));
+      }
+      noteHeld(event, rows);
     },
     OfferAccepted(event, rows) {
       const { lot, material, transfer, to: custodian, arrival } = event.data;
-      const entry = arrival && rows.weighed.current(transfer)?.entry;
-      if (!arrival || entry === undefined) return;
-      rows.entry.open(String(entry), { ...entered(event, { lot, material, custodian }), entry, cause: 'arrival', ...arrival.arrived });
-      rows.weighed.close(transfer);
+      const difference = arrival && rows.weighed.current(transfer);
+      if (difference) rows.weighed.close(transfer);
+      const entry = difference?.entry ?? event.position;
+      const arrived = arrival?.arrived ?? rows.held.current(lot) ?? rows.entry.current(lot);
+      if (!arrived) return;
+      rows.entry.open(String(entry), { ...entered(event, { lot, material, custodian }), entry, cause: 'arrival', ...quantityIn(arrived) });
     },
-    LotMerged({ data: { lot, into } }, rows) {
+    LotSplit: noteHeld,
+    LotMerged(event, rows) {
+      const { lot, into } = event.data;
+      noteHeld(event, rows);
       if (rows.entry.current(lot)) rows.entry.change(lot, { listedOn: into });
     },
     CorrectionProposed: ({ data, time }, rows) => rows.correction.open(data.correction, { ...proposed(data, time), because: data.because }),
@@ -62,7 +82,9 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
       const made = { state: 'made', bookedOn, told, settledBy: actor, settledAt: instantOf(time) };
       if (rows.correction.current(correction)) rows.correction.change(correction, made);
       else rows.correction.open(correction, { ...proposed(data, time), ...made });
-      rows.entry.change(rows.entry.current(lot)?.entry === entry ? lot : String(entry), quantity);
+      const key = rows.entry.current(lot)?.entry === entry ? lot : String(entry);
+      // What a run used or made is listed on the run instead.
+      if (rows.entry.current(key)) rows.entry.change(key, quantity);
       for (const party of told) rows.unread.open(unreadKey(correction, party), { party, correction });
     },
     CorrectionDropped({ data, actor, time }, rows) {

@@ -2,9 +2,9 @@
 import type { PartyId } from '../../community/index.ts';
 import { add, instantOf, negated, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
 import type { Load } from '../../runtime/index.ts';
-import { lotStream, type ClauseInForce, type LotId, type TransferId } from '../lots/lot.events.ts';
-import type { AnyLotEvent } from '../lots/lot.ts';
-import type { Booking, Cause } from '../movements/movement.events.ts';
+import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferId } from '../lots/lot.events.ts';
+import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
+import type { Booking, Cause, ExplainedDifference } from '../movements/movement.events.ts';
 
 interface Signed {
   readonly lot: LotId;
@@ -27,14 +27,26 @@ export interface Entry extends Signed {
   readonly corrects?: number | undefined;
   /** For a difference found on arrival, and for corrections of that weight. */
   readonly weighed?: Booking['reweighed'];
+  readonly passedOn?: Booking['passedOn'];
+  readonly explains?: Booking['explains'];
   readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[] | undefined;
+}
+
+interface Handover extends Signed {
+  readonly kind: 'handed-over';
+  readonly transfer: TransferId;
+  readonly material: string;
+  readonly occurredAt: Instant;
+  readonly giver: Pick<Signed, 'owner' | 'custodian'>;
+  readonly arrival: Arrival;
+  /** The quotas and shares that it counted against. */
+  readonly accounts: readonly string[];
 }
 
 export type Step =
   | Entry
   | (Signed & { readonly kind: 'split'; readonly change: Quantity; readonly part: LotId })
-  /** `accounts`: the quotas and shares that it counted against. */
-  | (Signed & { readonly kind: 'handed-over'; readonly transfer: TransferId; readonly accounts: readonly string[] })
+  | Handover
   | (Signed & { readonly kind: 'offered' | 'packed' | 'passed' });
 
 /** Newest first, and linked, so that a step costs the same however old a heap is. */
@@ -44,62 +56,56 @@ interface Steps {
 }
 
 interface History {
-  readonly lot?: LotId;
+  readonly lot: Lot;
   readonly registeredAt?: number;
   readonly steps?: Steps;
-  readonly merged?: { readonly into: LotId; readonly position: number; readonly occurredAt: Instant };
+  readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
 
-function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>): Step | undefined {
-  const signed = ({ owner, custodian }: Pick<Signed, 'owner' | 'custodian'>): Signed =>
-    ({ lot: data.lot, position, at: instantOf(time), by: actor, owner, custodian });
+function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
+  const signed = { lot: lot.lot, position, at: instantOf(time), by: actor, owner: lot.owner, custodian: lot.custodian };
   switch (type) {
     case 'LotRegistered': {
       const { material, cause = 'intake', quantity, sharedOut, occurredAt = instantOf(time) } = data;
-      return { ...signed(data), kind: 'registered', material, cause, change: quantity, sharedOut, occurredAt };
+      return { ...signed, kind: 'registered', material, cause, change: quantity, sharedOut, occurredAt };
     }
     case 'QuantityBooked': {
-      const { material, cause, change, partOf, corrects, left, reweighed, occurredAt = instantOf(time) } = data;
+      const { material, cause, change, partOf, corrects, left, reweighed, passedOn, explains, occurredAt = instantOf(time) } = data;
       const weighed = partOf?.kind === 'transfer' ? { transfer: partOf.id, arrived: left } : reweighed;
-      return { ...signed(data), kind: 'booked', material, cause, change, partOf, corrects, weighed, occurredAt };
+      return { ...signed, kind: 'booked', material, cause, change, partOf, corrects, weighed, passedOn, explains, occurredAt };
     }
     case 'LotSplit':
-      return { ...signed(data), kind: 'split', change: negated(data.quantity), part: data.part };
+      return { ...signed, kind: 'split', change: negated(data.quantity), part: data.part };
     case 'LotPacked':
-      return { ...signed(data), kind: 'packed' };
+      return { ...signed, kind: 'packed' };
     case 'CustodyOffered':
-      return { ...signed({ owner: data.owner, custodian: data.from }), kind: 'offered' };
+      return { ...signed, kind: 'offered' };
     case 'OfferAccepted': {
-      const { to, passes, owner, transfer, reserved: accounts = [] } = data;
-      return { ...signed({ owner: passes === 'custody' ? owner : to, custodian: to }), kind: 'handed-over', transfer, accounts };
+      const { from, owner, transfer, material, reserved: accounts = [] } = data;
+      const { arrival = { arrived: lot.quantity }, occurredAt = instantOf(time) } = data;
+      return { ...signed, kind: 'handed-over', transfer, material, occurredAt, giver: { owner, custodian: from }, arrival, accounts };
     }
     case 'CustodyEntrusted':
-      return { ...signed({ owner: data.owner, custodian: data.community }), kind: 'passed' };
     case 'CustodyReturned':
-      return { ...signed({ owner: data.owner, custodian: data.person }), kind: 'passed' };
     case 'OwnershipGivenUp':
-      return { ...signed({ owner: data.community, custodian: data.custodian }), kind: 'passed' };
+      return { ...signed, kind: 'passed' };
     default:
       return undefined;
   }
 }
 
-function begun({ type, data, position }: Recorded<AnyLotEvent>): History {
-  if (type === 'LotRegistered') return { lot: data.lot, registeredAt: position };
-  return type === 'LotSplit' ? { lot: data.part } : {};
-}
-
 const historyFold: Fold<AnyLotEvent, History> = {
   name: 'lot-history',
-  initial: {},
+  initial: { lot: lotFold.initial },
   evolve(before, event) {
-    const history = before.lot === undefined ? begun(event) : before;
-    if (event.data.lot !== history.lot) return history;
+    const lot = evolveLot(before.lot, event);
+    if (lot.status === 'absent' || event.data.lot !== lot.lot) return { ...before, lot };
+    const history = { ...before, lot, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
     if (event.type === 'LotMerged') {
-      const { into, occurredAt = instantOf(event.time) } = event.data;
-      return { ...history, merged: { into, position: event.position, occurredAt } };
+      const { into, explains, occurredAt = instantOf(event.time) } = event.data;
+      return { ...history, merged: { into, position: event.position, occurredAt, explains } };
     }
-    const last = stepOf(event);
+    const last = stepOf(event, lot);
     return last ? { ...history, steps: { last, earlier: history.steps } } : history;
   },
 };
@@ -110,11 +116,40 @@ function stepsFrom({ steps }: History, position: number): Step[] {
   return found.toReversed();
 }
 
-/** A count that is entered late says nothing about what happened after the counting. */
-const measurementIn = (steps: readonly Step[], { occurredAt }: Pick<Entry, 'occurredAt'>): Entry | undefined =>
-  steps
-    .filter((step) => 'cause' in step)
-    .find((step) => step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= occurredAt));
+/** A handover accepted as offered booked nothing. It stands for a difference of zero, which can be corrected like any other. */
+function entryAt(step: Step, corrections: readonly Entry[]): Entry | undefined {
+  if ('cause' in step) return step;
+  if (step.kind !== 'handed-over' || step.arrival.difference) return undefined;
+  const { lot, position, at, by, giver, material, occurredAt, transfer, arrival } = step;
+  const arrived = corrections.filter(({ passedOn }) => passedOn?.includes(position)).map(({ change }) => change).reduce(add, arrival.arrived);
+  const nothingLost = { kind: 'booked', cause: 'lost', change: { ...arrived, amount: '0' } } as const;
+  return { lot, position, at, by, ...giver, material, occurredAt, ...nothingLost, weighed: { transfer, arrived } };
+}
+
+/** The steps of one lot since the material came into it. */
+interface Leg {
+  readonly lot: LotId;
+  readonly start: Pick<Entry, 'position' | 'occurredAt' | 'explains'>;
+  readonly steps: readonly Step[];
+}
+
+function measurementIn({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
+  const found = steps.find((step) => {
+    if (step.kind === 'handed-over') return step.position > start.position && corrections.some(({ corrects }) => corrects === step.position);
+    if (!('cause' in step) || step.corrects !== undefined) return false;
+    // A count that is entered late says nothing about what happened after the counting.
+    return step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= start.occurredAt);
+  });
+  return found && entryAt(found, corrections);
+}
+
+/** A merge speaks for an entry only if the merged lot was that one load. */
+function explainedBy(entry: Entry, [own, heap]: readonly Leg[], corrections: readonly Entry[], end: HeldLot): Trail['explained'] {
+  const leg = entry.kind === 'registered' && !own?.steps.some((step) => 'change' in step) ? heap : own;
+  if (!leg?.start.explains) return undefined;
+  const latest = corrections.findLast(({ corrects, explains }) => corrects === entry.position && explains)?.explains ?? leg.start.explains;
+  return { ...latest, lot: leg.lot, rest: end.differences?.find(({ position }) => position === latest.position)?.change };
+}
 
 /** An entry, and what has happened since to its lot and to the heaps that the lot went into. */
 export interface Trail {
@@ -122,6 +157,8 @@ export interface Trail {
   readonly since: readonly Step[];
   /** The first count or weighing on arrival to find a difference. From then on, the lot's amount no longer depends on the entry. */
   readonly measurement: Entry | undefined;
+  /** For a late entry: what it explains of an earlier count's difference, and the `rest` that it could still explain. */
+  readonly explained: (ExplainedDifference & { readonly lot: LotId; readonly rest: Quantity | undefined }) | undefined;
   /** The lot that has the material now. */
   readonly end: LotId;
 }
@@ -130,27 +167,27 @@ export interface Trail {
 export function loadTrail(lot: LotId, position: number | undefined, load: Load): Trail | undefined {
   let history = load(historyFold, lotStream(lot));
   const start = position ?? history.registeredAt;
-  const [entry, ...own] = start === undefined ? [] : stepsFrom(history, start);
-  if (!entry || entry.position !== start || !('cause' in entry)) return undefined;
-  const since = [own];
-  let measurement = measurementIn(own, entry);
+  const [first, ...later] = start === undefined ? [] : stepsFrom(history, start);
+  if (!first || first.position !== start || !('occurredAt' in first)) return undefined;
+  const legs: Leg[] = [{ lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later }];
   for (let { merged } = history; merged; { merged } = history) {
     history = load(historyFold, lotStream(merged.into));
-    const steps = stepsFrom(history, merged.position);
-    since.push(steps);
-    measurement ??= measurementIn(steps, merged);
+    legs.push({ lot: merged.into, start: merged, steps: stepsFrom(history, merged.position) });
   }
-  return { entry, since: since.flat(), measurement, end: history.lot ?? lot };
+  const since = legs.flatMap(({ steps }) => steps);
+  const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
+  const [entry, end] = [entryAt(first, corrections), history.lot];
+  if (!entry || end.status === 'absent') return undefined;
+  const [measurement] = legs.flatMap((leg) => measurementIn(leg, corrections) ?? []);
+  return { entry, since, measurement, explained: explainedBy(entry, legs, corrections, end), end: end.lot };
 }
 
-/** The handover, if the entry is a difference found on arrival. `arrived` is as last corrected. */
+/** The handover, if the entry is a weight on arrival. `arrived` is as last corrected. */
 export function arrivalOf({ entry, since }: Trail) {
   const acceptance = since.find((step) => step.kind === 'handed-over');
   if (!entry.weighed || entry.corrects !== undefined || !acceptance) return undefined;
   const corrected = since.filter((step) => 'cause' in step).findLast((step) => step.corrects === entry.position && step.weighed);
-  // Only the split of a refused part comes between the difference and the acceptance.
-  const refused = since[0]?.kind === 'split' ? negated(since[0].change) : undefined;
-  return { ...(corrected?.weighed ?? entry.weighed), refused, receiver: acceptance.custodian };
+  return { ...(corrected?.weighed ?? entry.weighed), refused: acceptance.arrival.refused, receiver: acceptance.custodian };
 }
 
 /** The party whose entry it is. */

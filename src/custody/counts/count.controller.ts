@@ -26,6 +26,7 @@ const lineRow = rowOf(stockCounts.tables.line, {
   counted: 'The amount counted, in `unit`.',
   book: 'The amount in the books at the time of the counting.',
   difference: 'The amount counted less the amount in the books.',
+  booked: 'What stands as found or, if negative, as lost, after late entries and corrections.',
   outcome: { enum: Object.keys(OUTCOMES), description: Object.entries(OUTCOMES).map(([name, means]) => `\`${name}\`: ${means}.`).join(' ') },
   reviewedBy: 'Id of the person who confirmed or dismissed a large difference.',
 });

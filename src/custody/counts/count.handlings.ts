@@ -34,7 +34,7 @@ export const countHandlings = [
     context({ place, lots, occurredAt }, load, act) {
       const count = { count: act.newId(), countedBy: act.actor, occurredAt: act.now, ...occurred(occurredAt, act.now) };
       const lines = lots.map(({ lot, quantity }) => loadLine(lot, { ...count, counted: quantity }, load, act));
-      return { place: load(placeFold, placeStream(place)), lines };
+      return { place: load(placeFold, placeStream(place)), lines, seconds: loadSeconds(act.actor, load) };
     },
   }),
   handles(confirming, [ConfirmCountedLot], {

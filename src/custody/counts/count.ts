@@ -1,6 +1,6 @@
 // A count is compared lot by lot with the books as of the counting. A difference is booked at that time too, so a later count
 // finds it in the books, and an earlier count that is entered late is superseded: no difference is booked twice.
-import { isLargeDifference } from '../../community/index.ts';
+import { isLargeDifference, isOnlyOfficer } from '../../community/index.ts';
 import { accept, add, convert, decider, defined, isNegative, isPositive, quantity, subtract, type Act, type Quantity } from '../../kernel/index.ts';
 import { asLoose } from '../containers/container.ts';
 import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
@@ -49,11 +49,13 @@ function bookings({ lot, context }: Line, { count, counted, book, occurredAt, ou
   const movement = new Movement(context, [lot], occurredAt);
   const change = subtract(counted, book);
   if (lot.container !== undefined && !isPositive(add(lot.quantity, change))) movement.pack(lot.lot, null);
-  movement.book(lot.lot, { cause: isNegative(change) ? 'lost' : 'found', change, partOf: { kind: 'count', id: count } });
+  const booking = { cause: isNegative(change) ? 'lost' : 'found', change, partOf: { kind: 'count', id: count } } as const;
+  const staysOffBooks = isNegative(change) && ([context.owner, context.custodian].some(isOutside) || deniedIntake(lot, context));
+  movement.book(lot.lot, staysOffBooks ? { ...booking, staysOffBooks: true } : booking);
   return movement.events;
 }
 
-function countLot(line: Line, { place, location }: ReturnType<typeof at>): Events {
+function countLot(line: Line, { place, location }: ReturnType<typeof at>, isAlone: boolean): Events {
   const { lot: { lot }, book, whenCounted, context } = line;
   const { custodian, membership, charter } = context;
   if (!actsFor(custodian, { act: context, membership }, 'transfers')) throw custodyRejections.NotTheCustodian({ lot });
@@ -61,7 +63,7 @@ function countLot(line: Line, { place, location }: ReturnType<typeof at>): Event
   const wasThere = whenCounted.place === undefined ? whenCounted.location === location : whenCounted.place === place;
   if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
   const comparison = compared(line);
-  const waits = comparison.outcome === 'booked' && isLargeDifference(charter, subtract(comparison.counted, comparison.book));
+  const waits = !isAlone && comparison.outcome === 'booked' && isLargeDifference(charter, subtract(comparison.counted, comparison.book));
   const outcome = waits ? 'waiting' : comparison.outcome;
   const data = { ...comparison, outcome, ...defined({ supersedes: outcome === 'superseded' ? undefined : book.waiting?.count }) };
   return [{ type: 'LotCounted', data }, ...bookings(line, data)];
@@ -70,24 +72,24 @@ function countLot(line: Line, { place, location }: ReturnType<typeof at>): Event
 /** All that a decision needs to know of a count is in the books of its lots. */
 const stateless = { name: 'stock-count', initial: null, evolve: () => null };
 
+interface Review extends Act {
+  /** Who can confirm the difference. */
+  readonly seconds: readonly string[];
+}
+
 export const counting = decider<Events[number], null>()({
   ...stateless,
   decide: {
-    CountPlace(_: CountPlace, __, context: Act & { readonly place: Place; readonly lines: readonly Line[] }) {
+    CountPlace(_: CountPlace, __, context: Review & { readonly place: Place; readonly lines: readonly Line[] }) {
       const place = at(context.place);
       const [first] = context.lines;
       if (!first) throw rejections.NothingCounted();
       const { count, countedBy, occurredAt } = first.tally;
       const header: CountEvent = { type: 'PlaceCounted', data: { count, ...place, countedBy, occurredAt } };
-      return accept(header, ...context.lines.flatMap((line) => countLot(line, place)));
+      return accept(header, ...context.lines.flatMap((line) => countLot(line, place, isOnlyOfficer(context))));
     },
   },
 });
-
-interface Review extends Act {
-  /** Who can confirm the difference. */
-  readonly seconds: readonly string[];
-}
 
 export const confirming = decider<Events[number], null>()({
   ...stateless,

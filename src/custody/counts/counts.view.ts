@@ -1,14 +1,20 @@
 // Counts of stock, each with a line for every lot that was counted.
-import { subtract } from '../../kernel/index.ts';
+import { add, convert, subtract, type Unit } from '../../kernel/index.ts';
 import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import type { QuantityBooked } from '../movements/movement.events.ts';
 import type { Comparison, CountEvent } from './count.events.ts';
 
 const tables = {
   count: temporal({ place: 'text', location: 'text', countedBy: 'text', occurredAt: 'instant', waiting: 'integer', state: 'text' }, [['state'], ['countedBy']]),
   line: temporal(
-    { count: 'text', lot: 'text', material: 'text', unit: 'text', counted: 'text', book: 'text', difference: 'text', outcome: 'text', reviewedBy: 'text?' },
+    {
+      count: 'text', lot: 'text', material: 'text', unit: 'text', counted: 'text', book: 'text', difference: 'text',
+      booked: 'text', outcome: 'text', reviewedBy: 'text?',
+    },
     [['count'], ['lot', 'outcome']],
   ),
+  /** By position: the line whose difference was booked there. */
+  booking: temporal({ line: 'text' }),
 } as const;
 
 const keyOf = (count: string, lot: string): string => `${count}.${lot}`;
@@ -21,20 +27,29 @@ function changeWaiting(rows: RowsOf<typeof tables>, count: string, by: number): 
   rows.count.change(count, { waiting, state: waiting > 0 ? 'waiting' : 'settled' });
 }
 
-export const stockCounts = view<CountEvent>()({
+export const stockCounts = view<CountEvent | QuantityBooked>()({
   name: 'stock-counts',
-  version: 1,
+  version: 2,
   tables,
   project: {
     PlaceCounted: ({ data: { count, ...header } }, rows) => rows.count.open(count, { ...header, waiting: 0, state: 'settled' }),
 
     LotCounted({ data }, rows) {
       const { count, lot, material, outcome, supersedes } = data;
-      rows.line.open(keyOf(count, lot), { count, lot, material, ...figuresOf(data), reviewedBy: null });
+      rows.line.open(keyOf(count, lot), { count, lot, material, ...figuresOf(data), booked: '0', reviewedBy: null });
       if (outcome === 'waiting') changeWaiting(rows, count, 1);
       if (supersedes === undefined) return;
       rows.line.change(keyOf(supersedes, lot), { outcome: 'superseded' });
       changeWaiting(rows, supersedes, -1);
+    },
+
+    QuantityBooked({ data: { lot, change, partOf, corrects }, position }, rows) {
+      if (corrects === undefined && partOf?.kind === 'count') rows.booking.open(String(position), { line: keyOf(partOf.id, lot) });
+      const key = rows.booking.current(String(corrects ?? position))?.line;
+      const line = key && rows.line.current(key);
+      if (!line) return;
+      const unit = line.unit as Unit;
+      rows.line.change(key, { booked: add({ amount: line.booked, unit }, convert(change, unit)).amount });
     },
 
     CountedLotReviewed({ data, actor }, rows) {

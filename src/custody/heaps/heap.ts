@@ -1,11 +1,10 @@
 // Splitting, merging and moving: the holder rearranges material, and there is as much of it as before.
 import { accept, decider, type Act } from '../../kernel/index.ts';
-import { isOutside, type Holder } from '../lots/holder.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import { assertInHand, type MovementContext } from '../movements/in-hand.ts';
 import { measured, Movement } from '../movements/movement.ts';
-import type { Place } from '../movements/place.ts';
+import { placeFor, type Destination } from './destination.ts';
 import type { ActOnLot, MergeLots, MoveLot, SplitLot } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';
 
@@ -52,13 +51,11 @@ export const merging = decider<AnyLotEvent, null>()({
 export const moving = decider<AnyLotEvent, null>()({
   ...oneAct,
   decide: {
-    /** Material enters or leaves the community only by a handover, which protocols can judge. `host`: whose place it is. */
-    MoveLot(command: MoveLot, _, context: InHand & { readonly place: Place; readonly host: Holder | undefined }) {
-      const movement = workOn(command, context);
+    MoveLot(command: MoveLot, _, context: InHand & Destination) {
+      const movement = new Movement(context, context.lots, command.occurredAt);
       const lot = movement.lot(command.lot);
-      const { host, holders, place } = context;
-      const involvesOutsider = [host, holders.get(lot.custodian)].some((party) => party && isOutside(party));
-      if (host && host.id !== lot.custodian && involvesOutsider) throw heapRejections.PlaceIsInOtherHands();
+      const custodian = assertInHand(lot, context);
+      const place = placeFor(custodian, context);
       if (lot.place === command.place) throw heapRejections.LotIsThereAlready();
       movement.move(lot.lot, place);
       return accept(...movement.events);

@@ -1,14 +1,13 @@
 // What acts on heaps are decided with.
 import type { Act } from '../../kernel/index.ts';
 import { handles, type Handling } from '../../runtime/index.ts';
-import { loadHolder } from '../lots/holder.ts';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { loadMovement } from '../movements/in-hand.ts';
 import { movementStream } from '../movements/movement.events.ts';
-import { placeFold, placeStream } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
+import { loadDestination } from './destination.ts';
 import { finding, missingFold } from './find.ts';
 import { merging, moving, partId, splitting } from './heap.ts';
 import { MergeLots, MoveLot, RecordFind, RecoverTaken, SplitLot, WriteOff } from './heaps.commands.ts';
@@ -25,11 +24,7 @@ export const heapHandlings: readonly Handling[] = [
   handles(writingOff, [WriteOff], { stream, context: ({ lot }, load, act) => loadMovement([lot, partId(act)], load, act) }),
   handles(moving, [MoveLot], {
     stream,
-    context(command, load, act) {
-      const context = loadMovement([command.lot], load, act);
-      const place = load(placeFold, placeStream(command.place));
-      return { ...context, place, host: place.status === 'absent' ? undefined : loadHolder(place.party, context.charter, load) };
-    },
+    context: ({ lot, place }, load, act) => ({ ...loadMovement([lot], load, act), ...loadDestination(place, load) }),
   }),
   handles(finding, [RecordFind, RecoverTaken], {
     stream,

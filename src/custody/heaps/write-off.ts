@@ -30,7 +30,7 @@ export const writingOff = decider<AnyLotEvent, null>()({
       const { cause, operation, reason } = command;
       const movement = workOn(command, context);
       const lot = movement.lot(command.lot);
-      if (isEmpty(lot)) throw movementRejections.LotIsEmpty({ lot: lot.lot });
+      if (isEmpty(lot) && !command.quantity) throw movementRejections.LotIsEmpty({ lot: lot.lot });
       assertJustified(command, lot, context);
       const gone = command.quantity ? measured(command.quantity) : lot.quantity;
       // A part that was taken becomes a lot of its own, so that it stays its owner's whoever gets the rest.

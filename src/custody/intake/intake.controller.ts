@@ -60,7 +60,7 @@ export class IntakeController {
   )
   @Rejects('ImprobableLoad', 'TareNeedsMass', 'TareTooHeavy', 'NothingThere', 'PiecesAreWhole', 'MethodDoesNotFit', 'NotHappenedYet')
   @Rejects('MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'NoSuchPlace', 'DeniedByProtocol', 'DeniedByBarrier')
-  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake')
+  @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'PlaceIsInOtherHands')
   @Rejects('NoSuchLot', 'LotIsEmpty', 'LotsDoNotMix', 'AlreadyOffered', 'LotIsPacked', 'HeldInTrust')
   takeIn(@Command(TakeInLoad) command: TakeInLoad, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,10 +1,10 @@
 // The streams that the yard's commands read and write.
 import { material, materialStream } from '../../community/index.ts';
 import { handles, type Handling } from '../../runtime/index.ts';
+import { loadDestination } from '../heaps/destination.ts';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
-import { placeFold, placeStream } from '../movements/place.ts';
 import { usualLoad } from './improbable.ts';
 import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
 import { loadsStream, takingIn } from './load.ts';
@@ -23,7 +23,7 @@ export const intakeHandlings: readonly Handling[] = [
         ...loadIntake(command, load, act),
         usual,
         lots: (into === undefined ? [act.newId()] : [act.newId(), into]).map((lot) => load(lotFold, lotStream(lot))),
-        place: place === undefined ? placeFold.initial : load(placeFold, placeStream(place)),
+        ...loadDestination(place, load),
       };
     },
   }),

@@ -1,10 +1,11 @@
 // Taking in a load. It always becomes a lot of its own first, so that it can be traced and corrected after it has gone into a heap.
 import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '../../kernel/index.ts';
+import { placeFor, type Destination } from '../heaps/destination.ts';
 import { registration, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, Lot } from '../lots/lot.ts';
 import { assertFree } from '../movements/in-hand.ts';
 import { measured, Movement, occurred } from '../movements/movement.ts';
-import { at, type Place } from '../movements/place.ts';
+import { at } from '../movements/place.ts';
 import { improbable } from './improbable.ts';
 import type { TakeInLoad } from './intake.commands.ts';
 import type { LoadTakenIn } from './intake.events.ts';
@@ -13,10 +14,9 @@ import { intakeRejections as rejections } from './rejections.ts';
 
 export const loadsStream = (heap: string): string => `loads-${heap}`;
 
-interface LoadContext extends IntakeContext {
+interface LoadContext extends IntakeContext, Destination {
   /** The new lot, and the heap if there is one. */
   readonly lots: readonly Lot[];
-  readonly place: Place;
   readonly usual: Quantity | undefined;
 }
 
@@ -41,7 +41,7 @@ export const takingIn = decider<LoadTakenIn | AnyLotEvent, null>()({
       const lot = context.newId();
       const movement = new Movement(context, context.lots, occurredAt);
       const heap = into === undefined ? undefined : movement.lot(into);
-      const { location, place } = heap && command.place === undefined ? heap : at(context.place);
+      const { location, place } = heap && command.place === undefined ? heap : at(placeFor(context.custodian, context));
       const { method = USUAL_METHOD[dimensionOf(net.unit)], model = heap?.model ?? 'segregated' } = command;
       const load = { lot, material, quantity: net, method, model, provenance, location, ...defined({ place, ticket }) };
       movement.add(registration({ ...load, ...occurred(occurredAt, context.now) }, context));

@@ -8,6 +8,10 @@ import { ledgerRejections } from './rejections.ts';
 
 export interface Flow {
   readonly entry: EntryRow;
+  /** Its log position or, for a late load, just after that of the count it explains. */
+  readonly order: number;
+  /** A handover that only changes the amount because its weight was corrected. */
+  readonly isReweighed: boolean;
   readonly way: 'in' | 'out';
   /** Positive. */
   readonly quantity: Quantity;
@@ -27,6 +31,8 @@ export type RunFlow = Flow & { readonly mass: Quantity };
 const MOST_ENTRIES = 100_000;
 /** Entries worked on before other requests get a turn. */
 export const TURN = 100;
+/** Small enough to fit backdated entries between two positions, in the order they were recorded. */
+const BACKDATED_STEP = 2 ** -24;
 
 export class Flows {
   private readonly tables: LedgerTables;
@@ -62,6 +68,18 @@ export class Flows {
     return flows;
   }
 
+  private *inOrder(lot: string): Generator<void, Pick<Flow, 'entry' | 'order'>[]> {
+    const counts = new Map([...this.tables.backdated.scan({ lot })].map(({ entry, count }) => [entry, count]));
+    const entries = [];
+    for (const entry of this.tables.entry.scan({ lot })) {
+      if (++this.read > MOST_ENTRIES) throw ledgerRejections.TraceTooLarge();
+      if (this.read % TURN === 0) yield;
+      const position = counts.get(entry.since) ?? entry.since;
+      entries.push({ entry, order: position + (entry.since - position) * BACKDATED_STEP });
+    }
+    return entries.toSorted((a, b) => a.order - b.order);
+  }
+
   private *readLot(lot: string): Generator<void, LotFlows | undefined> {
     const visible = [...this.tables.amendment.scan({ lot })].filter(({ owner, custodian }) => seesBooksOf(this.viewer, owner, custodian));
     const amendments = Map.groupBy(visible, ({ entry }) => entry);
@@ -69,12 +87,12 @@ export class Flows {
     const applied = new Set<number>();
     const flows: Flow[] = [];
     let result: LotFlows | undefined;
-    for (const entry of this.tables.entry.scan({ lot })) {
-      if (++this.read > MOST_ENTRIES) throw ledgerRejections.TraceTooLarge();
-      if (this.read % TURN === 0) yield;
+    for (const [index, { entry, order }] of (yield* this.inOrder(lot)).entries()) {
+      if (index % TURN === TURN - 1) yield;
       if (!seesEntry(this.viewer, entry) || applied.has(entry.since)) continue;
       const before = result?.balance ?? amountIn(entry.unit);
       let change = this.changeIn(entry, before);
+      const isReweighed = entry.kind === 'handed-over' && change.amount === '0';
       for (const { amount, since } of amendments.get(entry.since) ?? []) {
         change = add(change, amountIn(entry.unit, amount));
         applied.add(since);
@@ -82,8 +100,8 @@ export class Flows {
       result = { flows, balance: add(before, change), last: entry };
       if (change.amount === '0') continue;
       const flow: Flow = isNegative(change)
-        ? { entry, way: 'out', quantity: negated(change), pool: before }
-        : { entry, way: 'in', quantity: change, pool: result.balance };
+        ? { entry, order, isReweighed, way: 'out', quantity: negated(change), pool: before }
+        : { entry, order, isReweighed, way: 'in', quantity: change, pool: result.balance };
       flows.push(flow);
       this.byEntry.set(entry.key, flow);
     }

@@ -1,7 +1,7 @@
 // The ledger: every entry of every lot, and each owner's account of each material.
 import { inBaseUnit, instantOf, negated, type Recorded } from '../../kernel/index.ts';
 import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '../../runtime/index.ts';
-import type { QuantityBooked } from '../movements/movement.events.ts';
+import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
 import type { Figures, OfRun, RunEvent } from '../runs/recording/run.ts';
 import { amountIn, entriesOf, type Entry, type LedgerEvent } from './entries.ts';
 import { accountKey, posted, postingsOf } from './equation.ts';
@@ -18,6 +18,8 @@ const tables = {
   mention: facts({ party: 'text', entry: 'text' }, [['party']]),
   /** What a correction adds to an earlier entry of a lot. `owner` and `custodian` are those who may see the correction. */
   amendment: facts({ lot: 'text', entry: 'integer', amount: 'text', owner: 'text', custodian: 'text' }, [['lot']]),
+  /** Entries of a late load, with the position of the count that had already found the material. */
+  backdated: facts({ lot: 'text', entry: 'integer', count: 'integer' }, [['lot']]),
   account: temporal({
     material: 'text', owner: 'text', unit: 'text', intake: 'text', found: 'text', received: 'text', made: 'text',
     held: 'text', used: 'text', disposed: 'text', given: 'text', lost: 'text', taken: 'text',
@@ -26,6 +28,8 @@ const tables = {
   lot: temporal({
     owner: 'text', balance: 'text', unit: 'text', location: 'text', place: 'text?', container: 'text?',
     lineage: 'json',
+    /** The position of its intake, until anything else happens to it. */
+    takenInAt: 'integer?',
   }),
   /** By run and lot: the kilograms stated for an input or output. */
   mass: temporal({ kilograms: 'text' }),
@@ -49,6 +53,7 @@ function stateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState
     ...(entry.balance && { balance: entry.balance.amount, unit: entry.balance.unit }),
     ...('location' in data && { location: data.location, place: data.place ?? null }),
     ...(type === 'LotPacked' && { container: data.container }),
+    takenInAt: type === 'LotRegistered' && entry.kind === 'intake' ? position : null,
     lineage: lineageAfter(event, position, entry, lineageIn(before)),
   };
 }
@@ -110,6 +115,14 @@ function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }
   for (const amendment of amendments) rows.amendment.add({ ...amendment, owner, custodian });
 }
 
+/** A load that explains a count's surplus takes its place in the trace, so that it is part of whatever has left the heap since. */
+function backdate({ data: { lot, into, explains }, position }: Recorded<LotMerged>, rows: Rows): void {
+  const takenInAt = explains && rows.lot.current(lot)?.takenInAt;
+  if (!takenInAt) return;
+  const entries = [{ lot, entry: takenInAt }, { lot, entry: position }, { lot: into, entry: position }];
+  for (const one of entries) if (one.entry > explains.position) rows.backdated.add({ ...one, count: explains.position });
+}
+
 function noteMasses({ run, inputs, outputs }: OfRun & Figures, rows: Rows): void {
   for (const { lot, mass } of [...inputs, ...outputs]) {
     const key = `${run} ${lot}`;
@@ -119,7 +132,7 @@ function noteMasses({ run, inputs, outputs }: OfRun & Figures, rows: Rows): void
 
 export const ledgerView = view<LedgerEvent | RunEvent>()({
   name: 'ledger',
-  version: 2,
+  version: 3,
   tables,
   project: {
     RunRecorded({ data, commandId }, rows) {
@@ -131,9 +144,12 @@ export const ledgerView = view<LedgerEvent | RunEvent>()({
       enter(event, rows);
       amend(event, rows);
     },
+    LotMerged(event, rows) {
+      backdate(event, rows);
+      enter(event, rows);
+    },
     LotRegistered: enter,
     LotSplit: enter,
-    LotMerged: enter,
     LotMoved: enter,
     LotPacked: enter,
     OfferAccepted: enter,

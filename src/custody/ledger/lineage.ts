@@ -22,7 +22,7 @@ export function giversOf({ type, data }: LedgerEvent, lineageOf: (lot: string) =
   let since = data.corrects;
   for (let lot: string | null = data.load ?? data.lot; lot !== null; ) {
     const { formerOwners, mergedInto, mergedAt }: Lineage = lineageOf(lot) ?? NEW_LOT;
-    for (const { owner, until } of formerOwners) if (until > since) givers.push(owner);
+    for (const { owner, until } of formerOwners) if (until >= since) givers.push(owner);
     [lot, since] = [lot === data.lot ? null : mergedInto, mergedAt ?? since];
   }
   return givers;

@@ -58,10 +58,10 @@ const massOf = (lines: readonly RunFlow[], way: Flow['way']): Quantity =>
 const portion = (of: Quantity, part: Quantity, whole: Quantity): Quantity =>
   (compare(part, whole) >= 0 ? of : inProportion(of, part, whole));
 
-function endKind({ entry, way }: Flow): TraceEnd['kind'] {
+function endKind({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
   if (entry.corrects !== null) return 'corrected';
   // A correction can turn a count's shortfall into a surplus, or the other way round.
-  if (entry.kind === 'lost' || entry.kind === 'found') return way === 'in' ? 'found' : 'lost';
+  if (entry.kind === 'lost' || entry.kind === 'found' || isReweighed) return way === 'in' ? 'found' : 'lost';
   return END_KINDS.find((kind) => kind === entry.kind) ?? (way === 'in' ? 'received' : 'given');
 }
 
@@ -91,8 +91,8 @@ class Walk {
     return this.side;
   }
 
-  private rank({ entry }: Flow): number {
-    return this.way === 'out' ? entry.since : -entry.since;
+  private rank({ order }: Flow): number {
+    return this.way === 'out' ? order : -order;
   }
 
   /** Every exit that the material may have taken, once. */

@@ -1,6 +1,7 @@
 // A lot as its events leave it: how much there is, who owns it, who holds it, where, and what is offered.
 import type { Denial, PartyId } from '../../community/index.ts';
 import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { differencesAfter, type CountDifference } from '../movements/late-entry.ts';
 import type { MovementEvent } from '../movements/movement.events.ts';
 import type { CustodyModel, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
 
@@ -54,6 +55,8 @@ export interface HeldLot {
   readonly met: readonly RequestId[];
   /** When transfers were accepted that were reserved on an account. */
   readonly drawn?: Readonly<Record<TransferId, Instant>>;
+  /** What recent counts have booked while it was in the present hands, oldest first. */
+  readonly differences?: readonly CountDifference[];
 }
 
 export type Lot = { readonly status: 'absent' } | HeldLot;
@@ -77,7 +80,9 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent>): Lot {
   }
   // An act on this lot's stream may go on with another lot: a part that it has split off, say.
   if (event.data.lot !== lot.lot) return lot;
-  return afterMovement(lot, event) ?? afterTransfer(lot, event) ?? afterTrustOrStay(lot, event) ?? lot;
+  const after = afterMovement(lot, event) ?? afterTransfer(lot, event) ?? afterTrustOrStay(lot, event) ?? lot;
+  const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
+  return hasChangedHands && after.differences ? { ...after, differences: [] } : after;
 }
 
 function begun(event: Recorded<AnyLotEvent>): HeldLot | undefined {
@@ -95,11 +100,12 @@ function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
   return { ...(quantity.amount === '0' ? inTime : lot), quantity };
 }
 
-function afterMovement(lot: HeldLot, event: AnyLotEvent): HeldLot | undefined {
+function afterMovement(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot | undefined {
   switch (event.type) {
     case 'LotSplit':
-    case 'QuantityBooked':
       return withQuantity(lot, event.data.left);
+    case 'QuantityBooked':
+      return { ...withQuantity(lot, event.data.left), ...defined({ differences: differencesAfter(lot.differences, event) }) };
     case 'LotMerged':
       return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
     case 'LotMoved':

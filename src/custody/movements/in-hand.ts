@@ -33,12 +33,13 @@ export function assertFree({ lot, offer, container, trust }: HeldLot): void {
   if (trust && !trust.ended) throw custodyRejections.HeldInTrust({ lot, for: trust.for });
 }
 
-/** The actor acts for the lot's custodian, and the lot is free. @throws Rejection NotTheCustodian, InAnotherName, and as `assertFree` */
-export function assertInHand(lot: HeldLot, context: MovementContext & Act): void {
+/** The lot's custodian, if the actor acts for it and the lot is free. @throws Rejection NotTheCustodian, InAnotherName, and as `assertFree` */
+export function assertInHand(lot: HeldLot, context: MovementContext & Act): Holder {
   const custodian = context.holders.get(lot.custodian);
   if (!custodian || !actsFor(custodian, { act: context, membership: context.membership }, 'transfers')) {
     throw custodyRejections.NotTheCustodian({ lot: lot.lot });
   }
   if (!isInNameOf(context, custodian)) throw custodyRejections.InAnotherName();
   assertFree(lot);
+  return custodian;
 }

@@ -40,12 +40,19 @@ export type LotSplit = Event<'LotSplit', OnLot & Carried & {
   readonly place?: string;
 }>;
 
+/** The booking of a count that a late entry explains, and how much of it. */
+export interface ExplainedDifference {
+  readonly position: number;
+  readonly change: Quantity;
+}
+
 /** All of the lot goes into another one, which then has `total`. What is carried is that of both together. */
 export type LotMerged = Event<'LotMerged', OnLot & Carried & {
   readonly into: LotId;
   readonly quantity: Quantity;
   readonly total: Quantity;
   readonly overdue?: true;
+  readonly explains?: ExplainedDifference;
 }>;
 
 export interface Booking {
@@ -63,6 +70,12 @@ export interface Booking {
   readonly load?: LotId;
   /** When it corrects a weight on arrival: what really arrived. */
   readonly reweighed?: { readonly transfer: string; readonly arrived: Quantity };
+  /** Positions of the handovers that passed on the amount it corrects. */
+  readonly passedOn?: readonly number[];
+  /** On a correction: what the corrected entry explains from now on. */
+  readonly explains?: ExplainedDifference;
+  /** On a count's loss: the lot's owner or holder may not bring the material back onto the books. */
+  readonly staysOffBooks?: true;
 }
 
 /** `leaveBy`: an empty lot has material again. `overdue`: an overdue lot is empty now. */

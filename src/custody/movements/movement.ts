@@ -2,12 +2,13 @@
 // left them, and throws the rejection if it cannot be taken. No step changes who owns or holds anything.
 import { leaveBy, type Charter } from '../../community/index.ts';
 import {
-  add, compare, defined, dimensionOf, instantOf, isNegative, isPositive, msOf, quantity, Rejection, subtract,
+  add, compare, defined, dimensionOf, instantOf, isNegative, isPositive, msOf, negated, quantity, Rejection, subtract,
   type Act, type Instant, type Quantity,
 } from '../../kernel/index.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
+import { explanationOf } from './late-entry.ts';
 import type { Booking, Carried, OnLot } from './movement.events.ts';
 import { at, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
@@ -61,6 +62,10 @@ export class Movement {
 
   /** The lot keeps its id, and the part gets a new one. */
   split(id: LotId, part: LotId, amount: Quantity): void {
+    // The part stays on the books, so explaining a loss leaves its holder with more. A part refused on arrival explains nothing.
+    const { offer, differences } = this.lot(id);
+    const late = !offer && explanationOf(negated(amount), this.when.occurredAt, differences?.filter((one) => !one.staysOffBooks));
+    if (late) this.enter(id, late.reversal);
     const lot = this.filled(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
@@ -79,21 +84,19 @@ export class Movement {
     if (!mixes) throw rejections.LotsDoNotMix({ lot: id, into });
     const carried = isEmpty(heap) ? this.carried(lot) : this.carried(lot, heap);
     const merged = { into, quantity: lot.quantity, total: add(heap.quantity, lot.quantity), ...(lot.overdue ? { overdue: true as const } : {}) };
-    this.add({ type: 'LotMerged', data: { ...this.on(lot), ...carried, ...merged } });
+    const late = explanationOf(lot.quantity, this.when.occurredAt, heap.differences);
+    this.add({ type: 'LotMerged', data: { ...this.on(lot), ...carried, ...merged, ...defined({ explains: late?.explains }) } });
+    if (late) this.enter(into, late.reversal);
   }
 
   /** More of a lot, or less, for a cause. Whether its holder may have more is for the act to ask. */
   book(id: LotId, booking: Booking): void {
-    const lot = isNegative(booking.change) ? this.filled(id) : this.unmerged(id);
-    if (booking.change.amount === '0') throw custodyRejections.NothingThere();
-    assertWholePieces(booking.change);
-    const left = add(lot.quantity, booking.change);
-    if (isNegative(left)) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
-    const stay = defined({
-      leaveBy: isEmpty(lot) ? this.carried(lot).leaveBy : undefined,
-      overdue: lot.overdue && !isPositive(left) ? (true as const) : undefined,
-    });
-    this.add({ type: 'QuantityBooked', data: { ...this.on(lot), ...booking, left, ...stay } });
+    const { change, partOf } = booking;
+    const isMeasurement = partOf?.kind === 'count' || partOf?.kind === 'transfer';
+    const late = isMeasurement ? undefined : explanationOf(change, this.when.occurredAt, this.lot(id).differences);
+    const bookings = late ? [{ ...booking, explains: late.explains }, late.reversal] : [booking];
+    // Additions go first, so that the lot is never below zero.
+    for (const one of isNegative(change) ? bookings.toReversed() : bookings) this.enter(id, one);
   }
 
   move(id: LotId, place: Place): void {
@@ -116,6 +119,19 @@ export class Movement {
       this.lots.set(id, evolveLot(this.lots.get(id) ?? lotFold.initial, { ...event, ...place }));
     }
     this.events.push(event);
+  }
+
+  private enter(id: LotId, booking: Booking): void {
+    const lot = isNegative(booking.change) ? this.filled(id) : this.unmerged(id);
+    if (booking.change.amount === '0') throw custodyRejections.NothingThere();
+    assertWholePieces(booking.change);
+    const left = add(lot.quantity, booking.change);
+    if (isNegative(left)) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
+    const stay = defined({
+      leaveBy: isEmpty(lot) ? this.carried(lot).leaveBy : undefined,
+      overdue: lot.overdue && !isPositive(left) ? (true as const) : undefined,
+    });
+    this.add({ type: 'QuantityBooked', data: { ...this.on(lot), ...booking, left, ...stay } });
   }
 
   private unmerged(id: LotId): HeldLot {

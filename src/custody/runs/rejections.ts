@@ -31,9 +31,10 @@ export const runRejections = defineRejections({
   NotPartOfRun: [422, 'that lot was not part of this run', 'To use other lots, strike the run out and record it again.'],
   RunUnchanged: [422, 'this correction changes nothing', 'Change an amount, or strike the run out.'],
   RunIsBuiltOn: [
-    409, 'a lot of this run has since been handed over, merged or used, so the correction cannot be booked',
+    409, 'a lot of this run has since been merged or used, so the correction cannot be booked',
     'Bring the material back or correct the later entry first.',
   ],
+  RaiseOneLotAtATime: [422, 'several of these lots count towards the same quota or share', 'Raise one of them per correction.'],
   RunCorrectionWaits: [409, 'another correction of this run is waiting for confirmation', 'Have it confirmed, or drop it first.'],
   NothingWaitsOnRun: [409, 'this is not waiting for anyone', 'Reload to see where the run stands.'],
   NotASecondForRun: [403, 'this needs a second person', 'Ask a keeper who did not make the entry, or a steward if there is no such keeper.'],

@@ -1,26 +1,24 @@
 // Second looks at a run: reviewing an unusual balance, correcting amounts, and striking out a run that never happened.
-import { isLargeDifference } from '../../../community/index.ts';
+import { isLargeDifference, isOnlyOfficer } from '../../../community/index.ts';
 import {
   accept, add, canonicalJson, compare, decider, isNegative, isPositive, negated, quantity, subtract,
-  type Decision, type Quantity,
+  type Act, type Decision, type Quantity,
 } from '../../../kernel/index.ts';
-import { bookingsFor } from '../../corrections/consequences.ts';
-import type { Trail } from '../../corrections/history.ts';
-import { denial } from '../../enforcement/denial.ts';
-import { deniedIntake } from '../../lots/intake.ts';
+import { bookingsFor, carriedForward, correctedTakings, takingsOn } from '../../corrections/consequences.ts';
+import { assertMayHave, changesHands, correctionMade, type TrailContext } from '../../corrections/correction.ts';
 import { assertFree } from '../../movements/in-hand.ts';
 import { Movement } from '../../movements/movement.ts';
 import { assertBalances, isWithinTolerance, namedLosses, NO_MASS, totalMass, weighed } from '../balance.ts';
 import { runRejections } from '../rejections.ts';
-import { assertFits, intakeOf, operated, type RunContext } from './recording.ts';
+import { assertFits, operated, type RunContext } from './recording.ts';
 import type { ConfirmRunCorrection, CorrectRun, DropRunCorrection, ReviewRun, StrikeOutRun } from './run.commands.ts';
 import { figuresOf, runFold, type Figures, type LotLine, type OfRun, type Run, type RunCorrection, type OnRunStream } from './run.ts';
 
 interface Context extends RunContext {
-  /** Who can confirm the waiting correction or, without one, review the present figures. */
+  /** Who can confirm the correction or, without one, review the present figures. */
   readonly seconds: readonly string[];
   /** What has become of each input and product. */
-  readonly trails: readonly Trail[];
+  readonly lines: readonly TrailContext[];
 }
 
 /** What a correction books on one lot. */
@@ -29,7 +27,7 @@ interface Change extends LotLine {
   readonly change: Quantity;
 }
 
-export type Obstacle = 'merged' | 'handed-over' | 'used';
+export type Obstacle = 'merged' | 'used';
 
 const ofRun = ({ run, facility, owner }: Run): OfRun => ({ run, facility, owner });
 
@@ -46,46 +44,70 @@ function changesBetween(before: Figures, after: Figures): Change[] {
   ].filter(({ change }) => change.amount !== '0');
 }
 
-function trailOf({ lot }: LotLine, { trails }: Context): Trail {
-  const trail = trails.find(({ entry }) => entry.lot === lot);
-  if (!trail) throw new Error(`the trail of ${lot} was not loaded`);
-  return trail;
+function contextOf({ lot }: LotLine, { lines }: Context): TrailContext {
+  const found = lines.find(({ trail }) => trail.entry.lot === lot);
+  if (!found) throw new Error(`the trail of ${lot} was not loaded`);
+  return found;
 }
 
-function obstacleTo(line: Change, { end, measurement }: Trail, movement: Movement, run: Run): Obstacle | undefined {
-  const lot = movement.lot(end);
-  if (lot.custodian !== run.facility || lot.owner !== run.owner) return 'handed-over';
-  if (measurement) return undefined;
-  if (isNegative(line.change)) return line.cause === 'made' && isNegative(add(lot.quantity, line.change)) ? 'used' : undefined;
+export const hasChangedHands = ({ trail }: TrailContext): boolean => trail.since.some(changesHands);
+
+export const lineCorrectionId = (act: Act, lot: string): string => act.newId(`correction of ${lot}`);
+
+function obstacleTo(line: Change, { trail, lot }: TrailContext, run: Run): Obstacle | undefined {
+  if (trail.measurement) return undefined;
+  const left = add(lot.quantity, carriedForward(trail, line.change));
+  if (isNegative(line.change)) return line.cause === 'made' && isNegative(left) ? 'used' : undefined;
   // A heap that was emptied and refilled may have lost restrictions which the added material still has.
   const madeOf = line.cause === 'made' ? run.inputs.flatMap((input) => [input.material, ...(input.madeOf ?? [])]) : (line.madeOf ?? []);
   return madeOf.every((material) => lot.madeOf?.includes(material)) ? undefined : 'merged';
 }
 
-/** Each line is booked like any corrected entry: on the heap that has the material now, and against a count made since. */
+/** Later holders cannot see the run, so their lot's line goes on record as a correction of its own. */
+function toLaterHolders(line: Change, { reason, by: proposedBy }: RunCorrection, context: TrailContext): OnRunStream[] {
+  if (!hasChangedHands(context)) return [];
+  const { lot, cause, material, quantity: was, change } = line;
+  const { position: entry, custodian } = context.trail.entry;
+  const amounts = { was, quantity: cause === 'made' ? add(was, change) : subtract(was, change) };
+  const terms = { correction: lineCorrectionId(context, lot), lot, entry, cause, material, custodian, ...amounts, reason, proposedBy };
+  return [correctionMade(terms, context), ...correctedTakings(context.trail, change)];
+}
+
+/** A quota judges one line at a time, so two lines could exceed it together. */
+function assertOneRisePerAccount(changes: readonly Change[], context: Context): void {
+  const accountsOf = (line: Change) => [...new Set(takingsOn(contextOf(line, context).trail).map(({ party }) => party))];
+  const accounts = changes.filter(({ change }) => isPositive(change)).flatMap(accountsOf);
+  if (new Set(accounts).size < accounts.length) throw runRejections.RaiseOneLotAtATime();
+}
+
+/** Each line is booked like any corrected entry: on the lot that has the material now, and against a count made since. */
 function booked(run: Run, correction: RunCorrection, context: Context): Decision<OnRunStream> {
   const movement = new Movement(context, context.lots);
-  const changes = changesBetween(run, correction).map((line) => ({ ...line, trail: trailOf(line, context) }));
-  const obstacles = changes.map((line) => ({ lot: line.lot, act: obstacleTo(line, line.trail, movement, run) })).filter(({ act }) => act);
+  const changes = changesBetween(run, correction);
+  const obstacles = changes.map((line) => ({ lot: line.lot, act: obstacleTo(line, contextOf(line, context), run) })).filter(({ act }) => act);
   if (obstacles.length > 0) throw runRejections.RunIsBuiltOn({ obstacles });
-  for (const { material, change, trail } of changes) {
-    const lot = movement.lot(trail.end);
+  assertOneRisePerAccount(changes, context);
+  for (const line of changes) {
+    const ofLine = contextOf(line, context);
+    const { lot, trail } = ofLine;
     assertFree(lot);
-    const by = isPositive(change) && !trail.measurement && deniedIntake(lot, intakeOf(material, context));
-    if (by) throw denial(by);
-    for (const booking of bookingsFor(trail, change)) movement.book(lot.lot, { ...booking, partOf: { kind: 'run', id: run.run } });
+    assertMayHave(line.change, ofLine);
+    for (const booking of bookingsFor(trail, line.change)) movement.book(lot.lot, { ...booking, partOf: { kind: 'run', id: run.run } });
   }
-  return accept<OnRunStream>({ type: 'RunCorrected', data: { ...ofRun(run), ...correction } }, ...movement.events);
+  const told = changes.flatMap((line) => toLaterHolders(line, correction, contextOf(line, context)));
+  return accept<OnRunStream>({ type: 'RunCorrected', data: { ...ofRun(run), ...correction } }, ...told, ...movement.events);
 }
 
 /** People correct their own small slips alone, as long as the products are untouched, no count is affected and no review is due or done. */
 function needsSecond(run: Run, figures: Figures, context: Context): boolean {
+  if (isOnlyOfficer(context)) return false;
   const { actor, charter, lots } = context;
   const isUntouched = (line: LotLine) => lots.some((lot) =>
     lot.status === 'held' && lot.lot === line.lot && lot.heldSince === run.entries[line.lot] && compare(lot.quantity, line.quantity) === 0);
   const isLarge = changesBetween(run.agreed, figures).some(({ change }) => isLargeDifference(charter, change));
-  const wasMeasured = changesBetween(run, figures).some((line) => trailOf(line, context).measurement);
-  return actor !== run.by || run.state !== 'balanced' || isLarge || wasMeasured || !run.outputs.every(isUntouched);
+  const changed = changesBetween(run, figures).map((line) => contextOf(line, context));
+  const isReliedOn = changed.some((line) => line.trail.measurement || line.trail.explained || hasChangedHands(line));
+  return actor !== run.by || run.state !== 'balanced' || isLarge || isReliedOn || !run.outputs.every(isUntouched);
 }
 
 function correctable(state: Run | null, context: Context): Run {

@@ -25,7 +25,7 @@ export interface RunContext extends MovementContext, Act {
 
 export const productId = (act: Act, index: number): string => act.newId(`product ${index}`);
 
-export function intakeOf(material: string, context: RunContext): IntakeContext {
+function intakeOf(material: string, context: RunContext): IntakeContext {
   const intake = context.intakes.get(material);
   if (!intake) throw new Error(`the intake of ${material} was not loaded`);
   return { ...context, ...intake };
@@ -49,7 +49,7 @@ function use(input: RunInput, movement: Movement, context: RunContext): LotLine 
   const held = movement.lot(input.lot);
   const { lot, material, madeOf } = held;
   if (held.custodian !== context.operator.id) throw runRejections.NotAtFacility({ lot });
-  if (held.quantity.amount === '0') throw movementRejections.LotIsEmpty({ lot });
+  if (held.quantity.amount === '0' && !input.quantity) throw movementRejections.LotIsEmpty({ lot });
   assertFree(held);
   const refusal = turnedAway(context.facility, material);
   if (refusal) throw refusal;

@@ -12,7 +12,8 @@ import { ConfirmRunCorrection, CorrectRun, DropRunCorrection, RecordRun, ReviewR
 const OPERATING = ['NoSuchFacility', 'MayNotRun', 'InAnotherName'];
 const BALANCING = ['MassNeeded', 'MassContradictsQuantity', 'RunIsIncomplete', 'MoreOutThanIn', 'MoreThanFits', 'PiecesAreWhole', 'UnitsDoNotAgree'];
 const BOOKING = ['AlreadyOffered', 'LotIsPacked', 'LotIsEmpty', 'NotEnoughInLot', 'DeniedByProtocol'];
-const CORRECTING = [...OPERATING, ...BOOKING, 'NoSuchRun', 'RunStruckOut', 'RunCorrectionWaits', 'RunIsBuiltOn'];
+const REBOOKING = [...BOOKING, 'RunIsBuiltOn', 'RaiseOneLotAtATime', 'HeldInTrust', 'CannotHold', 'DeniedByBarrier'];
+const CORRECTING = [...OPERATING, ...REBOOKING, 'NoSuchRun', 'RunStruckOut', 'RunCorrectionWaits'];
 const SECONDING = ['NoSuchRun', 'NothingWaitsOnRun', 'NotASecondForRun'];
 
 @Controller('runs')
@@ -60,7 +61,7 @@ export class RunController {
   @Post(':run/corrections/:correction/confirmation')
   @ForLinkedPersons()
   @Describes('Confirm the correction of a run', 'For another keeper, or a steward if there is none.')
-  @Rejects(...SECONDING, ...BOOKING, 'RunIsBuiltOn')
+  @Rejects(...SECONDING, ...REBOOKING)
   confirm(@Command(ConfirmRunCorrection) command: ConfirmRunCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

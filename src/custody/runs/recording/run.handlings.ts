@@ -2,28 +2,27 @@
 import { loadSeconds } from '../../../community/index.ts';
 import type { Act } from '../../../kernel/index.ts';
 import { handles, type Load } from '../../../runtime/index.ts';
-import { loadTrail } from '../../corrections/history.ts';
+import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
+import { loadTrailContext } from '../../corrections/corrections.handlings.ts';
 import { loadHolder } from '../../lots/holder.ts';
 import { loadIntake } from '../../lots/intake.ts';
 import { loadMovement } from '../../movements/in-hand.ts';
 import { facilityFold, facilityStream } from '../facilities/facility.ts';
-import { correcting } from './correcting.ts';
+import { correcting, hasChangedHands, lineCorrectionId } from './correcting.ts';
 import { productId, recording, type RunContext } from './recording.ts';
 import { ConfirmRunCorrection, CorrectRun, DropRunCorrection, RecordRun, ReviewRun, StrikeOutRun } from './run.commands.ts';
 import { runStream } from './run.ts';
 
 interface Concerned {
   readonly facility: string;
-  /** Default: the owner of the first lot. */
-  readonly owner?: string | undefined;
   readonly lots: readonly string[];
   /** Lines of which there may be more afterwards. */
   readonly growing: readonly { readonly material: string }[];
 }
 
-function loadRun({ facility, owner, lots, growing }: Concerned, load: Load, act: Act): Omit<RunContext, keyof Act> {
+function loadRun({ facility, lots, growing }: Concerned, load: Load, act: Act): Omit<RunContext, keyof Act> {
   const movement = loadMovement(lots, load, act);
-  const holders = { custodian: facility, owner: owner ?? movement.lots.find((lot) => lot.status === 'held')?.owner ?? facility };
+  const holders = { custodian: facility, owner: movement.lots.find((lot) => lot.status === 'held')?.owner ?? facility };
   const materials = [...new Set(growing.map(({ material }) => material))];
   return {
     ...movement,
@@ -43,13 +42,14 @@ export const runHandlings = [
   }),
   handles(correcting, [ReviewRun, CorrectRun, StrikeOutRun, ConfirmRunCorrection, DropRunCorrection], {
     stream: ({ run }) => runStream(run),
-    context(_, load, act, run) {
-      const { facility = 'none', owner, inputs = [], outputs = [], entries = {} } = run ?? {};
-      const lines = [...inputs, ...outputs];
-      const seconds = run ? loadSeconds((run.waiting ?? run).by, load) : [];
-      const trails = lines.flatMap(({ lot }) => loadTrail(lot, entries[lot], load) ?? []);
-      const lots = [...new Set(trails.flatMap(({ entry, end }) => [entry.lot, end]))];
-      return { ...loadRun({ facility, owner, lots, growing: lines }, load, act), seconds, trails };
+    context(command, load, act, run) {
+      const { facility = 'none', inputs = [], outputs = [], entries = {} } = run ?? {};
+      const proposedBy = run && !('reason' in command) ? (run.waiting ?? run).by : act.actor;
+      const lines = [...inputs, ...outputs].map(({ lot }) => loadTrailContext({ lot, entry: entries[lot], proposedBy }, load, act));
+      // The append touches these corrections, so it has to be guarded on them.
+      for (const { trail } of lines.filter(hasChangedHands)) load(correctionFold, correctionStream(lineCorrectionId(act, trail.entry.lot)));
+      const lots = [...new Set(lines.flatMap(({ trail }) => [trail.entry.lot, trail.end]))];
+      return { ...loadRun({ facility, lots, growing: [] }, load, act), seconds: loadSeconds(proposedBy, load), lines };
     },
   }),
 ];

@@ -1,6 +1,8 @@
 // A run: lots go into a facility, and products and losses come out. These events state the balance; the lots' own events move the material.
 import type { PartyId } from '../../../community/index.ts';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '../../../kernel/index.ts';
+import type { CorrectionEvent } from '../../corrections/correction.events.ts';
+import type { AccountEvent } from '../../limits/account.events.ts';
 import { membersAnd, type LotId } from '../../lots/lot.events.ts';
 import type { AnyLotEvent } from '../../lots/lot.ts';
 import type { Batch, Line, Recipe } from '../balance.ts';
@@ -43,7 +45,7 @@ export type RunEvent =
   | Event<'RunCorrected', OfRun & RunCorrection>;
 
 /** Everything that is appended to a run's stream. */
-export type OnRunStream = RunEvent | AnyLotEvent;
+export type OnRunStream = RunEvent | AnyLotEvent | CorrectionEvent | AccountEvent;
 
 export const audienceOfRun = ({ facility, owner }: Omit<OfRun, 'run'>) => membersAnd(facility, owner);
 

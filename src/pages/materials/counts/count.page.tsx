@@ -35,6 +35,14 @@ function Bar({ line }: Pick<OfLine, 'line'>) {
   );
 }
 
+/** What has become of a difference that was booked. */
+function bookedText({ visit, line }: OfLine): string {
+  const { counts: words } = visit.words.custody;
+  const cause = line.booked.startsWith('-') ? 'lost' : 'found';
+  if (line.booked === line.difference) return words[cause];
+  return line.booked === '0' ? words.explained : words.revised[cause](amountOf(visit, line, line.booked.replace('-', '')));
+}
+
 function Difference(props: OfLine) {
   const { visit, count, line } = props;
   const { counts: words } = visit.words.custody;
@@ -42,7 +50,7 @@ function Difference(props: OfLine) {
   const isOpen = line.outcome === 'waiting' && !visit.isPast;
   const confirms = isOpen && mayConfirm(visit, count);
   const path = `/counts/${count.key}/lots/${line.lot}`;
-  const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
+  const outcomes = { ...words.outcomes, booked: bookedText(props) };
   return (
     <section class={confirms ? 'yours' : undefined}>
       <h2><LotLink {...props} /></h2>

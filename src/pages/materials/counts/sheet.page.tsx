@@ -14,14 +14,17 @@ interface Sheet {
   readonly place: { readonly key: string; readonly name: string };
   readonly occurredAt: string;
   readonly lots: readonly LotRow[];
+  /** Whether other lots have gone into it. Its first load's source does not describe it then. */
+  readonly isHeap: (lot: string) => boolean;
   /** From 1. */
   readonly sheet: number;
   readonly next: string | undefined;
 }
 
-export function SheetPage({ visit, tables, place, occurredAt, lots, sheet, next }: Sheet) {
+export function SheetPage({ visit, tables, place, occurredAt, lots, isHeap, sheet, next }: Sheet) {
   const { sheet: words, all } = visit.words.custody.counts;
   const label = (lot: LotRow): string => `${lotName(visit, lot.key)}, ${stuffOf(visit, tables, lot.material)}`;
+  const hint = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
   return (
     <div class="count-sheet">
       <MaterialPatterns codes={lots.map(({ material }) => material)} />
@@ -38,7 +41,7 @@ export function SheetPage({ visit, tables, place, occurredAt, lots, sheet, next 
             {lots.map((lot) => (
               <li>
                 <Swatch code={lot.material} />
-                <AmountField visit={visit} name={`amounts.${lot.key}`} label={label(lot)} hint={lot.provenance} unit={quantityOf(lot).unit} />
+                <AmountField visit={visit} name={`amounts.${lot.key}`} label={label(lot)} hint={hint(lot)} unit={quantityOf(lot).unit} />
               </li>
             ))}
           </ul>

@@ -21,6 +21,7 @@ export const counts: Words['custody']['counts'] = {
   sheet: {
     heading: (place) => [strong(`${place}:`), ' Wie viel ist da?'],
     how: (when) => `Tragen Sie den Stand vom ${when} ein, oder 0, wenn ein Posten fehlt. Posten ohne Eintrag bleiben unverändert.`,
+    heap: 'Haufen aus mehreren Ladungen',
     empty: 'An diesem Ort verwahren Sie keine Posten.',
     act: 'Zählung eintragen',
     next: 'Nächste Liste (diese zuerst eintragen)',
@@ -36,6 +37,11 @@ export const counts: Words['custody']['counts'] = {
   extra: 'Zu viel',
   lost: 'Als Verlust gebucht.',
   found: 'Als Fund gebucht.',
+  explained: 'Spätere Einträge erklären die Differenz. Es bleibt weder ein Verlust noch ein Fund gebucht.',
+  revised: {
+    lost: (amount) => `Nach späteren Einträgen beträgt der Verlust ${amount}.`,
+    found: (amount) => `Nach späteren Einträgen beträgt der Fund ${amount}.`,
+  },
   outcomes: {
     agrees: 'Ohne Differenz',
     waiting: 'Eine zweite Person muss noch bestätigen.',

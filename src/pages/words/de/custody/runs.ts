@@ -130,7 +130,6 @@ export const runs: Words['custody']['runs'] = {
   },
   obstacles: {
     merged: 'wurde mit einem anderen zusammengelegt.',
-    'handed-over': 'wurde weitergegeben.',
     used: 'wurde geteilt oder verbraucht, und es ist zu wenig übrig.',
   },
   waiting: {

@@ -20,6 +20,7 @@ export const counts = {
   sheet: {
     heading: (place: string): Sentence => [strong(`${place}:`), ' how much is there?'],
     how: (when: string) => `Enter what was there on ${when}, or 0 if a lot was gone. Lots you leave blank stay as they are.`,
+    heap: 'Heap of several loads',
     empty: 'You look after no lots at this place.',
     act: 'Record the count',
     next: 'Next sheet (record this one first)',
@@ -35,6 +36,11 @@ export const counts = {
   extra: 'Extra',
   lost: 'Booked as lost.',
   found: 'Booked as found.',
+  explained: 'Entries made since explain this difference. Nothing stays booked as lost or found.',
+  revised: {
+    lost: (amount: string) => `Entries made since have changed the loss to ${amount}.`,
+    found: (amount: string) => `Entries made since have changed the find to ${amount}.`,
+  },
   outcomes: {
     agrees: 'No difference',
     waiting: 'Waiting for a second person to confirm.',

@@ -128,7 +128,6 @@ export const runs = {
   },
   obstacles: {
     merged: 'has been merged with another lot.',
-    'handed-over': 'has changed hands.',
     used: 'has been split or used, and too little is left.',
   },
   waiting: {

@@ -21,6 +21,7 @@ export const counts: Words['custody']['counts'] = {
   sheet: {
     heading: (place) => [strong(`${place}:`), ' quanto há?'],
     how: (when) => `Indique o que havia a ${when}, ou 0 se o lote já lá não estava. Os lotes em branco ficam como estão.`,
+    heap: 'Monte de várias cargas',
     empty: 'Não tem lotes à sua guarda neste local.',
     act: 'Registar a contagem',
     next: 'Folha seguinte (registe primeiro esta)',
@@ -36,6 +37,11 @@ export const counts: Words['custody']['counts'] = {
   extra: 'A mais',
   lost: 'Lançado como perda.',
   found: 'Lançado como material encontrado.',
+  explained: 'Registos posteriores explicam a diferença. Nada fica lançado como perdido ou encontrado.',
+  revised: {
+    lost: (amount) => `Após registos posteriores, a perda é de ${amount}.`,
+    found: (amount) => `Após registos posteriores, o excedente é de ${amount}.`,
+  },
   outcomes: {
     agrees: 'Sem diferença',
     waiting: 'Aguarda a confirmação de uma segunda pessoa.',

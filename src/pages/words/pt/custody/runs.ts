@@ -130,7 +130,6 @@ export const runs: Words['custody']['runs'] = {
   },
   obstacles: {
     merged: 'foi juntado a outro lote.',
-    'handed-over': 'mudou de mãos.',
     used: 'foi dividido ou usado, e não resta o suficiente.',
   },
   waiting: {

@@ -1,0 +1,53 @@
+// An entry that happened before a count, but is recorded after it, explains that count's difference instead of being booked twice.
+// It only takes back what the count booked. Any further loss or find takes a new count, which protocols and a second person can judge.
+import { add, compare, defined, instantOf, isNegative, negated, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import type { Booking, ExplainedDifference, QuantityBooked } from './movement.events.ts';
+
+/** What a count booked on a lot. */
+export interface CountDifference {
+  readonly count: string;
+  readonly position: number;
+  readonly at: Instant;
+  /** After the late entries and corrections so far. Negative for a loss. */
+  readonly change: Quantity;
+  readonly staysOffBooks?: true;
+}
+
+/** Keeps a lot's state small, however often it is counted. */
+const MOST_DIFFERENCES = 20;
+
+type Differences = readonly CountDifference[] | undefined;
+
+export function differencesAfter(before: Differences, { data, position, time }: Recorded<QuantityBooked>): Differences {
+  const { change, corrects, partOf, staysOffBooks, occurredAt: at = instantOf(time) } = data;
+  if (corrects !== undefined) return before?.map((one) => (one.position === corrects ? { ...one, change: add(one.change, change) } : one));
+  if (partOf?.kind !== 'count') return before;
+  return [...(before ?? []), { count: partOf.id, position, at, change, ...defined({ staysOffBooks }) }].slice(-MOST_DIFFERENCES);
+}
+
+/** How much of a difference a change accounts for: the smaller of the two, or nothing if they point in opposite directions. */
+export function overlap(difference: Quantity, change: Quantity): Quantity {
+  if (isNegative(difference) !== isNegative(change)) return { ...change, amount: '0' };
+  const [lower, higher] = compare(difference, change) < 0 ? [difference, change] : [change, difference];
+  return isNegative(change) ? higher : lower;
+}
+
+export interface Explanation {
+  readonly explains: ExplainedDifference;
+  /** Takes that much of the count's booking back. */
+  readonly reversal: Booking & { readonly occurredAt: Instant };
+}
+
+/** For the first count since the entry happened whose difference it can explain. */
+export function explanationOf(change: Quantity, occurredAt: Instant | undefined, differences: Differences): Explanation | undefined {
+  if (occurredAt === undefined) return undefined;
+  const difference = differences?.find((one) => occurredAt < one.at && overlap(one.change, change).amount !== '0');
+  if (!difference) return undefined;
+  const { count: id, position, at } = difference;
+  const explained = overlap(difference.change, change);
+  const cause = isNegative(change) ? 'lost' : 'found';
+  return {
+    explains: { position, change: explained },
+    reversal: { cause, change: negated(explained), corrects: position, partOf: { kind: 'count', id }, occurredAt: at },
+  };
+}
