@@ -36,10 +36,9 @@ function Bar({ line }: Pick<OfLine, 'line'>) {
 }
 
 /** What has become of a difference that was booked. */
-function bookedText({ visit, line }: OfLine): string {
+function revision({ visit, line }: OfLine): string {
   const { counts: words } = visit.words.custody;
   const cause = line.booked.startsWith('-') ? 'lost' : 'found';
-  if (line.booked === line.difference) return words[cause];
   return line.booked === '0' ? words.explained : words.revised[cause](amountOf(visit, line, line.booked.replace('-', '')));
 }
 
@@ -50,7 +49,7 @@ function Difference(props: OfLine) {
   const isOpen = line.outcome === 'waiting' && !visit.isPast;
   const confirms = isOpen && mayConfirm(visit, count);
   const path = `/counts/${count.key}/lots/${line.lot}`;
-  const outcomes = { ...words.outcomes, booked: bookedText(props) };
+  const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
   return (
     <section class={confirms ? 'yours' : undefined}>
       <h2><LotLink {...props} /></h2>
@@ -61,6 +60,7 @@ function Difference(props: OfLine) {
         <div><dt>{isShort ? words.missing : words.extra}</dt><dd>{amountOf(visit, line, line.difference.replace('-', ''))}</dd></div>
       </dl>
       <p>{confirms ? words.check : outcomes[line.outcome as Outcome]} {line.reviewedBy !== null && words.reviewed(visit.name(line.reviewedBy))}</p>
+      {line.outcome === 'booked' && line.booked !== line.difference && <p><b>{revision(props)}</b></p>}
       {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
         <div class="acts">
           {confirms && <PostForm action={`${path}/confirmation`}><button class="btn">{words.confirm}</button></PostForm>}
