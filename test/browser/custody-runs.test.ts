@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { SIGN_IN_KEY, signInPath } from '../../src/community/index.ts';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
-import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 const follow = (page: Page, name: string) => page.getByRole('link', { name }).last().click();
 const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
@@ -74,7 +74,7 @@ inBrowser('a Bioloom', (browser) => {
     await kim.getByLabel('All 400 kg').check();
     await field(kim, 'Silk').fill('28');
     await field(kim, 'Loss 1').fill('90');
-    await shows(kim, 'The recipe expects 80 kg');
+    await shows(kim, 'Expect 80 kg');
     await press(kim, 'Record the run');
     await follow(kim, 'Correct this run');
     await field(kim, 'Silk').fill('280');
@@ -101,5 +101,33 @@ inBrowser('a Bioloom', (browser) => {
     await kim.getByLabel('Who receives it?').selectOption({ label: 'Mara' });
     await press(kim, 'Offer it');
     await shows(kim, '130 kg');
+  });
+
+  test('with many lots takes a usual run on about two screens, and more lines unfold without script', async () => {
+    const { commons, zara } = yard;
+    const mill = await commons.town.party('facility', 'Mill');
+    const { body: seat } = await zara.posts(`/parties/${mill}/invitations`, { scope: ['transfers'], until: commons.place.in({ days: 30 }) });
+    await yard.kim.accepts(seat.invitation, seat.code, 'Kim');
+    await commons.place.passes({});
+    const linesOf = (...names: string[]) => Promise.all(names.map(async (name) => ({ material: await yard.material(name), quantity: kg(10) })));
+    const [inputs, outputs] = [await linesOf('Rags', 'Straw', 'Starch'), await linesOf('Paper', 'Card')];
+    for (const { material } of inputs) for (const amount of [50, 40, 10]) await yard.lot(material, amount, { custodian: mill });
+    const paper = { name: 'Paper', tolerance: 5, inputs, outputs, losses: [{ name: 'Water', mass: kg(10) }] };
+    const recipe = await yard.makes(yard.kim, `POST /facilities/${mill}/recipes`, paper);
+
+    const kim = await browser.page(PHONE, { scripts: false });
+    await kim.context().addCookies(await (await signedIn(yard.kim)).context().cookies());
+    await kim.goto(`${yard.service.url}/facilities/${mill}/runs/new?recipe=${recipe}`);
+    expect((await kim.getByRole('main').boundingBox())?.height).toBeLessThan(2.1 * PHONE.height);
+    for (const fold of ['Other lots (6)', 'Straw (2)', 'Another loss']) await kim.getByText(fold).first().click();
+    await kim.getByRole('checkbox', { name: 'All 10 kg' }).check();
+    await field(kim, 'Paper').fill('8');
+    await field(kim, 'Loss 2').fill('2');
+    await press(kim, 'Record the run');
+    await kim.getByRole('alert').waitFor();
+    expect(await kim.getByRole('checkbox', { name: 'All 10 kg' }).isChecked()).toBe(true);
+    await field(kim, 'Loss 2', 'Lost as').fill('Dust');
+    await press(kim, 'Record the run');
+    await kim.getByRole('row', { name: 'Straw' }).waitFor();
   });
 });

@@ -166,3 +166,72 @@ describe('a protocol that is in force', () => {
     expect(await lastOf(location)).toMatchObject({ title: '“second-hands” ends', measure: { kind: 'repeal-protocol', protocol: 'second-hands' } });
   });
 });
+
+describe('shares', () => {
+  const sharing = {
+    title: 'Fair wool', prose: 'For all.', 'clauses.0.kind': 'allocation', 'clauses.0.materials.wool:boolean': 'true', 'clauses.0.days:number': '30',
+  };
+  const purposes = (...lines: readonly (readonly string[])[]) => Object.fromEntries(lines.flatMap(([name = '', percent = ''], n) => [
+    [`clauses.0.shares.${n}.name`, name], [`clauses.0.shares.${n}.percent`, percent],
+  ]));
+  let district = '';
+
+  beforeAll(async () => {
+    for (const material of ['wool', 'felt', 'yarn']) await commons.town.material(material);
+    district = await commons.town.party('facility', 'North Quay');
+  });
+
+  test.each([
+    ['at least one district or purpose', []],
+    ['more than 100%', [['Repairs', '60'], ['Clinic', '40.01']]],
+    ['as a percentage', [['Repairs', 'half']]],
+    ['as a percentage', [['Repairs', '']]],
+    ['Name each purpose', [['', ''], ['', '10']]],
+    ['listed twice', [['Repairs', '10'], ['repairs', '20']]],
+  ])('come back as typed, saying "%s"', async (fault, lines) => {
+    const { status, text, html } = await (atMara as Browser).send('/proposals', { ...sharing, ...purposes(...lines) });
+    expect([status, text]).toEqual([400, expect.stringContaining(fault)]);
+    expect({ 'clauses.0.shares.0.name': '', 'clauses.0.shares.0.percent': '', ...fieldsOn(html, '/proposals') }).toMatchObject(purposes(...lines));
+  });
+
+  test('get more lines by a button', async () => {
+    const typed = [['Repairs', '10'], ['Clinic', '20']];
+    const { html } = await (atMara as Browser).send('/proposals', { ...sharing, ...purposes(...typed), change: 'lines' });
+    expect(fieldsOn(html, '/proposals')).toMatchObject(purposes(...typed, [], []));
+  });
+
+  test('lead from the empty Yields page through a vote to a district’s account, and a change keeps what it leaves alone', async () => {
+    const [mara, zara] = [atMara, atZara] as [Browser, Browser];
+    const [, form = ''] = /href="([^"]+)">Propose shares/.exec((await mara.open('/yields')).html) ?? [];
+    const share = `clauses.0.shares.${district}.percent`;
+    expect(fieldsOn((await mara.open(form)).html, '/proposals')).toMatchObject({ 'clauses.0.kind': 'allocation', [share]: '' });
+    const kept = { 'clauses.1.kind': 'untouchable', 'clauses.1.materials.wool:boolean': 'true', 'clauses.1.freesProducts:boolean': 'true' };
+    const { location } = await mara.send('/proposals', { ...sharing, [share]: '62.5', ...purposes(['Roof repairs', '30']), ...kept });
+    expect((await mara.open(location as string)).text).toMatch(/30% to roof repairs and 62.5% to North Quay.*Products made of it are exempt/s);
+    const at = (location as string).replace('/preview', '');
+    await mara.send(`${at}/submission`);
+    await zara.send(`${at}/admission`, { 'textRevision:number': '1' });
+    await commons.zara.posts(`${at}/freeze`);
+    await commons.place.passes({ days: 3 });
+    for (const voter of [commons.zara, commons.oren, commons.iva]) await voter.puts(`${at}/ballot`, { choice: 'yes' });
+    await commons.place.passes({ days: 7 });
+    const kim = await commons.member('Kim', ['keeper']);
+    await kim.posts('/lots', {
+      material: 'wool', quantity: { amount: '200', unit: 'KGM' }, method: 'weighed', owner: commons.community, custodian: commons.community,
+      location: 'Yard', provenance: 'Shearing', model: 'segregated',
+    });
+    const atKim = await browserOf(commons.place.service, kim.id);
+    expect((await atKim.open('/yields')).html).toContain(`href="/yields/${district}"`);
+    expect((await atKim.open(`/yields/${district}`)).text).toMatch(/Full share \(62.5%\)\s*125\skg/);
+
+    const thirds = { kind: 'allocation', id: 'thirds', materials: ['felt'], days: 7, shares: [district, 'roof-repairs'].map((to) => ({ to, share: { n: 1, d: 3 } })) };
+    const freed = { kind: 'two-person', id: 'pair', materials: ['felt'], second: 'keeper', freesProducts: true };
+    const overlapping = { ...thirds, id: 'overlap', materials: ['yarn'], shares: thirds.shares.map(({ to }) => ({ to, share: { n: 2, d: 3 } })) };
+    await commons.enacts('felt', [thirds, freed, overlapping]);
+    const path = '/protocols/felt/change';
+    const changed = await atKim.send(path, { ...fieldsOn((await atKim.open(path)).html, path), [share]: '50', 'clauses.1.role': 'steward' });
+    const { body } = await kim.reads((changed.location as string).replace('/preview', ''), await commons.place.head());
+    const shares = [{ to: district, share: { n: 50, d: 100 } }, thirds.shares[1]];
+    expect(body.measure.clauses).toEqual([{ ...thirds, shares }, { ...freed, second: 'steward' }, overlapping]);
+  });
+});

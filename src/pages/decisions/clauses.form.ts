@@ -1,12 +1,15 @@
 // Clauses as forms have them: the kinds that councils use most, each in few fields. What a form cannot say of a clause, it leaves as it is.
 import { isDeepStrictEqual } from 'node:util';
 import { Transform, plainToInstance } from 'class-transformer';
-import { ArrayMaxSize, IsArray, IsIn, IsInt, IsObject, Matches, Max, Min, ValidateBy, ValidateIf, ValidateNested } from 'class-validator';
-import { ROLES, type Clause, type Role } from '../../community/index.ts';
+import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsInt, IsObject, Matches, Max, Min, ValidateBy, ValidateIf, ValidateNested } from 'class-validator';
+import { freesProducts, ROLES, type Clause, type Role } from '../../community/index.ts';
 import { IsText, Optional } from '../../validation/index.ts';
+import { AreShares, filledShares, fitTheForm, sharesOf, type FilledShares } from './shares.form.ts';
 
-export const CLAUSE_KINDS = ['untouchable', 'certified-keeper', 'two-person', 'dwell', 'reporting'] as const;
+export const CLAUSE_KINDS = ['untouchable', 'certified-keeper', 'two-person', 'dwell', 'reporting', 'allocation'] as const;
 export type FormedKind = (typeof CLAUSE_KINDS)[number];
+/** These also bind products, unless the clause frees them. */
+export const RESTRICTING: readonly FormedKind[] = ['untouchable', 'certified-keeper', 'two-person'];
 /** Of a clause that stays as it is. */
 export const AS_IT_IS = 'as-it-is';
 
@@ -28,7 +31,7 @@ export class FilledClause {
   readonly id?: string;
 
   /** By code. Where nothing is to stay, the clause is left out. */
-  @ValidateIf(isOf('certified-keeper', 'two-person', 'dwell', 'reporting'))
+  @ValidateIf(isOf('certified-keeper', 'two-person', 'dwell', 'reporting', 'allocation'))
   @SaysWhat()
   readonly materials?: Ticked = {};
 
@@ -41,7 +44,7 @@ export class FilledClause {
   @IsIn(ROLES)
   readonly role?: Role;
 
-  @ValidateIf(isOf('dwell', 'reporting'))
+  @ValidateIf(isOf('dwell', 'reporting', 'allocation'))
   @IsInt()
   @Min(1)
   @Max(366)
@@ -50,6 +53,14 @@ export class FilledClause {
   @ValidateIf(isOf('reporting'))
   @IsText(1000)
   readonly report?: string;
+
+  @ValidateIf(isOf('allocation'))
+  @AreShares()
+  readonly shares?: FilledShares = {};
+
+  @Optional()
+  @IsBoolean()
+  readonly freesProducts?: boolean;
 }
 
 /** Fields of clauses have numbers, from 0: `clauses.0.days`. */
@@ -60,7 +71,9 @@ export const FilledClauses = (): PropertyDecorator => (target, property) => {
 };
 
 /** Names of clauses within their protocol. */
-const IDS: Readonly<Record<FormedKind, string>> = { untouchable: 'kept-here', 'certified-keeper': 'keepers', 'two-person': 'two-people', dwell: 'not-too-long', reporting: 'reports' };
+const IDS: Readonly<Record<FormedKind, string>> = {
+  untouchable: 'kept-here', 'certified-keeper': 'keepers', 'two-person': 'two-people', dwell: 'not-too-long', reporting: 'reports', allocation: 'shares',
+};
 
 /** What was listed before keeps its place: the order of fields changes no text. */
 function inPlace(listed: readonly string[], ticked: Ticked | undefined): string[] {
@@ -68,8 +81,10 @@ function inPlace(listed: readonly string[], ticked: Ticked | undefined): string[
   return [...listed.filter((one) => now.includes(one)), ...now.filter((one) => !listed.includes(one))];
 }
 
-function clauseOf(kind: FormedKind, id: string, { materials, exceptions, role = 'keeper', days = 1, report = '' }: Omit<FilledClause, 'kind'>, before?: Clause): Clause {
-  const about = { id, materials: inPlace(before && before.materials !== 'all' ? before.materials : [], materials) };
+function clauseOf(kind: FormedKind, id: string, filled: Omit<FilledClause, 'kind'>, before?: Clause): Clause {
+  const { materials, exceptions, shares, role = 'keeper', days = 1, report = '' } = filled;
+  const freed = filled.freesProducts && RESTRICTING.includes(kind) ? { freesProducts: true } : {};
+  const about = { id, materials: inPlace(before && before.materials !== 'all' ? before.materials : [], materials), ...freed };
   switch (kind) {
     case 'untouchable':
       return { kind, ...about, parties: 'all-external', exceptions: inPlace(before?.kind === kind ? before.exceptions : [], exceptions) };
@@ -81,6 +96,8 @@ function clauseOf(kind: FormedKind, id: string, { materials, exceptions, role = 
       return { kind, ...about, longest: { days } };
     case 'reporting':
       return { kind, ...about, report, every: { days } };
+    case 'allocation':
+      return { kind, ...about, days, shares: sharesOf(shares, before?.kind === kind ? before.shares : []) };
   }
 }
 
@@ -107,12 +124,15 @@ export const isAsBefore = (filled: FilledClause, before: Clause): boolean => isD
 /** What the fields of a clause say. One that has more to it than they could tell stays as it is. */
 export function filledOf(clause: Clause): FilledClause {
   const { id, materials } = clause;
+  if (clause.kind === 'allocation' && !fitTheForm(clause.shares)) return { kind: AS_IT_IS, id };
   const kind = CLAUSE_KINDS.find((one) => one === clause.kind);
   const days = 'longest' in clause ? clause.longest.days : 'every' in clause ? clause.every.days : undefined;
   const role = 'second' in clause ? clause.second : 'roles' in clause ? clause.roles[0] : undefined;
   const filled = {
     id, materials: ticks(materials === 'all' ? [] : materials), exceptions: ticks('exceptions' in clause ? (clause.exceptions ?? []) : []),
     ...(days === undefined ? {} : { days }), ...(role === undefined ? {} : { role }), ...('report' in clause ? { report: clause.report } : {}),
+    ...(clause.kind === 'allocation' ? { days: clause.days, shares: filledShares(clause.shares) } : {}),
+    freesProducts: freesProducts(clause),
   };
-  return kind && isDeepStrictEqual(clauseOf(kind, id, filled), clause) ? { kind, ...filled } : { kind: AS_IT_IS, id };
+  return kind && isDeepStrictEqual(clauseOf(kind, id, filled, clause), clause) ? { kind, ...filled } : { kind: AS_IT_IS, id };
 }

@@ -6,7 +6,8 @@ import { clauseInWords, materialWord } from '../kit/clause.ts';
 import { faultIn, Field, Select } from '../kit/form.tsx';
 import { partiesNamed, type Named } from '../kit/members.ts';
 import type { Visit } from '../visit.ts';
-import { AS_IT_IS, CLAUSE_KINDS, isAsBefore, tickedIn, type FilledClause, type FormedKind, type Ticked } from './clauses.form.ts';
+import { AS_IT_IS, CLAUSE_KINDS, isAsBefore, RESTRICTING, tickedIn, type FilledClause, type FormedKind, type Ticked } from './clauses.form.ts';
+import { Shares } from './shares.page.tsx';
 
 export interface ClausesSeen {
   readonly visit: Visit;
@@ -51,6 +52,8 @@ function Terms({ visit, at, kind, filled, outsiders }: { readonly visit: Visit; 
       return days(words.longest);
     case 'reporting':
       return <><Field visit={visit} name={`${at}.report`} label={words.report} value={filled.report} required maxLength={1000} />{days(words.every)}</>;
+    case 'allocation':
+      return <><Shares visit={visit} at={`${at}.shares`} filled={filled.shares} />{days(words.shares.days)}</>;
   }
 }
 
@@ -73,6 +76,11 @@ function Fields({ visit, n, filled, kind, materials, outsiders, already, added }
         <Ticks visit={visit} name={`${at}.materials`} of={materials.filter(({ id }) => !staysAlready(id))} ticked={filled.materials} />
       </div>
       <Terms visit={visit} at={at} kind={kind} filled={filled} outsiders={outsiders} />
+      {RESTRICTING.includes(kind) && (
+        <label class="tick-box frees">
+          <input type="checkbox" name={`${at}.freesProducts:boolean`} value="true" checked={Boolean(filled.freesProducts)} />{words.clauses.frees}
+        </label>
+      )}
     </fieldset>
   );
 }
@@ -113,6 +121,6 @@ export function Clauses(seen: ClausesSeen) {
 export function clauseLabels({ words: { decisions: { proposing: { clauses: words } } } }: Visit, clauses: readonly FilledClause[]): Readonly<Record<string, string>> {
   return Object.fromEntries(clauses.flatMap(({ kind }, n) => {
     const name = kind === AS_IT_IS ? '' : words.name[kind];
-    return ['materials', 'role', 'days', 'report', 'exceptions'].map((field) => [`clauses.${n}.${field}`, name]);
+    return ['materials', 'role', 'days', 'report', 'exceptions', 'shares'].map((field) => [`clauses.${n}.${field}`, name]);
   }));
 }

@@ -42,9 +42,9 @@ export class FilledText {
   @OfClauses()
   readonly until?: string;
 
-  /** `add`, or the number of the clause that is taken out. */
+  /** `add`, `lines` for more empty lines, or the number of the clause that is taken out. */
   @Optional()
-  @Matches(/^(add|\d{1,3})$/)
+  @Matches(/^(add|lines|\d{1,3})$/)
   readonly change?: string;
 
   /** What kind of clause is added. */

@@ -8,13 +8,13 @@ import { Forms } from '../forms.ts';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
+import { CLAUSE_KINDS } from './clauses.form.ts';
 import { headlineOf, saysOf } from './proposal.ts';
 import { changedIn, draftOf, FilledText, typedText } from './propose.form.ts';
 import { ProposePage } from './propose.page.tsx';
 import { TriedPage } from './tried.page.tsx';
 
 const TRIED_DAYS = 90;
-const EMPTY = { clauses: [{ kind: 'untouchable' }] } as const;
 
 @Controller('proposals')
 export class WritingPages {
@@ -26,7 +26,8 @@ export class WritingPages {
 
   @Page('new')
   fresh(@Visiting() visit: Visit): Promise<Html> {
-    return this.written(visit, visit.refused ? typedText(visit.refused) : EMPTY);
+    const kind = CLAUSE_KINDS.find((one) => one === visit.query['rule']) ?? 'untouchable';
+    return this.written(visit, visit.refused ? typedText(visit.refused) : { clauses: [{ kind }] });
   }
 
   @Form('', 'fresh')

@@ -17,6 +17,10 @@ export function lasting({ words }: Visit, duration: Duration): string {
   return words.time.lasting(parts);
 }
 
+/** A percentage where that is exact, and otherwise the fraction: `12.5%`, `1/3`. */
+export const shareInWords = ({ say }: Visit, { n, d }: { readonly n: number; readonly d: number }): string =>
+  (10_000 * n) % d === 0 ? (n / d).toLocaleString(say.language, { style: 'percent', maximumFractionDigits: 2 }) : `${n}/${d}`;
+
 function materialsOf({ words, say }: Visit, { materials }: Pick<Clause, 'materials'>, before?: Pick<Clause, 'materials'>): string {
   if (materials === 'all') return words.clauses.anyMaterial;
   const known = before?.materials;
@@ -65,7 +69,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
     case 'dwell':
       return clauses.dwell(materials, lasting(visit, clause.longest));
     case 'allocation': {
-      const shares = clause.shares.map(({ to, share }) => clauses.share(isUuid(to) ? visit.name(to) : materialWord(to), `${share.n}/${share.d}`));
+      const shares = clause.shares.map(({ to, share }) => clauses.share(isUuid(to) ? visit.name(to) : materialWord(to), shareInWords(visit, share)));
       return clauses.allocation(materials, lasting(visit, { days: clause.days }), say.list(shares));
     }
     case 'barrier-response': {

@@ -84,10 +84,11 @@ export const decisions: Words['decisions'] = {
     clauses: {
       name: {
         untouchable: 'Material bleibt bei uns', 'certified-keeper': 'Nur manche dürfen etwas übernehmen', 'two-person': 'Niemand gibt etwas allein weiter', dwell: 'Niemand behält etwas zu lange',
-        reporting: 'Wer etwas hat, berichtet',
+        reporting: 'Wer etwas hat, berichtet', allocation: 'Erträge werden aufgeteilt',
       },
       title: {
         untouchable: 'Soll Material bei uns bleiben?', 'certified-keeper': 'Nur manche dürfen es übernehmen', 'two-person': 'Niemand gibt es allein weiter', dwell: 'Niemand behält es zu lange', reporting: 'Wer es hat, berichtet',
+        allocation: 'Erträge werden aufgeteilt',
       },
       which: 'Um welches Material geht es?',
       role: { 'certified-keeper': 'Wer darf es übernehmen?', 'two-person': 'Wer muss es bestätigen?' },
@@ -95,8 +96,17 @@ export const decisions: Words['decisions'] = {
       longest: 'Wie viele Tage höchstens?',
       every: 'Im Abstand von wie vielen Tagen?',
       report: 'Was ist zu berichten?',
+      frees: 'Erzeugnisse aus diesem Material ausnehmen',
+      shares: {
+        title: 'Wer bekommt wie viel?',
+        hint: 'Vergeben Sie Anteile an Stadtteile, andere Anlagen oder Zwecke wie Reparaturen, zusammen höchstens 100 %. Sonst bekommt niemand etwas.',
+        purpose: 'Zweck',
+        share: 'Anteil',
+        more: 'Weitere Zwecke',
+        days: 'Über wie viele Tage wird der Ertrag zusammengezählt?',
+      },
       another: 'Noch eine Regel',
-      rest: 'Selteneres wie Mengengrenzen und Anteile schlägt man über die Schnittstelle (API) vor.',
+      rest: 'Selteneres wie Mengengrenzen schlägt man über die Schnittstelle (API) vor.',
       add: 'Hinzufügen',
       remove: 'Herausnehmen',
       asItIs: 'Das bleibt, wie es ist. Ändern lässt es sich über die Schnittstelle (API).',

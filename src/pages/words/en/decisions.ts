@@ -90,10 +90,11 @@ export const decisions = {
     clauses: {
       name: {
         untouchable: 'Materials stay with us', 'certified-keeper': 'Only certain roles may receive a material', 'two-person': 'Nobody hands something over alone', dwell: 'Nobody keeps something for too long',
-        reporting: 'Holders must file reports',
+        reporting: 'Holders must file reports', allocation: 'Yields are shared out',
       },
       title: {
         untouchable: 'Should materials stay with us?', 'certified-keeper': 'Only certain roles may receive it', 'two-person': 'Nobody hands it over alone', dwell: 'Nobody keeps it for too long', reporting: 'Whoever holds it must report',
+        allocation: 'Yields are shared out',
       },
       which: 'Which materials is this about?',
       role: { 'certified-keeper': 'Who may receive it?', 'two-person': 'Who has to confirm it?' },
@@ -101,8 +102,17 @@ export const decisions = {
       longest: 'For how many days at most?',
       every: 'How many days between reports?',
       report: 'What do they report?',
+      frees: 'Exempt products made of these materials',
+      shares: {
+        title: 'Who gets how much?',
+        hint: 'Give shares to districts, other facilities, or purposes such as repairs. Together they can be up to 100%. Nobody else gets any.',
+        purpose: 'Purpose',
+        share: 'Share',
+        more: 'More purposes',
+        days: 'Over how many days is the yield added up?',
+      },
       another: 'Another rule',
-      rest: 'Less common rules, such as quotas and shares, can be proposed through the API.',
+      rest: 'Less common rules, such as quotas, can be proposed through the API.',
       add: 'Add it',
       remove: 'Take this out',
       asItIs: 'This stays as it is. It can be changed through the API.',

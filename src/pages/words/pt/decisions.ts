@@ -75,7 +75,7 @@ const SHARES: Readonly<Record<string, string>> = { '1/2': 'metade', '2/3': 'dois
 
 const CLAUSE_NAMES = {
   untouchable: 'Os materiais ficam connosco', 'certified-keeper': 'Só alguns podem receber', 'two-person': 'Ninguém entrega sozinho',
-  dwell: 'Ninguém guarda por demasiado tempo', reporting: 'Quem guarda presta contas',
+  dwell: 'Ninguém guarda por demasiado tempo', reporting: 'Quem guarda presta contas', allocation: 'Os rendimentos são repartidos',
 };
 
 export const decisions: Words['decisions'] = {
@@ -109,8 +109,17 @@ export const decisions: Words['decisions'] = {
       longest: 'Por quantos dias, no máximo?',
       every: 'De quantos em quantos dias?',
       report: 'O que deve constar do relatório?',
+      frees: 'Isentar os produtos feitos destes materiais',
+      shares: {
+        title: 'Quanto recebe cada um?',
+        hint: 'Atribua partes a bairros, a outras instalações ou a finalidades, como reparações, até um total de 100%. Mais ninguém recebe.',
+        purpose: 'Finalidade',
+        share: 'Parte',
+        more: 'Mais finalidades',
+        days: 'Ao longo de quantos dias se soma o rendimento?',
+      },
       another: 'Outra regra',
-      rest: 'As regras menos comuns, como quotas e repartições, propõem-se pela API.',
+      rest: 'As regras menos comuns, como as quotas, propõem-se pela API.',
       add: 'Adicionar',
       remove: 'Remover',
       asItIs: 'Esta parte fica como está. Pode ser alterada pela API.',

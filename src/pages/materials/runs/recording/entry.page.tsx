@@ -13,7 +13,11 @@ import { lotNumber } from '../refusal.tsx';
 import { amountsOf, catalogueOf, isTicked, materialName, NotYours, type Seen } from '../shared.tsx';
 import type { RunSeen } from './run.page.tsx';
 
-const SPARE_LINES = 3;
+const SPARE_LINES = 7;
+const LOTS_SHOWN = 3;
+
+/** A line that came back filled in must not be folded away. */
+const isTyped = ({ refused }: Visit, at: string): boolean => ['amount', 'mass', 'all:boolean'].some((field) => refused?.typed.get(`${at}.${field}`));
 
 interface LinesProps {
   readonly visit: Visit;
@@ -22,17 +26,21 @@ interface LinesProps {
   readonly line: (at: string, n: number) => VNode;
 }
 
-/** The known lines, and a few spare ones that stay folded away until they are needed. */
+/** The known lines, and spare ones that unfold one at a time. */
 function Lines({ visit, list, known, line }: LinesProps) {
   const { form, run } = visit.words.custody.runs;
   const shown = Math.max(1, known);
   const names = Array.from({ length: Math.min(shown + SPARE_LINES, MOST_LINES) }, (_, n) => `${list}.${n}`);
   const lines = names.map(line);
-  const isOpen = names.slice(shown).some((at) => visit.refused?.typed.get(`${at}.amount`));
+  const spare = (n: number): VNode | false => n < lines.length && (
+    <details class="run-spare" open={names.slice(n).some((at) => isTyped(visit, at))}>
+      <summary>{form.more[list]}</summary>{lines[n]}{spare(n + 1)}
+    </details>
+  );
   return (
     <section><h2>{run[list]}</h2>
       {lines.slice(0, shown)}
-      {lines.length > shown && <details open={isOpen}><summary>{form.more[list]}</summary>{lines.slice(shown)}</details>}
+      {spare(shown)}
     </section>
   );
 }
@@ -92,15 +100,38 @@ function Amounts({ visit, at, like, line }: { readonly visit: Visit; readonly at
 
 function Input({ lot, ...seen }: Seen & { readonly lot: LotRow }) {
   const { visit } = seen;
+  const owner = lot.owner !== visit.community?.community && ` · ${visit.name(lot.owner)}`;
   const all = `inputs.${lot.key}.all:boolean`;
   return (
     <fieldset class="run-line">
-      <legend><b>{materialName(seen, lot.material)}</b> <span class="soft">{lotNumber(visit, lot.key)} · {visit.name(lot.owner)}</span></legend>
+      <legend><b>{materialName(seen, lot.material)}</b> <span class="soft">{lotNumber(visit, lot.key)}{owner}</span></legend>
       <Amounts visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
       <label class="tick-box">
         <input type="checkbox" name={all} checked={isTicked(visit, all)} />{visit.words.custody.runs.form.all(exactAmount(visit, quantityOf(lot)))}
       </label>
     </fieldset>
+  );
+}
+
+/** The oldest lot of each material is at hand. The others are folded away, by material. */
+function Inputs({ lots, recipe, ...seen }: Seen & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
+  const { visit } = seen;
+  const { form, run } = visit.words.custody.runs;
+  const oldest = lots.filter((lot) => lots.find(({ material }) => material === lot.material) === lot);
+  const shown = lots.length <= LOTS_SHOWN ? lots : oldest.slice(0, recipe?.inputs.length ?? LOTS_SHOWN);
+  const others = lots.filter((lot) => !shown.includes(lot));
+  const materials = [...new Set(others.map(({ material }) => material))];
+  const lines = (of: readonly LotRow[]) => of.map((lot) => <Input {...seen} lot={lot} />);
+  const folded = (title: string, of: readonly LotRow[], content = lines(of)) => (
+    <details open={of.some(({ key }) => isTyped(visit, `inputs.${key}`))}><summary>{title} ({of.length})</summary>{content}</details>
+  );
+  const byMaterial = (code: string) => folded(materialName(seen, code), others.filter(({ material }) => material === code));
+  return (
+    <section><h2>{run.inputs}</h2>
+      <p class="hint">{recipe ? form.takes(amountsOf(seen, recipe.inputs)) : form.inputsHint}</p>
+      {lines(shown)}
+      {others.length > 0 && folded(form.more.inputs, others, materials.length > 1 ? materials.map(byMaterial) : lines(others))}
+    </section>
   );
 }
 
@@ -116,16 +147,13 @@ function usableLots({ custody, facility }: FacilitySeen, recipe: Recipe | undefi
 
 export function NewRunPage(seen: FacilitySeen & Pick<RunSeen, 'refusal'>) {
   const { visit, refusal, facility: { facility, name, recipes } } = seen;
-  const { form, run } = visit.words.custody.runs;
+  const { form } = visit.words.custody.runs;
   const recipe = recipes.find((one) => one.recipe === (visit.refused?.typed.get('recipe') ?? visit.query['recipe']));
-  const lots = usableLots(seen, recipe).toSorted((a, b) => materialName(seen, a.material).localeCompare(materialName(seen, b.material)));
+  const lots = usableLots(seen, recipe);
   const entry = lots.length === 0 ? <p class="big">{form.noLots}</p> : (
-    <PostForm action={`/facilities/${facility}/runs`} class="proposing">
+    <PostForm action={`/facilities/${facility}/runs`} class="proposing run-form">
       <input type="hidden" name="recipe" value={recipe?.recipe} />
-      <section><h2>{run.inputs}</h2>
-        <p class="hint">{recipe && form.takes(amountsOf(seen, recipe.inputs))} {form.inputsHint}</p>
-        {lots.map((lot) => <Input {...seen} lot={lot} />)}
-      </section>
+      <Inputs {...seen} lots={lots} recipe={recipe} />
       <Products {...seen} recipe={recipe} />
       <Losses visit={visit} recipe={recipe} />
       <div class="acts"><button class="btn">{form.act}</button></div>
@@ -160,7 +188,7 @@ export function RunCorrectionPage(seen: RunSeen) {
       <p class="quote">{words.correction.hint}</p>
       {refusal}
       {!mayMove(visit, run.facility) ? <NotYours visit={visit} refusal={runRejections.MayNotRun()} /> : (
-        <PostForm action={`/runs/${run.run}/corrections`} class="proposing">
+        <PostForm action={`/runs/${run.run}/corrections`} class="proposing run-form">
           <section><h2>{words.run.inputs}</h2>{run.inputs.map(lotLine)}</section>
           {run.outputs.length > 0 && <section><h2>{words.run.outputs}</h2>{run.outputs.map(lotLine)}</section>}
           <Losses visit={visit} run={run} />

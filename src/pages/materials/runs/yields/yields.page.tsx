@@ -4,7 +4,7 @@ import type { Delivery, YieldShare } from '../../../../custody/runs/index.ts';
 import { isPositive, isUuid, massOf } from '../../../../kernel/index.ts';
 import type { Page } from '../../../../runtime/index.ts';
 import { AmountField } from '../../../kit/amount.tsx';
-import { lasting, materialWord } from '../../../kit/clause.ts';
+import { lasting, materialWord, shareInWords } from '../../../kit/clause.ts';
 import { PostForm, Select } from '../../../kit/form.tsx';
 import type { Visit } from '../../../visit.ts';
 import { quantityOf, what } from '../../naming.ts';
@@ -34,7 +34,7 @@ function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldS
       <Band whole={share.due} segments={[{ mass: share.delivered, class: 'f-verdigris' }, { mass: share.claimed, class: 'f-lichen' }]} />
       <dl class="key">
         {(['delivered', 'claimed', 'left'] as const).map((part) => <div><dt>{words[part]}</dt><dd>{visit.amount(share[part])}</dd></div>)}
-        <div><dt>{words.due(`${share.share.n}/${share.share.d}`)}</dt><dd>{visit.amount(share.due)}</dd></div>
+        <div><dt>{words.due(shareInWords(visit, share.share))}</dt><dd>{visit.amount(share.due)}</dd></div>
       </dl>
     </>
   );
@@ -60,6 +60,9 @@ export function YieldsPage(seen: SharesSeen) {
     <>
       <h1>{words.title}: <b>{words.headline}</b></h1>
       {shares.length === 0 && <Nothing visit={visit} text={words.none} />}
+      {shares.length === 0 && visit.viewer.member && !visit.isPast && (
+        <p class="acts"><a class="btn" href="/proposals/new?rule=allocation">{words.propose}</a></p>
+      )}
       {shares.filter((share) => sameClause(share)[0] === share).map((first) => (
         <section class="lead yield-shares">
           <Pool {...seen} share={first} />
