@@ -206,11 +206,24 @@ export function lotCount(tables: SumTables, viewer: Viewer, asked: LotsAsked): n
  * which others may have their turn: the past that is read stays as it is.
  */
 export function* summing(tables: SumTables, viewer: Viewer, asked: LotsAsked = {}): Generator<void, Balances> {
-  const ready = known(tables, viewer, asked);
-  if (ready) return ready;
+  return known(tables, viewer, asked) ?? (yield* addingUp(lotsSeen(tables, viewer, asked)));
+}
+
+/** Those of the given lots that the viewer may see and asks for, and their sums. In steps, like `summing`. */
+export function* gathering(given: Iterable<LotRow>, viewer: Viewer, filter: LotFilter): Generator<void, { rows: LotRow[]; sums: Balances }> {
+  const rows: LotRow[] = [];
+  let read = 0;
+  for (const row of given) {
+    if (++read % STEP === 0) yield;
+    if (matches(filter, row) && maySee(viewer, ofLot(row))) rows.push(row);
+  }
+  return { rows, sums: yield* addingUp(rows.map((row) => [row, true])) };
+}
+
+function* addingUp(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Generator<void, Balances> {
   const sums = new Map<string, Balance>();
   let read = 0;
-  for (const [{ material, amount, unit }, isAsked] of lotsSeen(tables, viewer, asked)) {
+  for (const [{ material, amount, unit }, isAsked] of seen) {
     read += 1;
     if (read % STEP === 0) yield;
     if (!isAsked) continue;

@@ -110,6 +110,31 @@ describe('splitting, merging and moving', () => {
     expect(await yard.reads(yard.mara, `/lots/${load}`)).toMatchObject({ may: { giveUp: { may: false, why: 'LotIsEmpty' } } });
   });
 
+  test('a lot’s page tells a handover once, with who signed and a link to its record', async () => {
+    const lot = await lotOf(5);
+    const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'ownership-and-custody' });
+    await yard.does(yard.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
+    for (const path of [`/lots/${lot}`, `/movements?lot=${lot}`]) {
+      const html = await page(path, yard.lee);
+      expect(html.match(/handed it to|Handed over|Mara accepted/g)).toHaveLength(1);
+      expect(html).toContain(`/transfers/${transfer}/arrival">Kim handed it to Mara.`);
+    }
+  });
+
+  test('a place shows the lots that its count lists, including those that only have its name as their location', async () => {
+    const shed = await yard.makes(yard.kim, 'POST /places', { name: 'Old shed', party: yard.community });
+    const glass = await yard.material();
+    const at = (location: string) => yard.lot(glass, 21, { location });
+    const [named, moved, nearby] = [await at('Old shed'), await at('Quay'), await at('Behind the Old shed')];
+    await post(moved, 'moves', { place: shed });
+    for (const path of [`/places/${shed}`, `/counts/new?place=${shed}`]) {
+      const html = await page(path, yard.kim);
+      expect([named, moved, nearby].map((lot) => html.includes(lot))).toEqual([true, true, false]);
+    }
+    expect(await page(`/places/${shed}`, yard.mara)).toMatch(/42\skg/);
+    expect(await page('/places', yard.mara)).toMatch(/Old shed<\/a><span>[^<]*2\slots/);
+  });
+
   test('a lot cannot leave the community by being moved', async () => {
     const lot = await lotOf(1);
     const depot = await yard.makes(yard.rana, 'POST /places', { name: 'Depot', party: yard.meridian });

@@ -32,7 +32,7 @@ test('tells a stranger whose the lot is and whom to turn to; neither what it is,
   const { status, text } = await page(`/lots/${lot}`);
   expect(status).toBe(200);
   expect(text).toContain('This belongs to a member of Rivermouth');
-  for (const hidden of ['377', 'silk', 'Kaito', 'yard', 'collected', 'Who signed']) expect(text).not.toContain(hidden);
+  for (const hidden of ['377', 'silk', 'Kaito', 'yard', 'collected', 'Entries']) expect(text).not.toContain(hidden);
   expect((await call(service.url, 'GET', `/lots/${lot}`)).status).toBe(401);
   expect((await page('/lots/00000000-0000-4000-8000-000000000000')).status).toBe(404);
 });

@@ -6,7 +6,7 @@ import { after, msOf, type Event, type Instant } from '../../src/kernel/index.ts
 import { lookOf } from '../../src/pages/kit/material.tsx';
 import { plain } from '../../src/pages/kit/phrase.tsx';
 import { placedLabels, staysOf, ticksOf } from '../../src/pages/materials/hands.ts';
-import { changesSince, headingOf, marksOf, originOf, signatures } from '../../src/pages/materials/lot.ts';
+import { changesSince, headingOf, marksOf, originOf, signedOf } from '../../src/pages/materials/lot.ts';
 import { addressOf, askedIn, stockOf } from '../../src/pages/materials/stock.ts';
 import { NOON, recorded } from '../support/given.ts';
 import { tablesAfter } from '../support/memory-tables.ts';
@@ -55,7 +55,7 @@ describe('a lot is called', () => {
 
 describe('who signed', () => {
   const handover = link('ground', after(NOON, { hours: 2 }), { by: 'hana', offeredBy: 'zara', confirmedBy: ['hana'], owner: 'ground', formerOwner: COMMUNITY });
-  const said = (viewer: Viewer) => signatures(as(viewer), [intake, handover], 'weighed').map(({ text }) => text);
+  const said = (viewer: Viewer) => [handover, intake].map((one) => signedOf(as(viewer), one, 'weighed'));
 
   test('is told by name to who may know it, the last handover first', () => {
     expect(said(MEMBER)).toEqual([

@@ -1,22 +1,21 @@
-// Reading about heaps: changes, thefts, places, and which lots could be merged.
+// Reading about heaps: thefts, places, and which lots could be merged.
 import { maySee, paging, visiblePage, type PageOf, type Viewer } from '../../community/index.ts';
 import { dimensionOf, type Quantity, type Unit } from '../../kernel/index.ts';
 import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
 import { membersAnd } from '../lots/lot.events.ts';
 import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
-import { theftKey, type Change, type heapsView } from './heaps.view.ts';
+import { theftKey, type heapsView } from './heaps.view.ts';
 
 type Tables = typeof heapsView.tables;
 export type HeapTables = ReaderOf<Tables>;
-export type ChangeRow = Read<Tables['change']['columns']> & { readonly change: Change };
 export type TheftRow = Read<Tables['theft']['columns']> & { readonly taken: Quantity; readonly missing: Quantity };
 export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
 
 /** Members, and whoever owned or held the lot at the time. */
-const audience = ({ owner, custodian }: ChangeRow | TheftRow) => membersAnd(owner, custodian);
+const audience = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian);
 
-export const hasOtherLoads = ({ change }: HeapTables, lot: string): boolean =>
-  change.list({ where: { lot, kind: 'mergedFrom' }, limit: 1 }).rows.length > 0;
+/** A lot's row names only the source of its first load, so pages ask this before they show it. */
+export const isMixed = ({ mixed }: HeapTables, lot: string): boolean => mixed.get(lot) !== undefined;
 
 export const thefts = ({ theft }: HeapTables, viewer: Viewer, page: PageOf): Page<TheftRow> =>
   visiblePage<TheftRow>(viewer, audience, (later) => theft.list({ order: 'newest', ...paging(page, later) }) as Page<TheftRow>);

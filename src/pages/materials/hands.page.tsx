@@ -68,7 +68,7 @@ function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly fr
   return (
     <svg class="axis" width="100%" height="24" aria-hidden="true">
       {ticksOf(from, to).map(({ at, ms, by }, i) => (
-        at < 0.97 && <text x={percent(at)} y="18" class={i % 2 === 1 ? 'odd' : undefined}>{(by === 'year' ? say.year : by === 'month' ? say.month : say.short)(ms + NOON)}</text>
+        at < 0.97 && <text x={percent(at)} y="18" class={i % 2 === 1 || at > 0.85 ? 'odd' : undefined}>{(by === 'year' ? say.year : by === 'month' ? say.month : say.short)(ms + NOON)}</text>
       ))}
     </svg>
   );

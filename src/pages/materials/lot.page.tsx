@@ -10,7 +10,7 @@ import type { Acts } from './acts.ts';
 import { Awaited, Possible } from './acts.page.tsx';
 import type { LotParts } from './custody-pages.ts';
 import { Hands } from './hands.page.tsx';
-import { changesSince, differencesSince, headingOf, originOf, rulesGone, signatures, type Method, type Present } from './lot.ts';
+import { changesSince, differencesSince, headingOf, originOf, rulesGone, type Present } from './lot.ts';
 import { inputsOf, numberShown, quantityOf, stuffOf } from './naming.ts';
 import type { RefusalExplained } from './refusal.ts';
 import { Refusal } from './refusal.page.tsx';
@@ -51,14 +51,6 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes } }: { re
         );
       })}
       {votes.map(({ proposal, title }) => <p class="wait"><a href={`/proposals/${proposal}`}>{rules.vote(title)}</a></p>)}
-    </section>
-  );
-}
-
-function Signatures({ seen: { visit, chain, row } }: { readonly seen: LotSeen }) {
-  return chain.length === 0 ? null : (
-    <section><h2>{visit.words.materials.signed.title}</h2>
-      <ol class="signed">{signatures(visit, chain, row.method as Method).map(({ at, text }) => <li><b>{visit.say.dayAndTime(at)}</b><span>{text}</span></li>)}</ol>
     </section>
   );
 }
@@ -109,14 +101,16 @@ export function LotPage({ seen }: { readonly seen: LotSeen }) {
       {parts.map(({ notice }) => notice)}
       {acts && <Awaited visit={visit} row={row} acts={acts} />}
       {links.length > 0 && (
-        <p class="acts lot-acts no-print">
+        <p class="foot lot-acts no-print">
           {isFilled && acts?.may.offer.may && <a class="btn" href="#hand-over">{materials.offer.title}</a>}
-          {links.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}
+          {links.map(({ href, text }) => <a href={href}>{text}</a>)}
         </p>
       )}
-      {isFilled && <div class="lead"><Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} /></div>}
+      <div class="lead">
+        {isFilled && chain.length > 1 && <Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} />}
+      </div>
       <div class={isFilled ? 'two near' : 'lead slim'}>
-        <div>{isFilled && <Rules seen={seen} />}{parts.map(({ section }) => section)}<Signatures seen={seen} /></div>
+        <div>{isFilled && <Rules seen={seen} />}{parts.map(({ section }) => section)}</div>
         <div>
           {acts && isFilled && <Possible visit={visit} row={row} acts={acts} />}
           {present ? <Changed seen={seen} present={present} /> : isFilled && <Label seen={seen} />}

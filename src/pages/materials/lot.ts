@@ -37,7 +37,7 @@ export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined,
   ];
 }
 
-export interface Signed {
+interface Signed {
   readonly at: Instant;
   readonly text: string;
 }
@@ -48,7 +48,7 @@ function signer(visit: Visit, person: string, party: string): readonly [who: str
   return name === undefined || person === party ? [whom(visit, party)] : [name, whom(visit, party)];
 }
 
-function signedOf(visit: Visit, { how, from, custodian, owner, formerOwner, by, offeredBy, confirmedBy }: LinkRow, method: Method): string {
+export function signedOf(visit: Visit, { how, from, custodian, owner, formerOwner, by, offeredBy, confirmedBy }: LinkRow, method: Method): string {
   const { signed } = visit.words.materials;
   if (isBeginning(how)) return signed.began(how, ...signer(visit, by, custodian));
   switch (how) {
@@ -74,10 +74,6 @@ function signedOf(visit: Visit, { how, from, custodian, owner, formerOwner, by, 
     }
   }
 }
-
-/** The last one first. */
-export const signatures = (visit: Visit, chain: readonly LinkRow[], method: Method): readonly Signed[] =>
-  chain.toReversed().map((link) => ({ at: link.at, text: signedOf(visit, link, method) }));
 
 /** Its handovers, by who got it. */
 export const marksOf = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[] =>

@@ -1,11 +1,11 @@
 // The stock as a page shows it: what there is of all that is asked for, and the lots themselves.
-import { heapsView } from '../../custody/heaps/index.ts';
-import { lotsFound, summing, type Balance, type Balances, type CustodyTables, type LotsAsked } from '../../custody/index.ts';
+import { heapsView, isMixed } from '../../custody/heaps/index.ts';
+import { lotsFound, summing, type Balance, type Balances, type CustodyTables, type LotRow, type LotsAsked } from '../../custody/index.ts';
 import { inTurns } from '../../http/index.ts';
 import { add, convert, isUuid, type Quantity } from '../../kernel/index.ts';
+import type { Page } from '../../runtime/index.ts';
 import type { Sentence } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
-import { isMixed } from './heaps/mixed.ts';
 import { stuffOf, whoIs } from './naming.ts';
 
 /** What a form or a link asks for. Fields that were left empty ask for nothing. */
@@ -72,12 +72,16 @@ export function addressOf(visit: Visit, { search, place, ...asked }: LotsAsked, 
   return visit.to(query === '' ? path : `${path}?${query}`);
 }
 
-const ROWS = 25;
+export const ROWS = 25;
 
 /** One page of the lots that are asked for, and the sums of them all. */
 export async function listed(visit: Visit, tables: CustodyTables, asked: LotsAsked) {
-  const { rows, next } = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
-  const stock = stockOf(visit, tables, asked, await inTurns(summing(tables, visit.viewer, asked)));
+  const page = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
+  return listing(visit, tables, asked, page, await inTurns(summing(tables, visit.viewer, asked)));
+}
+
+export async function listing(visit: Visit, tables: CustodyTables, asked: LotsAsked, { rows, next }: Page<LotRow>, sums: Balances) {
+  const stock = stockOf(visit, tables, asked, sums);
   const heaps = await visit.read(heapsView);
   const shown = rows.map((row) => (isMixed(heaps, row.key) ? { ...row, provenance: visit.words.materials.severalLoads } : row));
   return { visit, tables, asked, stock, rows: shown, next: next === undefined ? undefined : addressOf(visit, asked, next) };

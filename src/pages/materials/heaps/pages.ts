@@ -1,11 +1,10 @@
 // The pages for splitting, merging and writing off lots.
-import { heapsView, theftOf } from '../../../custody/heaps/index.ts';
+import { heapsView, isMixed, theftOf } from '../../../custody/heaps/index.ts';
 import { isPositive } from '../../../kernel/index.ts';
 import type { Visit } from '../../visit.ts';
 import type { CustodyPages, Link } from '../custody-pages.ts';
 import { changePath, GROUPS, type ChangeForm } from './change.form.ts';
 import { HeapPages } from './heaps.controller.ts';
-import { isMixed } from './mixed.ts';
 import { PlacePages } from './places.controller.ts';
 import { possibleChanges } from './possible.ts';
 import { Successor } from './successor.page.tsx';

@@ -1,15 +1,17 @@
 // Pages of places.
 import { Controller } from '@nestjs/common';
 import { RegisterPlace } from '../../../custody/commands/index.ts';
+import { lotsAt } from '../../../custody/counts/index.ts';
 import { seesPlace } from '../../../custody/heaps/index.ts';
-import { materialCustody } from '../../../custody/index.ts';
+import { gathering, materialCustody } from '../../../custody/index.ts';
 import { membersOnly } from '../../../governance/index.ts';
-import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '../../../http/index.ts';
+import { Acting, Command, ForLinkedPersons, inTurns, notFound, type Html, type SeeOther } from '../../../http/index.ts';
 import { Forms } from '../../forms.ts';
 import { Pages } from '../../pages.ts';
 import { Form, Page, Visiting } from '../../routing.ts';
 import type { Visit } from '../../visit.ts';
-import { askedIn, listed } from '../stock.ts';
+import { pageOf } from '../ledger/links.tsx';
+import { askedIn, listing, ROWS } from '../stock.ts';
 import { PlacePage, PlacesPage } from './places.page.tsx';
 
 @Controller()
@@ -38,7 +40,10 @@ export class PlacePages {
     const tables = await visit.read(materialCustody);
     const place = tables.place.get(id);
     if (!place || !seesPlace(visit.viewer, place)) return notFound('place', id);
-    const main = PlacePage({ ...await listed(visit, tables, { material: askedIn(visit).material, place: id }), place });
+    const { material } = askedIn(visit);
+    const { rows, sums } = await inTurns(gathering(lotsAt(tables, place), visit.viewer, { material }));
+    const page = pageOf(visit, rows.toSorted((a, b) => b.since - a.since), ROWS);
+    const main = PlacePage({ ...await listing(visit, tables, { material, place: id }, page, sums), place });
     return this.pages.show(visit, { title: place.name, section: 'materials', main });
   }
 }

@@ -1,4 +1,5 @@
 // Places: the list, the form for a new one, and what lies at one of them.
+import { lotsAt } from '../../../custody/counts/index.ts';
 import type { PlaceRow } from '../../../custody/heaps/index.ts';
 import { actsAs, type CustodyTables } from '../../../custody/index.ts';
 import { Field, Mend, PostForm, Select } from '../../kit/form.tsx';
@@ -31,13 +32,18 @@ function AddPlace({ visit }: { readonly visit: Visit }) {
   );
 }
 
+/** Keeps the list quick. A place's own page has the exact number. */
+const MOST_COUNTED = 200;
+
+function howMany({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
+  let count = 0;
+  while (count <= MOST_COUNTED && !lots.next().done) count += 1;
+  return materials.lots(count, count > MOST_COUNTED ? `${say.number(MOST_COUNTED)}+` : say.number(count));
+}
+
 export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly tables: CustodyTables }) {
-  const { words: { custody: { heaps: { places } }, materials }, viewer, say } = visit;
+  const { words: { custody: { heaps: { places } } }, viewer } = visit;
   const rows = placesSeen(visit, tables);
-  const lotsAt = (place: string): string => {
-    const count = tables.lot.count({ place });
-    return materials.lots(count, say.number(count));
-  };
   return (
     <>
       <h1><b>{places.heading}</b></h1>
@@ -47,7 +53,10 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
           {rows.length === 0 && <p class="soft">{places.none}</p>}
           <ul class="news">
             {rows.map(({ key, name, party }) => (
-              <li><a href={visit.to(`/places/${key}`)}>{name}</a><span>{visit.name(party)}{viewer.member && ` · ${lotsAt(key)}`}</span></li>
+              <li>
+                <a href={visit.to(`/places/${key}`)}>{name}</a>
+                <span>{visit.name(party)}{viewer.member && ` · ${howMany(visit, lotsAt(tables, { key, name }))}`}</span>
+              </li>
             ))}
           </ul>
         </section>

@@ -1,10 +1,12 @@
 // Entries as a statement: what happened, how much, and what was in the lot afterwards.
 import { theftOf, type HeapTables } from '../../../custody/heaps/index.ts';
+import { anyLot, chainOf, type LinkRow } from '../../../custody/index.ts';
 import { amountIn, type EntryFilter, type EntryKind, type EntryRow } from '../../../custody/ledger/index.ts';
 import type { Page } from '../../../runtime/index.ts';
 import { exactAmount } from '../../kit/amount.tsx';
 import { SpreadsheetLink } from '../../kit/spreadsheet-link.tsx';
 import type { Visit } from '../../visit.ts';
+import { signedOf, type Method } from '../lot.ts';
 import { whom } from '../naming.ts';
 import { address, lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
 
@@ -33,13 +35,22 @@ function Happened({ visit, row, heaps }: OfEntry & WithThefts) {
   return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
 }
 
-function detailsOf({ visit, row }: OfEntry): string {
+/** Who signed for the lot. A handover leads to its record. */
+function Signed({ visit, custody, link }: Reader & { readonly link: LinkRow }) {
+  const text = signedOf(visit, link, anyLot(custody, link.lot)?.method as Method);
+  return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
+}
+
+function detailsOf({ visit, row }: OfEntry, isSigned: boolean): string {
   const { words: { custody: { ledger }, materials }, say } = visit;
-  return [
-    say.dayAndTime(row.at),
+  const people = [
     visit.nameOf(row.by),
     row.formerCustodian && ledger.heldBy(visit.name(row.custodian)),
     row.formerOwner && ledger.ownedBy(visit.name(row.owner)),
+  ];
+  return [
+    say.dayAndTime(row.at),
+    ...(isSigned ? [] : people),
     row.kind === 'moved' && row.location,
     row.provenance,
     row.operation,
@@ -51,38 +62,42 @@ function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
   return amount === '0' ? '' : `${amount.startsWith('-') ? '−' : '+'}${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
 }
 
-/** With `custody`, each entry also names its lot. */
-function Entries({ visit, custody, rows, heaps }: Pick<Reader, 'visit'> & WithThefts & Partial<Reader> & Page<EntryRow>) {
+/** The entries of one lot say who signed for it. Those of several each name their lot. */
+function Entries({ visit, custody, lot, rows, heaps }: Reader & WithThefts & Pick<EntryFilter, 'lot'> & Page<EntryRow>) {
   const { movements } = visit.words.custody.ledger;
+  const chain = lot ? chainOf(custody, visit.viewer, lot) : [];
   return (
     <ol class="statement">
-      {rows.map((row) => (
-        <li>
-          {custody && (
-            <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>{materialName(custody, row.material)}, {lotNumber(row.lot)}</a>
-          )}
-          <div><Happened visit={visit} row={row} heaps={heaps} /><small>{detailsOf({ visit, row })}</small></div>
-          <div class="n">
-            <b>{changeOf({ visit, row })}</b>
-            <small>{movements.balance(exactAmount(visit, amountIn(row.unit, row.balance)))}</small>
-          </div>
-        </li>
-      ))}
+      {rows.map((row) => {
+        const link = row.otherLot === null && row.run === null ? chain.find(({ since }) => since === row.since) : undefined;
+        return (
+          <li>
+            {!lot && <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>{materialName(custody, row.material)}, {lotNumber(row.lot)}</a>}
+            <div>
+              {link ? <Signed visit={visit} custody={custody} link={link} /> : <Happened visit={visit} row={row} heaps={heaps} />}
+              <small>{detailsOf({ visit, row }, link !== undefined)}</small>
+            </div>
+            <div class="n">
+              <b>{changeOf({ visit, row })}</b>
+              {row.balance !== row.amount && <small>{movements.balance(exactAmount(visit, amountIn(row.unit, row.balance)))}</small>}
+            </div>
+          </li>
+        );
+      })}
     </ol>
   );
 }
 
-interface OfLot extends WithThefts {
-  readonly visit: Visit;
+interface OfLot extends Reader, WithThefts {
   readonly lot: string;
   readonly page: Page<EntryRow>;
 }
 
-export function EntriesOfLot({ visit, lot, page, heaps }: OfLot) {
+export function EntriesOfLot({ visit, custody, lot, page, heaps }: OfLot) {
   const { movements, trace } = visit.words.custody.ledger;
   return (
     <section><h2>{movements.ofLot}</h2>
-      <Entries visit={visit} rows={page.rows} heaps={heaps} />
+      <Entries visit={visit} custody={custody} lot={lot} rows={page.rows} heaps={heaps} />
       <p class="foot">
         <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
         <a href={address(visit, '/movements', { lot })}>{page.next === undefined ? movements.download : movements.all}</a>
@@ -129,7 +144,7 @@ export function MovementsPage({ visit, custody, filter, page }: Reader & { reado
         <>
           <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
           {subject && <p class="foot no-print"><a href={visit.to(`${subject}/epcis.json`)} download>{movements.epcis}</a></p>}
-          <section class="lead"><Entries visit={visit} rows={page.rows} {...(!lot && { custody })} /></section>
+          <section class="lead"><Entries visit={visit} custody={custody} lot={lot} rows={page.rows} /></section>
         </>
       )}
       <NextPage visit={visit} page={page} />

@@ -23,8 +23,8 @@ export const ledgerPages: CustodyPages = {
     ];
   },
 
-  async onLot(visit, { key: lot }) {
+  async onLot(visit, { key: lot }, custody) {
     const page = entries(await visit.read(ledgerView), visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
-    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, lot, page, heaps: await visit.read(heapsView) }) };
+    return page.rows.length === 0 ? {} : { section: EntriesOfLot({ visit, custody, lot, page, heaps: await visit.read(heapsView) }) };
   },
 };

@@ -105,7 +105,6 @@ export const materials: Words['materials'] = {
   },
 
   signed: {
-    title: 'Wer unterschrieben hat',
     takenIn: (who, method, party) => `${who} hat es ${{ weighed: 'gewogen und aufgenommen', counted: 'gezählt und aufgenommen', estimated: 'aufgenommen' }[method]}${party === undefined ? '' : `, im Namen von ${party}`}.`,
     began: (how, who, party) =>
       `${{ 'split-off': 'Abgeteilt', made: 'Als hergestellt gebucht', found: 'Gefunden' }[how]} von ${who}${party === undefined ? '' : `, im Namen von ${party}`}.`,

@@ -112,7 +112,6 @@ export const materials = {
   },
 
   signed: {
-    title: 'Who signed',
     takenIn: (who: string, method: 'weighed' | 'counted' | 'estimated', party?: string) => `${who} ${{ weighed: 'weighed it in', counted: 'counted it in', estimated: 'took it in' }[method]}${party === undefined ? '' : `, for ${party}`}.`,
     began: (how: 'split-off' | 'made' | 'found', who: string, party?: string) =>
       `${who} ${{ 'split-off': 'split it off', made: 'recorded it as made', found: 'found it' }[how]}${party === undefined ? '' : `, for ${party}`}.`,

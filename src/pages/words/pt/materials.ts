@@ -105,7 +105,6 @@ export const materials: Words['materials'] = {
   },
 
   signed: {
-    title: 'Quem assinou',
     takenIn: (who, method, party) => `${first(METHODS[method])} à entrada por ${who}${onBehalfOf(party)}.`,
     began: (how, who, party) => `${{ 'split-off': 'Separado', made: 'Produção registada', found: 'Encontrado' }[how]} por ${who}${onBehalfOf(party)}.`,
     handedOver: (from, to, party) => `Entregue por ${from} e recebido por ${to}${onBehalfOf(party)}.`,
