@@ -26,6 +26,14 @@ test('tickets become lots in the keeper’s name, and a dry run records nothing'
   expect(log.readAll(position).find(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(yard.kim.id);
 });
 
+test('a file cannot put the community’s loads at an outside party’s place', async () => {
+  await yard.material('Flint');
+  const place = await yard.makes(yard.kim, 'POST /places', { name: 'Depot', party: yard.meridian });
+  const lines = ['Ticket;Date;Source;Material;Net kg', '15;4.3.24;Ott;Flint;5'];
+  const answer = await uploadTickets(yard.service.url, yard.kim.token, `place=${place}&custodian=${yard.community}`, lines);
+  expect(answer).toMatchObject({ name: 'PlaceIsInOtherHands' });
+});
+
 test('materials and sources are matched once and remembered', async () => {
   const cork = await yard.material('Cork');
   const lines = ['20;4.3.24;WINE CO;Stoppers;5', '21;4.3.24;WINE CO;Fee;1'];

@@ -32,6 +32,7 @@ export class TicketFileController {
   )
   @Answers(UPLOAD_ANSWER)
   @Rejects('MayNotTakeInFile', 'InvalidTicketFile', 'TicketFileUnclear', 'TicketFileTooLarge', 'TicketFileIncomplete', 'NoSuchPlace')
+  @Rejects('PlaceIsInOtherHands')
   @Rejects('CommunityNotInForce', 'MayNotTakeIn', 'InAnotherName', 'NotInTheCatalogue', 'CannotHold', 'DeniedByProtocol', 'DeniedByBarrier')
   @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'NoSuchLot', 'LotsDoNotMix')
   async takeIn(

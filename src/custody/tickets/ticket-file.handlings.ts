@@ -1,23 +1,23 @@
 // The streams that commands on ticket files read and write.
 import type { Act } from '../../kernel/index.ts';
 import { handles, type Handling, type Load } from '../../runtime/index.ts';
+import { loadDestination } from '../heaps/destination.ts';
 import { loadIntake, type IntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
-import { placeFold, placeStream } from '../movements/place.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
 import { fileStream, partStream, type Destination, type Intake } from './ticket-file.events.ts';
 import { stagedPart, ticketFile, type Candidate } from './ticket-file.ts';
 
 function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load, act: Act): Candidate[] {
-  const place = load(placeFold, placeStream(to.place));
+  const { place, host } = loadDestination(to.place, load);
   const contexts = new Map<string, IntakeContext>();
   return intakes.map((intake) => {
     const { material, lot, into } = intake;
     const context = contexts.get(material) ?? { ...act, ...loadIntake({ ...to, material }, load, act) };
     contexts.set(material, context);
     const heap = into === undefined ? lotFold.initial : load(lotFold, lotStream(into));
-    return { intake, place, context, heap, isKnown: load(lotFold, lotStream(lot)).status !== 'absent' };
+    return { intake, place, host, context, heap, isKnown: load(lotFold, lotStream(lot)).status !== 'absent' };
   });
 }
 

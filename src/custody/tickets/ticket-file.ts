@@ -1,5 +1,7 @@
 // Decisions on a file of tickets. Every part is judged by the keeper's rights and the protocols in force when it is recorded.
 import { accept, decider, refuse, Rejection, type Act } from '../../kernel/index.ts';
+import { placeFor } from '../heaps/destination.ts';
+import type { Holder } from '../lots/holder.ts';
 import { registration, type IntakeContext } from '../lots/intake.ts';
 import type { CustodyModel } from '../lots/lot.events.ts';
 import type { AnyLotEvent, Lot } from '../lots/lot.ts';
@@ -23,6 +25,7 @@ export interface Candidate {
   /** As it was before this part. */
   readonly heap: Lot;
   readonly place: Place;
+  readonly host: Holder | undefined;
   readonly context: IntakeContext;
 }
 
@@ -94,7 +97,7 @@ export const ticketFile = decider<TicketFileEvent | AnyLotEvent, TicketFile>()({
   decide: {
     AcceptTicketFile({ file }: AcceptTicketFile, _: TicketFile, { candidates, actor, newId }: Context) {
       for (const candidate of candidates) {
-        const outcome = register(candidate);
+        const outcome = register({ ...candidate, place: placeFor(candidate.context.custodian, candidate) });
         if (!(outcome instanceof Rejection)) continue;
         const { lines: [line], material } = candidate.intake;
         return refuse(Rejection.fromJSON({ ...outcome.toJSON(), details: { ...outcome.details, line, material } }));

@@ -74,7 +74,9 @@ export async function yardOf(visit: Visit): Promise<Yard | undefined> {
   const habit = yard.habit.get(person);
   const heaps = (habit?.heaps ?? []) as readonly string[];
   const lots = lotsAtHand(tables, actsFor, heaps);
-  const places = tables.place.list({ limit: MOST_LISTED }).rows.map(({ key: id, name, party }) => ({ id, name, party }));
+  const places = tables.place.list({ limit: MOST_LISTED }).rows
+    .filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
+    .map(({ key: id, name, party }) => ({ id, name, party }));
   return {
     position, actsFor, owners, heaps, lots,
     keeper: { id: person, name: visit.name(person) },
