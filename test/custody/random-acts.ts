@@ -26,15 +26,20 @@ export function randomActs(yard: Yard, materials: readonly string[], history: re
   const lot = lotThat(() => true);
   const twin = lotThat((one) => one !== lot && one.material === lot.material && one.custodian === lot.custodian);
   const [offered, atLoom, here] = [lotThat((one) => one.offer !== undefined), lotThat((one) => one.custodian === loom), lotThat((one) => one.place === place)];
-  const on = (what: string, body: object): Request => [by(lot.custodian), `POST /lots/${lot.lot}/${what}`, body];
+  const when = pick([{}, { occurredAt: yard.commons.place.in({ hours: -1 }) }]);
+  const on = (what: string, body: object): Request => [by(lot.custodian), `POST /lots/${lot.lot}/${what}`, { ...body, ...when }];
   const answer = (what: string, body: object): Request => [by(offered.offer?.to), `POST /lots/${offered.lot}/offers/${offered.offer?.transfer}/${what}`, body];
   const terms = { to: pick([community, loom, mara.id, meridian, meridian]), passes: pick(['custody', 'ownership-and-custody']) };
-  const load = { quantity: kg(pick([40, 800.25])), provenance: 'Quay', confirmed: true };
+  const load = { quantity: kg(pick([40, 800.25])), provenance: 'Quay', confirmed: true, ...when };
   const [run, box, boxOffer] = [recent('RunRecorded'), recent('ContainerRegistered'), recent('ContainerOffered')];
   const [counted, proposed] = [recent('LotCounted'), recent('RunCorrectionProposed')];
   const theft = history.findLast(({ data }) => (data as { cause?: string }).cause === 'taken')?.data as Record<string, string> | undefined;
-  const weighed = history.findLast(({ data }) => (data as { partOf?: { kind: string } }).partOf?.kind === 'transfer');
+  const weighed = pick([
+    history.findLast(({ data }) => (data as { partOf?: { kind: string } }).partOf?.kind === 'transfer'),
+    history.findLast(({ type }) => type === 'OfferAccepted'),
+  ]);
   const weighedLot = (weighed?.data as { lot: string } | undefined)?.lot;
+  const [product] = (run['outputs'] ?? []) as readonly { lot: string }[];
   const outputs = [{ material: pick(materials), quantity: kg(6) }];
   return {
     intake: [kim, 'POST /intakes', { ...load, material: pick(materials), owner: pick([community, community, meridian]), custodian: pick([community, loom]), place }],
@@ -60,6 +65,7 @@ export function randomActs(yard: Yard, materials: readonly string[], history: re
     offerBox: [kim, `POST /containers/${box['container']}/offers`, terms],
     acceptBox: [by(boxOffer['to']), `POST /containers/${boxOffer['container']}/offers/${boxOffer['offer']}/acceptance`],
     run: [kim, 'POST /runs', { facility: loom, inputs: [{ lot: atLoom.lot, quantity: kg(7) }], outputs, losses: [{ name: 'Water', mass: kg(1) }] }],
+    correctRun: [kim, `POST /runs/${run['run']}/corrections`, { lots: [{ lot: product?.lot, quantity: kg(pick([5, 7])) }], losses: [], reason: 'Tare' }],
     strikeRun: [kim, `POST /runs/${run['run']}/cancellation`, { reason: 'Entered twice' }],
     confirmRun: [lee, `POST /runs/${proposed['run']}/corrections/${proposed['correction']}/confirmation`],
     reweigh: [kim, `POST /lots/${weighedLot}/corrections`, { entry: weighed?.position, quantity: amount() }],

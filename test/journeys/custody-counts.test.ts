@@ -214,3 +214,12 @@ test('an outside party cannot get a loss back by backdating a split', async () =
   await yard.does(yard.rana, `POST /lots/${lot}/splits`, { parts: [kg(40)], occurredAt });
   expect([await amount(lot), await booked(count)]).toEqual([20, -40]);
 });
+
+test.each([[50, 50], [100, 0]])('a late offer of %i kg explains why only %i of 100 were counted', async (sent, left) => {
+  const lot = await yard.lot(glass, 100);
+  const occurredAt = await anHourAgo();
+  const count = await counts({ [lot]: left });
+  const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody', quantity: kg(sent), occurredAt });
+  expect(await yard.reads(yard.kim, `/transfers/${transfer}`)).toMatchObject({ amount: String(sent) });
+  expect(await booked(count)).toBe(0);
+});

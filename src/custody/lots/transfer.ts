@@ -73,11 +73,12 @@ function passingOn({ material, madeOf, quantity }: HeldLot, passes: Passes, { cu
   return passes === 'custody' ? [had(custodian, 'custody')] : [had(custodian, 'custody'), had(owner, 'ownership')];
 }
 
-function unfitToOffer(lot: HeldLot, { to, passes }: OfferTerms, context: OfferContext): Rejection | undefined {
+function unfitToOffer(lot: HeldLot, { to, passes, quantity }: OfferTerms, context: OfferContext): Rejection | undefined {
   const { recipient, membership } = context;
   const forbidden = mayOffer(passes, context, { act: context, membership });
   if (forbidden) return forbidden;
-  if (isEmpty(lot)) return movementRejections.LotIsEmpty({ lot: lot.lot });
+  // A stated amount may have left before a count found the lot gone.
+  if (isEmpty(lot) && !quantity) return movementRejections.LotIsEmpty({ lot: lot.lot });
   if (lot.trust && !lot.trust.ended) return rejections.HeldInTrust({ for: lot.trust.for });
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
   if (to === lot.custodian) return rejections.OfferedToItsHolder();
@@ -96,9 +97,7 @@ export function decideOffer(lot: Lot, terms: OfferTerms, context: OfferContext, 
   if (expiresAt !== undefined && expiresAt <= now) return refuse(rejections.OfferEndsInThePast({ expiresAt }));
 
   const movement = new Movement(context, [lot], terms.occurredAt);
-  const part = terms.quantity && compare(terms.quantity, lot.quantity) !== 0 ? measured(terms.quantity) : undefined;
-  if (part) movement.split(lot.lot, partId(context, lot.lot), part);
-  const offered = part ? movement.lot(partId(context, lot.lot)) : lot;
+  const offered = terms.quantity ? movement.takeOut(lot.lot, partId(context, lot.lot), measured(terms.quantity)) : lot;
 
   const by = denied(charter, now, { ...receiving(offered, passes, context), act: 'offer' }, ...passingOn(offered, passes, context));
   // Nothing is split then, so the record names the lot that the part was to come from.

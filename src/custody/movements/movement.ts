@@ -62,6 +62,11 @@ export class Movement {
 
   /** The lot keeps its id, and the part gets a new one. */
   split(id: LotId, part: LotId, amount: Quantity): void {
+    if (this.takeOut(id, part, amount).lot === id) throw rejections.NothingWouldStay({ lot: id });
+  }
+
+  /** Gives a lot with just this amount: a part that it splits off, or the lot itself if that is all of it. */
+  takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
     // The part stays on the books, so explaining a loss leaves its holder with more. A part refused on arrival explains nothing.
     const { offer, differences } = this.lot(id);
     const late = !offer && explanationOf(negated(amount), this.when.occurredAt, differences?.filter((one) => !one.staysOffBooks));
@@ -69,12 +74,13 @@ export class Movement {
     const lot = this.filled(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
-    if (order === 0) throw rejections.NothingWouldStay({ lot: id });
+    if (order === 0) return lot;
     if (!isPositive(amount)) throw custodyRejections.NothingThere();
     assertWholePieces(amount);
     const { model, location, place } = lot;
     const parted = { part, quantity: amount, left: subtract(lot.quantity, amount), model, location, ...defined({ place }) };
     this.add({ type: 'LotSplit', data: { ...this.on(lot), ...this.carried(lot), ...parted } });
+    return this.lot(part);
   }
 
   /** The heap keeps its id. One that was used up can be filled again, so that its label stays good. */
