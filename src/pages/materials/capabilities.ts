@@ -24,8 +24,5 @@ export async function custodyWaiting(visit: Visit): Promise<Waiting[]> {
   return (await Promise.all(ALL.map(async ({ waiting }) => waiting?.(visit) ?? []))).flat();
 }
 
-/** A lot's entries already tell its handovers. */
-const ON_LOT = ALL.filter((pages) => pages !== handoversPages);
-
 export const partsOfLot = (visit: Visit, lot: LotRow, tables: CustodyTables): Promise<LotParts[]> =>
-  Promise.all(ON_LOT.map(async ({ onLot }) => onLot?.(visit, lot, tables) ?? {}));
+  Promise.all(ALL.map(async ({ onLot }) => onLot?.(visit, lot, tables) ?? {}));

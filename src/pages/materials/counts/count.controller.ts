@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { maySee } from '../../../community/index.ts';
 import { ConfirmCountedLot, countById, countsSeen, DismissCountedLot, lotsAt, stockCounts } from '../../../custody/counts/index.ts';
-import { heapsView } from '../../../custody/heaps/index.ts';
+import { heapsView, isMixed } from '../../../custody/heaps/index.ts';
 import { actsAs, materialCustody, membersAnd, movementRejections, type CustodyTables, type LotRow } from '../../../custody/index.ts';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, Views, type Html } from '../../../http/index.ts';
 import { instantOf } from '../../../kernel/index.ts';
@@ -71,8 +71,8 @@ export class StockCountPages {
     const lots = countable(visit, [earlier.tables, tables], place, end + 1);
     const following = new URLSearchParams({ place: place.key, when: query['when'] ?? '', sheet: String(sheet + 1) });
     const next = lots.length > end && !refused ? `/counts/new?${following.toString()}` : undefined;
-    const { change } = await visit.read(heapsView);
-    const isHeap = (lot: string) => change.list({ where: { lot, kind: 'mergedFrom' }, limit: 1 }).rows.length > 0;
+    const heaps = await visit.read(heapsView);
+    const isHeap = (lot: string) => isMixed(heaps, lot);
     const main = SheetPage({ visit, tables, place, occurredAt: instantOf(time), lots: lots.slice(end - LOTS_PER_SHEET, end), isHeap, sheet, next });
     return this.pages.show(visit, { title: visit.words.custody.counts.start.title, section: 'materials', alone: true, main });
   }

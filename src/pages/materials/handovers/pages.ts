@@ -1,5 +1,5 @@
 // The pages for handing over loads.
-import { actsAs, materialCustody, openDifferences, secondsAwaited, transfers } from '../../../custody/index.ts';
+import { actsAs, materialCustody, openDifferences, secondsAwaited } from '../../../custody/index.ts';
 import { protocolStatus } from '../../../governance/index.ts';
 import type { Visit } from '../../visit.ts';
 import type { CustodyPages } from '../custody-pages.ts';
@@ -8,7 +8,6 @@ import type { Waiting } from '../waiting.tsx';
 import { mayAsk } from './ask-link.tsx';
 import { HandoverPages } from './handovers.controller.ts';
 import { differenceInWords, loadOf } from './load.tsx';
-import { Handovers } from './record.page.tsx';
 
 const MOST = 20;
 
@@ -36,9 +35,4 @@ export const handoversPages: CustodyPages = {
   links: (visit) => (mayAsk(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : []),
 
   waiting: async (visit) => [...await offersToConfirm(visit), ...await differencesToExplain(visit)],
-
-  onLot(visit, { key: lot }, tables) {
-    const accepted = transfers(tables, visit.viewer, { lot, state: 'accepted', limit: MOST }).rows;
-    return accepted.length === 0 ? {} : { section: Handovers({ visit, accepted }) };
-  },
 };

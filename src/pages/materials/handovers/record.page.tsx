@@ -83,22 +83,3 @@ export function RecordPage(seen: RecordSeen) {
     </div>
   );
 }
-
-/** On a lot's page. */
-export function Handovers({ visit, accepted }: { readonly visit: Visit; readonly accepted: readonly TransferRow[] }) {
-  const { record: words } = visit.words.custody.handovers;
-  return (
-    <section><h2>{words.list}</h2>
-      <ul class="news">{accepted.map((transfer) => {
-        const { key, to, arrivedAt, settledAt, offeredAt } = transfer;
-        const load = loadOf(transfer);
-        return (
-          <li>
-            <a href={visit.to(`/transfers/${key}/arrival`)}>{words.accepted(visit.name(to), unbroken(visit, load.accepted))}</a>
-            <span>{visit.say.day(arrivedAt ?? settledAt ?? offeredAt)}. {differenceInWords(visit, load)}</span>
-          </li>
-        );
-      })}</ul>
-    </section>
-  );
-}

@@ -48,7 +48,6 @@ export const handovers: Words['custody']['handovers'] = {
     goesBack: (giver) => `Der zurückgewiesene Teil bleibt bei ${giver}.`,
   },
   record: {
-    list: 'Übergebene Mengen',
     received: (receiver, material) => `${receiver} hat ${material} erhalten.`,
     answer: 'Erklären Sie die Abweichung',
     booksStay: 'Ihre Antwort wird festgehalten. Im Buch bleibt in jedem Fall die angekommene Menge. Ist sie falsch, kann ein Lagerhalter sie korrigieren.',

@@ -46,7 +46,6 @@ export const handovers = {
     goesBack: (giver: string) => `The refused part goes back to ${giver}.`,
   },
   record: {
-    list: 'Amounts handed over',
     received: (receiver: string, material: string) => `${receiver} received ${material}.`,
     answer: 'Answer for the difference',
     booksStay: 'Your answer goes on record. Either way, the books keep the amount that arrived. If that amount is wrong, a keeper can correct it.',

@@ -48,7 +48,6 @@ export const handovers: Words['custody']['handovers'] = {
     goesBack: (giver) => `A parte rejeitada volta para ${giver}.`,
   },
   record: {
-    list: 'Quantidades entregues',
     received: (receiver, material) => `${receiver} recebeu ${material}.`,
     answer: 'Explique a diferença',
     booksStay: 'A sua resposta fica registada. Em qualquer caso, mantém-se a quantidade que chegou. Se estiver errada, um fiel de armazém pode corrigi-la.',
