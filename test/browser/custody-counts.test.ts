@@ -1,9 +1,7 @@
 // Kim counts the yard on a phone, and Lee confirms what is missing.
-import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { SIGN_IN_KEY, signInPath } from '../../src/community/index.ts';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 inBrowser('a count of stock', (browser) => {
@@ -13,15 +11,7 @@ inBrowser('a count of stock', (browser) => {
   });
   afterAll(() => yard.close());
 
-  async function signedIn({ id }: Somebody): Promise<Page> {
-    const { url, service } = yard.service;
-    const page = await browser.page(PHONE);
-    const link = { person: id, link: randomUUID(), until: yard.commons.place.in({ minutes: 10 }) };
-    await page.goto(`${url}${signInPath(service.stores.secrets.key(SIGN_IN_KEY), link)}`);
-    await page.getByRole('button', { name: 'Sign in' }).click();
-    await page.waitForURL(`${url}/`);
-    return page;
-  }
+  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), yard.service, id);
 
   async function shows(page: Page, text: string): Promise<void> {
     await page.getByText(text).first().waitFor();

@@ -1,8 +1,7 @@
 // Handing over on a phone: a load that arrives short and wet, and a request for an amount.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
-import { signInUrl } from '../support/plain-browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -22,9 +21,7 @@ inBrowser('handing over', (browser) => {
 
   async function opens(who: Somebody, path: string): Promise<Page> {
     const page = await browser.page(PHONE);
-    await page.goto(signInUrl(yard.service, who.id));
-    await press(page, 'Sign in');
-    await page.waitForURL(`${yard.service.url}/`);
+    await signIn(page, yard.service, who.id);
     await page.goto(new URL(path, yard.service.url).href);
     return page;
   }

@@ -1,8 +1,7 @@
 // On a phone: a keeper moves, splits and merges a heap, disposes of some of it, and reports a theft.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
-import { signInUrl } from '../support/plain-browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { openYard, type Yard } from '../support/yard.ts';
 
 inBrowser('heaps', (browser) => {
@@ -26,9 +25,7 @@ inBrowser('heaps', (browser) => {
   async function keeperWithHeap(options: { expects?: RegExp } = { expects: /status of 4/ }): Promise<string> {
     const heap = await yard.lot(await yard.material(), 1200);
     page = await browser.page(PHONE, options);
-    await page.goto(signInUrl(yard.service, yard.kim.id));
-    await press('Sign in');
-    await page.waitForURL(`${yard.service.url}/`);
+    await signIn(page, yard.service, yard.kim.id);
     return `/lots/${heap}`;
   }
 

@@ -1,7 +1,6 @@
 // On a phone, a member follows a lot to its sources, checks the books and prints labels.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
-import { signInUrl } from '../support/plain-browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { kg, openYard, type Yard } from '../support/yard.ts';
 
 inBrowser('the ledger', (browser) => {
@@ -28,9 +27,7 @@ inBrowser('the ledger', (browser) => {
       expect(await barriers(page)).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
     }
-    await page.goto(signInUrl(yard.service, yard.mara.id));
-    await page.getByRole('button', { name: 'Sign in' }).click();
-    await page.waitForURL(`${yard.service.url}/`);
+    await signIn(page, yard.service, yard.mara.id);
 
     await open(`/lots/${part}`);
     await follow('Where it came from and went', 'Harbour, 360 kg');

@@ -1,9 +1,7 @@
 // From a facility's first description to a share of what it made, on a phone.
-import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { SIGN_IN_KEY, signInPath } from '../../src/community/index.ts';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 const follow = (page: Page, name: string) => page.getByRole('link', { name }).last().click();
@@ -29,14 +27,7 @@ inBrowser('a Bioloom', (browser) => {
   });
   afterAll(() => yard.close());
 
-  async function signedIn({ id }: Somebody): Promise<Page> {
-    const page = await browser.page(PHONE);
-    const link = { person: id, link: randomUUID(), until: yard.commons.place.in({ minutes: 10 }) };
-    await page.goto(yard.service.url + signInPath(yard.service.service.stores.secrets.key(SIGN_IN_KEY), link));
-    await press(page, 'Sign in');
-    await page.waitForURL(`${yard.service.url}/`);
-    return page;
-  }
+  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), yard.service, id);
 
   async function describeLoom(kim: Page): Promise<void> {
     await kim.goto(`${yard.service.url}/facilities`);

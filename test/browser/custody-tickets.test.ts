@@ -1,8 +1,6 @@
 // A keeper corrects a file of tickets, answers its questions, and records it.
-import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { signInPath, SIGN_IN_KEY } from '../../src/community/index.ts';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { openYard, type Yard } from '../support/yard.ts';
 
 const FILE = ['East gate', 'Ticket;Date;Source;Material;Net kg', '1;3/4/24;Mill Ln.;Jars;1.800', '2;4/4/24;Harbour;Sand;41.000', 'Total;;;;42.800'];
@@ -15,7 +13,7 @@ inBrowser('a file of tickets', (browser) => {
   afterAll(() => yard.close());
 
   test('is corrected, asked about, and recorded once', async () => {
-    const { service: { url, service }, kim, commons } = yard;
+    const { service: { url }, kim, commons } = yard;
     const glass = await yard.material('Glass');
     await yard.material('Sand');
     const page = await browser.page(PHONE);
@@ -28,10 +26,7 @@ inBrowser('a file of tickets', (browser) => {
       await page.getByLabel('File of tickets').setInputFiles({ name: 'gate.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
       await press('Check the file');
     };
-    const link = { person: kim.id, link: randomUUID(), until: commons.place.in({ minutes: 10 }) };
-    await page.goto(url + signInPath(service.stores.secrets.key(SIGN_IN_KEY), link));
-    await press('Sign in');
-    await page.waitForURL(`${url}/`);
+    await signIn(page, commons.place.service, kim.id);
     await page.goto(`${url}/ticket-files`);
 
     await upload([...FILE, '3;31/4/24;Harbour;Sand;5']);

@@ -1,8 +1,7 @@
 // On phones: a steward gives a buyer its representative, and lets a member back in who has lost every device.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { barriers, DESK, inBrowser, PHONE, type Viewport } from '../support/browser.ts';
-import { signInUrl } from '../support/plain-browser.ts';
+import { barriers, DESK, inBrowser, PHONE, signIn, type Viewport } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { Town, type Townsperson } from '../support/town.ts';
 
@@ -19,9 +18,7 @@ inBrowser('people', (browser) => {
 
   async function signedIn({ person }: Townsperson, viewport: Viewport = PHONE): Promise<Page> {
     const page = await browser.page(viewport);
-    await page.goto(signInUrl(here, person));
-    await page.getByRole('button', { name: 'Sign in' }).click();
-    await page.waitForURL(`${here.url}/`);
+    await signIn(page, here, person);
     return page;
   }
 

@@ -1,10 +1,8 @@
 // From the town's file to somebody on it who votes on a phone: a steward brings the register, two confirm it, and a printed letter lets Pia in.
-import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { signInPath, SIGN_IN_KEY } from '../../src/community/index.ts';
 import { Commons, type Person } from '../journeys/people.ts';
-import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
+import { barriers, DESK, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 const file = (text: string) => ({ name: 'register.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
 
@@ -17,10 +15,7 @@ inBrowser('a town’s register', (browser) => {
 
   const signedIn = async (who: Person, viewport = DESK): Promise<Page> => {
     const page = await browser.page(viewport);
-    const link = { person: who.id, link: randomUUID(), until: commons.place.in({ minutes: 10 }) };
-    await page.goto(`${who.url}${signInPath(commons.place.service.service.stores.secrets.key(SIGN_IN_KEY), link)}`);
-    await page.getByRole('button', { name: 'Sign in' }).click();
-    await page.waitForURL(`${who.url}/`);
+    await signIn(page, commons.place.service, who.id);
     return page;
   };
   const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true }).waitFor();

@@ -21,6 +21,7 @@ import { afterAll, afterEach, beforeAll, describe, expect } from '@jest/globals'
 import axe from 'axe-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { findChromium, startChromium } from './chromium.ts';
+import { signInUrl } from './plain-browser.ts';
 
 export interface Viewport {
   readonly width: number;
@@ -75,6 +76,14 @@ export function inBrowser(title: string, tests: (browser: Pages) => void): void 
       },
     });
   });
+}
+
+/** Follows a sign-in link, and ends on Today. */
+export async function signIn(page: Page, here: Parameters<typeof signInUrl>[0], person: string): Promise<Page> {
+  await page.goto(signInUrl(here, person));
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await page.waitForURL(`${here.url}/`);
+  return page;
 }
 
 /** What goes wrong on a page from now on. Chromium logs violations of a Content-Security-Policy as errors. */
