@@ -153,7 +153,7 @@ test('one faulty or improbable line holds back the whole file', async () => {
 test('one load that a protocol forbids holds back the whole file', async () => {
   const [reed, silk] = [await yard.material('Reed'), await yard.material('Silk')];
   await yard.commons.enacts('silk-stays', [{ id: 'stays', kind: 'untouchable', materials: [silk], parties: 'all-external' }]);
-  const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&custodian=${yard.meridian}&owner=${yard.meridian}`);
+  const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&owner=${yard.meridian}`);
   expect(refusal).toMatchObject({ name: 'DeniedByProtocol', details: { line: 3 } });
   expect(await lotsOf(reed)).toEqual([]);
 });
