@@ -156,6 +156,11 @@ test('a count that is entered late absorbs corrections only of what came before 
 
 const booked = async (count: string) => Number((await read(count)).lots[0]?.booked);
 
+async function corrects(lot: unknown, body: object): Promise<void> {
+  const correction = await yard.makes(yard.kim, `POST /lots/${String(lot)}/corrections`, { ...body, reason: 'Misread' });
+  await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+}
+
 async function page(path: string): Promise<string> {
   return (await fetch(`${yard.service.url}${path}`, { headers: { accept: 'text/html', authorization: `Bearer ${yard.kim.token}` } })).text();
 }
@@ -193,10 +198,6 @@ test('a late entry explains more or less of the difference as it is corrected', 
   const [heap, lot] = [await yard.lot(glass, 100), await yard.lot(glass, 100)];
   const occurredAt = await anHourAgo();
   const [surplus, loss] = [await counts({ [heap]: 300 }), await counts({ [lot]: 0 })];
-  const corrects = async (id: unknown, body: object) => {
-    const correction = await yard.makes(yard.kim, `POST /lots/${String(id)}/corrections`, { ...body, reason: 'Misread' });
-    await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
-  };
   const { body: load } = await delivers(heap, 20, occurredAt);
   for (const [kilograms, held, found] of [[2000, 2100, 0], [200, 300, 0], [0, 300, 200], [150, 300, 50]] as const) {
     await corrects(load['id'], { quantity: kg(kilograms) });
@@ -222,4 +223,35 @@ test.each([[50, 50], [100, 0]])('a late offer of %i kg explains why only %i of 1
   const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody', quantity: kg(sent), occurredAt });
   expect(await yard.reads(yard.kim, `/transfers/${transfer}`)).toMatchObject({ amount: String(sent) });
   expect(await booked(count)).toBe(0);
+});
+
+test('a late load that was entered twice counts once, whichever entry is struck out', async () => {
+  const heap = await yard.lot(glass, 100);
+  const occurredAt = await anHourAgo();
+  const count = await counts({ [heap]: 300 });
+  const [first, second] = [await delivers(heap, 200, occurredAt), await delivers(heap, 200, occurredAt)];
+  await corrects(first.body['id'], {});
+  expect([await amount(heap), await booked(count)]).toEqual([300, 0]);
+  await corrects(second.body['id'], { quantity: kg(180) });
+  expect([await amount(heap), await booked(count)]).toEqual([300, 20]);
+});
+
+test('a late write-off that was entered twice counts once, too', async () => {
+  const heap = await yard.lot(glass, 100);
+  const use = { cause: 'used', quantity: kg(30), occurredAt: await anHourAgo() };
+  const count = await counts({ [heap]: 70 });
+  const { body: first } = await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, use);
+  await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, use);
+  await corrects(heap, { entry: first['position'] });
+  expect([await amount(heap), await booked(count)]).toEqual([70, 0]);
+});
+
+test.each([30, 50, 70])('a theft of %i kg in 100 that a count revealed gets its own lot, which the material can come back to', async (taken) => {
+  const heap = await yard.lot(glass, 100);
+  const theft = { cause: 'taken', quantity: kg(taken), reason: 'Fence cut', occurredAt: await anHourAgo() };
+  const count = await counts({ [heap]: 100 - taken });
+  const { body } = await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, theft);
+  const part = (body['events'] as { data: { lot: string } }[]).at(-1)?.data.lot ?? '';
+  await yard.does(yard.kim, `POST /lots/${part}/recoveries`, {});
+  expect([await amount(heap), await amount(part), await booked(count)]).toEqual([100 - taken, taken, 0]);
 });

@@ -34,9 +34,9 @@ function ownBookings(trail: Trail, change: Quantity): Booking[] {
 function newlyExplained(trail: Trail, change: Quantity): Quantity {
   const { entry, explained } = trail;
   if (!explained) return { ...change, amount: '0' };
-  const corrected = add(correctedChanges(trail).get(entry.position) ?? entry.change, change);
-  const difference = explained.rest ? add(explained.change, overlap(explained.rest, corrected)) : explained.change;
-  return subtract(overlap(difference, corrected), explained.change);
+  const grows = isNegative(change) === isNegative(entry.change);
+  // The difference only comes back once the late entries together no longer exceed it.
+  return grows ? overlap(explained.rest, change) : add(change, overlap(explained.excess, negated(change)));
 }
 
 /** The part of a correction that reaches whatever happened to the lot after the entry. */
@@ -53,7 +53,7 @@ export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
   const passedOn = handoversOn(trail).map(({ position }) => position).filter((position) => position > entry.position);
   const passed = passedOn.length > 0 ? { passedOn } : {};
   const more = newlyExplained(trail, change);
-  const explains = explained && { position: explained.position, change: add(explained.change, more) };
+  const explains = explained && { position: explained.position, change: more };
   const own = ownBookings(trail, change).map((one) => ({ ...one, ...correcting(entry), ...passed, ...defined({ explains }) }));
   const others: Booking[] = measurement
     ? lostOrFound(trail, measurement, subtract(more, change)).map((one) => ({ ...one, ...correcting(measurement) }))

@@ -1,10 +1,10 @@
 // A lot's history, as far as corrections need it: its entries, and the acts that came to rest on them.
 import type { PartyId } from '../../community/index.ts';
-import { add, instantOf, negated, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { add, instantOf, negated, subtract, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
 import type { Load } from '../../runtime/index.ts';
 import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferId } from '../lots/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
-import type { Booking, Cause, ExplainedDifference } from '../movements/movement.events.ts';
+import type { Booking, Cause } from '../movements/movement.events.ts';
 
 interface Signed {
   readonly lot: LotId;
@@ -59,6 +59,8 @@ interface History {
   readonly lot: Lot;
   readonly registeredAt?: number;
   readonly steps?: Steps;
+  /** By the position of a count's booking: how far the late entries booked on this lot go beyond its difference. */
+  readonly excess?: Readonly<Record<number, Quantity>> | undefined;
   readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
 
@@ -94,13 +96,23 @@ function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lo
   }
 }
 
+function excessAfter(before: History['excess'], { type, data }: AnyLotEvent): History['excess'] {
+  if ((type !== 'LotMerged' && type !== 'QuantityBooked') || !data.explains) return before;
+  const { position, change: explained } = data.explains;
+  const [earlier, beyond] = [before?.[position], subtract(type === 'LotMerged' ? data.quantity : data.change, explained)];
+  return { ...before, [position]: earlier ? add(earlier, beyond) : beyond };
+}
+
 const historyFold: Fold<AnyLotEvent, History> = {
   name: 'lot-history',
   initial: { lot: lotFold.initial },
   evolve(before, event) {
     const lot = evolveLot(before.lot, event);
-    if (lot.status === 'absent' || event.data.lot !== lot.lot) return { ...before, lot };
-    const history = { ...before, lot, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
+    if (lot.status === 'absent') return before;
+    const changedLot = event.type === 'LotMerged' ? event.data.into : event.data.lot;
+    const excess = changedLot === lot.lot ? excessAfter(before.excess, event) : before.excess;
+    if (event.data.lot !== lot.lot) return { ...before, lot, excess };
+    const history = { ...before, lot, excess, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
     if (event.type === 'LotMerged') {
       const { into, explains, occurredAt = instantOf(event.time) } = event.data;
       return { ...history, merged: { into, position: event.position, occurredAt, explains } };
@@ -131,6 +143,7 @@ interface Leg {
   readonly lot: LotId;
   readonly start: Pick<Entry, 'position' | 'occurredAt' | 'explains'>;
   readonly steps: readonly Step[];
+  readonly excess: History['excess'];
 }
 
 function measurementIn({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
@@ -144,11 +157,14 @@ function measurementIn({ start, steps }: Leg, corrections: readonly Entry[]): En
 }
 
 /** A merge speaks for an entry only if the merged lot was that one load. */
-function explainedBy(entry: Entry, [own, heap]: readonly Leg[], corrections: readonly Entry[], end: HeldLot): Trail['explained'] {
+function explainedBy(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['explained'] {
+  const [own, heap] = legs;
   const leg = entry.kind === 'registered' && !own?.steps.some((step) => 'change' in step) ? heap : own;
   if (!leg?.start.explains) return undefined;
-  const latest = corrections.findLast(({ corrects, explains }) => corrects === entry.position && explains)?.explains ?? leg.start.explains;
-  return { ...latest, lot: leg.lot, rest: end.differences?.find(({ position }) => position === latest.position)?.change };
+  const { position } = leg.start.explains;
+  const nothing = { ...entry.change, amount: '0' };
+  const rest = end.differences?.find((one) => one.position === position)?.change ?? nothing;
+  return { lot: leg.lot, position, rest, excess: legs.map(({ excess }) => excess?.[position] ?? nothing).reduce(add) };
 }
 
 /** An entry, and what has happened since to its lot and to the heaps that the lot went into. */
@@ -157,8 +173,8 @@ export interface Trail {
   readonly since: readonly Step[];
   /** The first count or weighing on arrival to find a difference. From then on, the lot's amount no longer depends on the entry. */
   readonly measurement: Entry | undefined;
-  /** For a late entry: what it explains of an earlier count's difference, and the `rest` that it could still explain. */
-  readonly explained: (ExplainedDifference & { readonly lot: LotId; readonly rest: Quantity | undefined }) | undefined;
+  /** For a late entry: the count's booking, the `rest` that is still unexplained, and the `excess` of all late entries over it. */
+  readonly explained: (Pick<Entry, 'lot' | 'position'> & { readonly rest: Quantity; readonly excess: Quantity }) | undefined;
   /** The lot that has the material now. */
   readonly end: LotId;
 }
@@ -169,17 +185,17 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   const start = position ?? history.registeredAt;
   const [first, ...later] = start === undefined ? [] : stepsFrom(history, start);
   if (!first || first.position !== start || !('occurredAt' in first)) return undefined;
-  const legs: Leg[] = [{ lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later }];
+  const legs: Leg[] = [{ lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later, excess: history.excess }];
   for (let { merged } = history; merged; { merged } = history) {
     history = load(historyFold, lotStream(merged.into));
-    legs.push({ lot: merged.into, start: merged, steps: stepsFrom(history, merged.position) });
+    legs.push({ lot: merged.into, start: merged, steps: stepsFrom(history, merged.position), excess: history.excess });
   }
   const since = legs.flatMap(({ steps }) => steps);
   const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
   const [entry, end] = [entryAt(first, corrections), history.lot];
   if (!entry || end.status === 'absent') return undefined;
   const [measurement] = legs.flatMap((leg) => measurementIn(leg, corrections) ?? []);
-  return { entry, since, measurement, explained: explainedBy(entry, legs, corrections, end), end: end.lot };
+  return { entry, since, measurement, explained: explainedBy(entry, legs, end), end: end.lot };
 }
 
 /** The handover, if the entry is a weight on arrival. `arrived` is as last corrected. */

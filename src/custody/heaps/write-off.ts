@@ -1,5 +1,5 @@
 // Writing off: material is used up, disposed of, lost, or taken without right.
-import { accept, compare, decider, defined, negated } from '../../kernel/index.ts';
+import { accept, decider, defined, negated } from '../../kernel/index.ts';
 import { actsFor } from '../lots/holder.ts';
 import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
 import { measured } from '../movements/movement.ts';
@@ -34,7 +34,7 @@ export const writingOff = decider<AnyLotEvent, null>()({
       assertJustified(command, lot, context);
       const gone = command.quantity ? measured(command.quantity) : lot.quantity;
       // A part that was taken becomes a lot of its own, so that it stays its owner's whoever gets the rest.
-      const from = cause === 'taken' && compare(gone, lot.quantity) < 0 ? partId(context) : lot.lot;
+      const from = cause === 'taken' && movement.hasMoreThan(lot.lot, gone) ? partId(context) : lot.lot;
       if (from !== lot.lot) movement.split(lot.lot, from, gone);
       movement.book(from, { cause, change: negated(gone), ...defined({ operation, reason }) });
       return accept(...movement.events);

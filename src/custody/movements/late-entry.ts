@@ -8,6 +8,7 @@ export interface CountDifference {
   readonly count: string;
   readonly position: number;
   readonly at: Instant;
+  readonly cause: Booking['cause'];
   /** After the late entries and corrections so far. Negative for a loss. */
   readonly change: Quantity;
   readonly staysOffBooks?: true;
@@ -19,10 +20,10 @@ const MOST_DIFFERENCES = 20;
 type Differences = readonly CountDifference[] | undefined;
 
 export function differencesAfter(before: Differences, { data, position, time }: Recorded<QuantityBooked>): Differences {
-  const { change, corrects, partOf, staysOffBooks, occurredAt: at = instantOf(time) } = data;
+  const { cause, change, corrects, partOf, staysOffBooks, occurredAt: at = instantOf(time) } = data;
   if (corrects !== undefined) return before?.map((one) => (one.position === corrects ? { ...one, change: add(one.change, change) } : one));
   if (partOf?.kind !== 'count') return before;
-  return [...(before ?? []), { count: partOf.id, position, at, change, ...defined({ staysOffBooks }) }].slice(-MOST_DIFFERENCES);
+  return [...(before ?? []), { count: partOf.id, position, at, cause, change, ...defined({ staysOffBooks }) }].slice(-MOST_DIFFERENCES);
 }
 
 /** How much of a difference a change accounts for: the smaller of the two, or nothing if they point in opposite directions. */
@@ -34,20 +35,19 @@ export function overlap(difference: Quantity, change: Quantity): Quantity {
 
 export interface Explanation {
   readonly explains: ExplainedDifference;
-  /** Takes that much of the count's booking back. */
-  readonly reversal: Booking & { readonly occurredAt: Instant };
+  /** Takes that much of the count's booking back, if anything. */
+  readonly reversal: (Booking & { readonly occurredAt: Instant }) | undefined;
 }
 
-/** For the first count since the entry happened whose difference it can explain. */
+/** For the first count since the entry happened whose difference it can explain, or could if other entries had not done so. */
 export function explanationOf(change: Quantity, occurredAt: Instant | undefined, differences: Differences): Explanation | undefined {
   if (occurredAt === undefined) return undefined;
-  const difference = differences?.find((one) => occurredAt < one.at && overlap(one.change, change).amount !== '0');
+  const cause = isNegative(change) ? 'lost' : 'found';
+  const since = differences?.filter(({ at }) => occurredAt < at) ?? [];
+  const difference = since.find((one) => overlap(one.change, change).amount !== '0') ?? since.find((one) => one.cause === cause);
   if (!difference) return undefined;
   const { count: id, position, at } = difference;
   const explained = overlap(difference.change, change);
-  const cause = isNegative(change) ? 'lost' : 'found';
-  return {
-    explains: { position, change: explained },
-    reversal: { cause, change: negated(explained), corrects: position, partOf: { kind: 'count', id }, occurredAt: at },
-  };
+  const reversal = { cause, change: negated(explained), corrects: position, partOf: { kind: 'count', id }, occurredAt: at } as const;
+  return { explains: { position, change: explained }, reversal: explained.amount === '0' ? undefined : reversal };
 }

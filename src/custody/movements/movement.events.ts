@@ -72,7 +72,7 @@ export interface Booking {
   readonly reweighed?: { readonly transfer: string; readonly arrived: Quantity };
   /** Positions of the handovers that passed on the amount it corrects. */
   readonly passedOn?: readonly number[];
-  /** On a correction: what the corrected entry explains from now on. */
+  /** On a correction: how much more or less is explained. */
   readonly explains?: ExplainedDifference;
   /** On a count's loss: the lot's owner or holder may not bring the material back onto the books. */
   readonly staysOffBooks?: true;

@@ -65,12 +65,16 @@ export class Movement {
     if (this.takeOut(id, part, amount).lot === id) throw rejections.NothingWouldStay({ lot: id });
   }
 
+  /** Whether anything would stay in the lot if this amount were taken out. */
+  hasMoreThan(id: LotId, amount: Quantity): boolean {
+    const [held, reversal] = [this.lot(id).quantity, this.reversalForPart(id, amount)];
+    return compare(reversal ? add(held, reversal.change) : held, amount) > 0;
+  }
+
   /** Gives a lot with just this amount: a part that it splits off, or the lot itself if that is all of it. */
   takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
-    // The part stays on the books, so explaining a loss leaves its holder with more. A part refused on arrival explains nothing.
-    const { offer, differences } = this.lot(id);
-    const late = !offer && explanationOf(negated(amount), this.when.occurredAt, differences?.filter((one) => !one.staysOffBooks));
-    if (late) this.enter(id, late.reversal);
+    const reversal = this.reversalForPart(id, amount);
+    if (reversal) this.enter(id, reversal);
     const lot = this.filled(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
@@ -92,7 +96,7 @@ export class Movement {
     const merged = { into, quantity: lot.quantity, total: add(heap.quantity, lot.quantity), ...(lot.overdue ? { overdue: true as const } : {}) };
     const late = explanationOf(lot.quantity, this.when.occurredAt, heap.differences);
     this.add({ type: 'LotMerged', data: { ...this.on(lot), ...carried, ...merged, ...defined({ explains: late?.explains }) } });
-    if (late) this.enter(into, late.reversal);
+    if (late?.reversal) this.enter(into, late.reversal);
   }
 
   /** More of a lot, or less, for a cause. Whether its holder may have more is for the act to ask. */
@@ -102,7 +106,7 @@ export class Movement {
     const late = isMeasurement ? undefined : explanationOf(change, this.when.occurredAt, this.lot(id).differences);
     const bookings = late ? [{ ...booking, explains: late.explains }, late.reversal] : [booking];
     // Additions go first, so that the lot is never below zero.
-    for (const one of isNegative(change) ? bookings.toReversed() : bookings) this.enter(id, one);
+    for (const one of isNegative(change) ? bookings.toReversed() : bookings) if (one) this.enter(id, one);
   }
 
   move(id: LotId, place: Place): void {
@@ -125,6 +129,13 @@ export class Movement {
       this.lots.set(id, evolveLot(this.lots.get(id) ?? lotFold.initial, { ...event, ...place }));
     }
     this.events.push(event);
+  }
+
+  /** A part stays on the books, so explaining a loss leaves its holder with more. A part refused on arrival explains nothing. */
+  private reversalForPart(id: LotId, amount: Quantity): Booking | undefined {
+    const { offer, differences } = this.lot(id);
+    if (offer) return undefined;
+    return explanationOf(negated(amount), this.when.occurredAt, differences?.filter((one) => !one.staysOffBooks))?.reversal;
   }
 
   private enter(id: LotId, booking: Booking): void {
