@@ -3,12 +3,12 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { lotFold, lotStream, massOfAll, type HeldLot } from '../../src/custody/index.ts';
 import { checkCustody } from '../../src/custody/ledger/index.ts';
-import { isNegative, isPositive, subtract, type Quantity, type Recorded } from '../../src/kernel/index.ts';
+import { isPositive, subtract, type Quantity, type Recorded } from '../../src/kernel/index.ts';
 import { catalogue } from '../../src/registry.ts';
 import { recordedOf } from '../../src/runtime/index.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { kg, openYard, type Yard } from '../support/yard.ts';
-import { foldInto, randomActs } from './random-acts.ts';
+import { foldInto, lotsNamedBy, randomActs } from './random-acts.ts';
 
 const SEED = Number(process.env['BIOLITHIC_TEST_SEED'] ?? 2147);
 const WRITERS = 4;
@@ -88,18 +88,19 @@ test('the holders together have each gram once', async () => {
 
 test.each(['owner', 'custodian'] as const)('no act leaves an outsider the %s of more silk, or of more that is made of it', (role) => {
   const then = new Map<string, HeldLot>();
-  const isSilk = ({ material, madeOf = [] }: HeldLot) => [material, ...madeOf].includes(silk);
-  const outsiders = (lot?: HeldLot) => (lot?.[role] === yard.meridian ? lot.quantity : kg(0));
-  for (const act of Map.groupBy(history, ({ commandId }) => commandId).values()) {
-    const before = new Map(then);
-    for (const event of act) foldInto(then, event);
-    if (act[0]!.position <= enactedAt) continue;
-    const changed = [...then.values()].filter((lot) => before.get(lot.lot) !== lot);
-    const gains = changed.map((lot) => ({ lot, quantity: subtract(outsiders(lot), outsiders(before.get(lot.lot))) }));
-    // Glass that the outsider had may be mixed into such a lot, so its loss counts. It may get as much glass as it likes.
-    const gained = massOfAll(gains.filter(({ lot, quantity }) => isSilk(lot) || isNegative(quantity)));
-    expect(isPositive(gained) ? act : []).toEqual([]);
+  const isOutsidersSilk = (lot: HeldLot) => lot[role] === yard.meridian && [lot.material, ...(lot.madeOf ?? [])].includes(silk);
+  function gainBy(event: Recorded): { quantity: Quantity } {
+    const named = () => lotsNamedBy(event).flatMap((id) => then.get(id) ?? []);
+    const before = named();
+    foldInto(then, event);
+    // Mixing can put a restriction on glass that the outsider had already. It gains no silk by that.
+    if (event.type === 'LotMerged' && before.every((lot) => lot[role] === yard.meridian)) return { quantity: kg(0) };
+    return { quantity: subtract(massOfAll(named().filter(isOutsidersSilk)), massOfAll(before.filter(isOutsidersSilk))) };
   }
+  const acts = [...Map.groupBy(history, ({ commandId }) => commandId).values()];
+  const gainful = acts.filter((act) => isPositive(massOfAll(act.map(gainBy))));
+  expect(gainful.length).toBeGreaterThan(0);
+  expect(gainful.filter(([first]) => first!.position > enactedAt)).toEqual([]);
 });
 
 test('views rebuilt from the log equal the live ones', async () => {

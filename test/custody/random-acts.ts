@@ -5,10 +5,14 @@ import { kg, type Somebody, type Yard } from '../support/yard.ts';
 
 type Request = readonly [who: Somebody, request: string, body?: object];
 
+export function lotsNamedBy({ data }: Recorded): string[] {
+  const { lot, part, into } = data as Record<string, unknown>;
+  return [lot, part, into].filter((one) => typeof one === 'string');
+}
+
 /** Brings the lots that an event names up to date. */
 export function foldInto(lots: Map<string, HeldLot>, event: Recorded): void {
-  const { lot, part, into } = event.data as Record<string, unknown>;
-  for (const id of [lot, part, into].filter((one) => typeof one === 'string')) {
+  for (const id of lotsNamedBy(event)) {
     const after = evolveLot(lots.get(id) ?? lotFold.initial, event as Recorded<AnyLotEvent>);
     if (after.status === 'held') lots.set(id, after);
   }
