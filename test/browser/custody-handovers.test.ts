@@ -84,6 +84,7 @@ inBrowser('handing over', (browser) => {
     await kim.getByText('offered it to Meridian').waitFor();
     await kim.goto(rana.url());
     await shows(kim, 'Still to send: 1.5');
+    await kim.getByRole('button', { name: 'Send no more' }).waitFor();
     await follow(kim, 'East yard');
     await shows(kim, 'Amount to hand over');
     await press(kim, 'Offer it');

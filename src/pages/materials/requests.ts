@@ -17,7 +17,14 @@ function ruleOf({ protocol }: Pick<GovernanceTables, 'protocol'>, because: unkno
   return code === undefined ? undefined : (protocol.get(code)?.title ?? code);
 }
 
-export const becameOf = (visit: Visit, governance: Pick<GovernanceTables, 'protocol'>, { state, holder, because }: RequestRow): string =>
-  visit.words.materials.request.state[state as RequestState](visit.words.materials.request.holder(whoIs(visit, holder)), ruleOf(governance, because));
+/** Declining such a request only ends the deliveries. */
+export const hasLoads = ({ loads }: RequestRow): boolean => (loads as readonly string[]).length > 0;
+
+export function becameOf(visit: Visit, governance: Pick<GovernanceTables, 'protocol'>, request: RequestRow): string {
+  const { materials: { request: words }, custody: { handovers: { loads } } } = visit.words;
+  const { state, holder, because } = request;
+  if (state === 'declined' && hasLoads(request)) return loads.ended;
+  return words.state[state as RequestState](words.holder(whoIs(visit, holder)), ruleOf(governance, because));
+}
 
 export const isWaiting = ({ state }: RequestRow): boolean => state === 'open' || state === 'offered';

@@ -8,6 +8,7 @@ import { AskForm } from '../acts.page.tsx';
 import { numberShown, what } from '../naming.ts';
 import type { RefusalExplained } from '../refusal.ts';
 import { Refusal } from '../refusal.page.tsx';
+import { hasLoads } from '../requests.ts';
 
 interface Seen {
   readonly visit: Visit;
@@ -41,8 +42,9 @@ export function AskingPage({ visit, tables, refusal }: Seen & { readonly refusal
 }
 
 /** For a keeper: the newest free lots of the material that they can hand over. */
-export function ChooseLot({ visit, tables, request: { key, material, holder } }: Seen & { readonly request: RequestRow }) {
-  const { materials, custody: { handovers: { asking: words } } } = visit.words;
+export function ChooseLot({ visit, tables, request }: Seen & { readonly request: RequestRow }) {
+  const { key, material, holder } = request;
+  const { materials, custody: { handovers: { asking: words, loads } } } = visit.words;
   if (visit.isPast || !actsAs(visit, holder, 'transfers')) return null;
   const free = visit.viewer.parties
     .filter((party) => actsAs(visit, party, 'transfers'))
@@ -59,7 +61,7 @@ export function ChooseLot({ visit, tables, request: { key, material, holder } }:
         </li>
       ))}</ul>
       <PostForm action={`/requests/${key}/refusal`} onBehalfOf={holder}>
-        <div class="acts"><button class="btn line">{materials.requested.decline}</button></div>
+        <div class="acts"><button class="btn line">{hasLoads(request) ? loads.end : materials.requested.decline}</button></div>
       </PostForm>
     </div>
   );

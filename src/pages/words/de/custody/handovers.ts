@@ -66,6 +66,8 @@ export const handovers: Words['custody']['handovers'] = {
     title: 'Bisherige Ladungen',
     offered: (amount) => `${amount} unterwegs`,
     accepted: (amount) => `${amount} angenommen`,
+    end: 'Nichts mehr liefern',
+    ended: 'Es wird nichts mehr geliefert',
     wanted: (amount) => `Noch zu liefern: ${amount}`,
   },
   asking: {

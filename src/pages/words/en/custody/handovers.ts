@@ -64,6 +64,8 @@ export const handovers = {
     title: 'Loads so far',
     offered: (amount: string) => `${amount} on the way`,
     accepted: (amount: string) => `${amount} accepted`,
+    end: 'Send no more',
+    ended: 'No more will be sent',
     wanted: (amount: string) => `Still to send: ${amount}`,
   },
   asking: {

@@ -66,6 +66,8 @@ export const handovers: Words['custody']['handovers'] = {
     title: 'Cargas até agora',
     offered: (amount) => `${amount} a caminho`,
     accepted: (amount) => `Aceite: ${amount}`,
+    end: 'Não enviar mais',
+    ended: 'Não será enviado mais nada',
     wanted: (amount) => `Falta enviar: ${amount}`,
   },
   asking: {
