@@ -4,8 +4,8 @@ import { temporal, view, type RowsOf } from '../../runtime/index.ts';
 import type { MovementEvent, QuantityBooked } from '../movements/movement.events.ts';
 
 const tables = {
-  /** Lots with more than one load in them. `from` is the lot that was merged in first, or the mixed heap that this one was split from. */
-  mixed: temporal({ from: 'text' }),
+  /** Lots with more than one load in them. */
+  mixed: temporal({}),
   theft: temporal({
     lot: 'text', owner: 'text', custodian: 'text', reason: 'text?', by: 'text', at: 'instant', material: 'text', taken: 'json', missing: 'json',
   }),
@@ -41,14 +41,14 @@ function noteTheft({ theft, recovery }: Rows, event: Recorded<QuantityBooked>): 
 
 export const heapsView = view<MovementEvent>()({
   name: 'heaps',
-  version: 2,
+  version: 3,
   tables,
   project: {
     LotSplit({ data: { lot, part } }, { mixed }) {
-      if (mixed.current(lot)) mixed.open(part, { from: lot });
+      if (mixed.current(lot)) mixed.open(part, {});
     },
-    LotMerged({ data: { lot, into } }, { mixed }) {
-      if (!mixed.current(into)) mixed.open(into, { from: lot });
+    LotMerged({ data: { into } }, { mixed }) {
+      if (!mixed.current(into)) mixed.open(into, {});
     },
     QuantityBooked(event, rows) {
       if (event.data.cause === 'taken') noteTheft(rows, event);
