@@ -7,6 +7,11 @@ import { openYard, type Somebody, type Yard } from '../support/yard.ts';
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const follow = (page: Page, name: string) => page.getByRole('link', { name }).click();
 
+async function lends(page: Page): Promise<void> {
+  await page.getByLabel('It still belongs to').check();
+  await press(page, 'Offer it');
+}
+
 async function shows(page: Page, text: string): Promise<void> {
   await page.getByText(text).first().waitFor();
   expect(await barriers(page)).toEqual([]);
@@ -31,10 +36,10 @@ inBrowser('handing over', (browser) => {
     const kim = await opens(yard.kim, `/lots/${await yard.lot(await yard.material('PET flakes'), 20_000)}`);
     await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
     await kim.getByLabel('Amount to hand over').fill('123,000');
-    await press(kim, 'Offer it');
+    await lends(kim);
     await kim.getByRole('alert').waitFor();
     await kim.getByLabel('Amount to hand over').fill('12,300');
-    await press(kim, 'Offer it');
+    await lends(kim);
     await kim.getByText('offered it to Mara').waitFor();
 
     const mara = await opens(yard.mara, kim.url());
@@ -65,7 +70,7 @@ inBrowser('handing over', (browser) => {
   test('an outside party asks for an amount that takes two loads, and accepts one without script', async () => {
     const cullet = await yard.material('Cullet');
     await yard.lot(cullet, 5000);
-    await yard.lot(cullet, 1000, { location: 'North bay' });
+    await yard.lot(cullet, 3000, { location: 'North bay' });
     const rana = await opens(yard.rana, '/');
     await follow(rana, 'Ask for material');
     await rana.getByLabel('Material', { exact: true }).selectOption({ label: 'Cullet' });
@@ -80,14 +85,15 @@ inBrowser('handing over', (browser) => {
     await kim.getByText('2.5 tonnes of cullet').waitFor();
     await kim.goto(rana.url());
     await follow(kim, 'North bay');
-    await press(kim, 'Offer it');
+    await kim.getByLabel('Amount to hand over').fill('1000');
+    await lends(kim);
     await kim.getByText('offered it to Meridian').waitFor();
     await kim.goto(rana.url());
     await shows(kim, 'Still to send: 1.5');
     await kim.getByRole('button', { name: 'Send no more' }).waitFor();
     await follow(kim, 'East yard');
     await shows(kim, 'Amount to hand over');
-    await press(kim, 'Offer it');
+    await lends(kim);
     await kim.getByText('offered it to Meridian').waitFor();
 
     const plain = await browser.page(PHONE, { scripts: false });

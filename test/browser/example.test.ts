@@ -332,6 +332,7 @@ inBrowser('the example', (browser) => {
     await press(page.getByRole('link', { name: '12.5 kg of brass fittings' }));
     await page.getByRole('heading', { name: '12.5 kg of brass fittings, held and owned by all of us' }).waitFor();
     await type(page.getByLabel('To whom?'), 'Rosa Quispe');
+    await press(page.getByLabel('It still belongs to'), 'Space');
     await press(page.getByRole('button', { name: 'Offer it' }));
     await page.getByText('offered it to Rosa Quispe').waitFor();
   });

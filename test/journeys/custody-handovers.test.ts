@@ -18,6 +18,9 @@ const read = (path: string) => yard.reads(yard.kim, path);
 const refusal = async (who: Somebody, path: string, body?: object) => (await yard.tries(who, `POST ${path}`, body)).body['name'];
 const terms = (more: object = {}) => ({ to: yard.meridian, passes: 'custody', ...more });
 
+const page = async ({ token }: Somebody, path: string) =>
+  (await fetch(yard.service.url + path, { headers: { accept: 'text/html', authorization: `Bearer ${token}` } })).text();
+
 async function offer(heap: string, more: object = {}) {
   const transfer = await yard.makes(yard.kim, `POST /lots/${heap}/offers`, terms(more));
   const lot = (await read(`/transfers/${transfer}`))['lot'] as string;
@@ -92,18 +95,28 @@ describe('a load', () => {
   });
 });
 
+test('what is sold leaves our yard, and the stock says who has it', async () => {
+  const bricks = await yard.material('Bricks');
+  const heap = await yard.lot(bricks, 100);
+  await yard.does(yard.kim, `POST /lots/${heap}/moves`, { place: yard.place });
+  const { lot, path } = await offer(heap, { quantity: kg(30), passes: 'ownership-and-custody' });
+  await yard.does(yard.rana, `POST ${path}/acceptance`);
+  expect(await read(`/lots/${lot}`)).toMatchObject({ place: null, location: 'Meridian' });
+  expect(await page(yard.kim, `/places/${yard.place}?material=${bricks}`)).toMatch(/70\skg of bricks<\/b> in 1 lot/);
+  expect(await page(yard.kim, `/lots?material=${bricks}`)).toMatch(/Outside parties hold 30\skg of it/);
+});
+
 test('Today asks for a second person when only a product’s input needs one', async () => {
-  const { kim, lee, loom, mara, service } = yard;
+  const { kim, lee, loom, mara } = yard;
   const resin = await yard.material('Resin');
   await yard.commons.enacts(resin, [{ kind: 'two-person', id: 'pair', materials: [resin], second: 'keeper' }]);
   const inputs = [{ lot: await yard.lot(resin, 10, { custodian: loom }) }];
   const run = await yard.makes(kim, 'POST /runs', { facility: loom, inputs, outputs: [{ material: glass, quantity: kg(10) }], losses: [] });
   const [product] = (await read(`/runs/${run}`))['outputs'] as { lot: string }[];
   const { lot, path } = await offer(product!.lot, { to: mara.id });
-  const today = async () => (await fetch(service.url, { headers: { accept: 'text/html', authorization: `Bearer ${lee.token}` } })).text();
-  expect(await today()).toContain(`/lots/${lot}`);
+  expect(await page(lee, '/')).toContain(`/lots/${lot}`);
   await yard.does(lee, `POST ${path}/confirmation`);
-  expect(await today()).not.toContain(`/lots/${lot}`);
+  expect(await page(lee, '/')).not.toContain(`/lots/${lot}`);
 });
 
 describe('a request', () => {

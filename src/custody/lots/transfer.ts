@@ -1,5 +1,5 @@
 // Transfers: a lot is offered, and taken over, declined, taken back or left to lapse. Custody of right passes by nothing else.
-import { isMember, leaveBy, type Membership } from '../../community/index.ts';
+import { isKnown, isMember, leaveBy, type Membership } from '../../community/index.ts';
 import { evidenceRejections } from '../../defence/index.ts';
 import {
   accept, acceptAfter, compare, decider, defined, instantOf, msOf, owes, refuse, SYSTEM_ACTOR, type Act, type Decision, type Fold, type Rejection,
@@ -152,9 +152,10 @@ function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, rec
 function newStay(lot: HeldLot, { location, occurredAt }: AcceptanceTerms, { charter, now, recipient, reckonings, place }: AnswerContext) {
   const { reports } = reckonings[recipient.id] ?? UNRECKONED;
   // An outside party keeps nothing at the giver's place. A location without a place takes the lot off that place's stock.
-  const lastSeen = lot.place !== undefined && isOutside(recipient) ? lot.location : undefined;
+  const withRecipient = 'party' in recipient && isKnown(recipient.party) ? recipient.party.name : lot.location;
+  const elsewhere = lot.place !== undefined && isOutside(recipient) ? withRecipient : undefined;
   return {
-    ...(place ? at(place) : defined({ location: location ?? lastSeen })),
+    ...(place ? at(place) : defined({ location: location ?? elsewhere })),
     ...occurred(occurredAt, now),
     ...defined({
       overdue: lot.overdue && (true as const),

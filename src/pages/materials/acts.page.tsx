@@ -1,12 +1,13 @@
 // Forms for what the reader can do with a lot. What waits for the reader is yellow, and comes first on the page.
 import type { ComponentChildren } from 'preact';
 import type { LotRow, RequestRow } from '../../custody/index.ts';
+import { compare } from '../../kernel/index.ts';
 import { AmountField, exactAmount } from '../kit/amount.tsx';
 import { materialWord } from '../kit/clause.ts';
 import { Field, PostForm, Select } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
 import { deadlines, onBehalfOf, type Acts } from './acts.ts';
-import type { NextLoad } from './handovers/requested-loads.tsx';
+import { Afterwards, type NextLoad } from './handovers/requested-loads.tsx';
 import { quantityOf, whoIs, whom } from './naming.ts';
 
 interface Props {
@@ -49,15 +50,15 @@ function Confirm({ visit, row, acts: { may, offer } }: Props) {
   );
 }
 
-/** What passes: custody alone, or ownership with it, where the reader can give that. */
+/** What passes: custody alone, or ownership with it, where the reader can give that. Neither is preselected: a wrong one is hard to undo. */
 function Passes({ visit, row, owned, id }: { readonly visit: Visit; readonly row: LotRow; readonly owned: boolean; readonly id: string }) {
   const { offer: words } = visit.words.materials;
-  if (!owned) return <input type="hidden" name="passes" value="custody" />;
-  const chosen = visit.refused?.typed.get('passes') ?? 'custody';
+  if (!owned) return <><input type="hidden" name="passes" value="custody" /><p class="soft">{words.custodyOnly}</p></>;
+  const chosen = visit.refused?.typed.get('passes');
   return (
     <fieldset class="field"><legend>{words.passes}</legend>
       {(['custody', 'ownership-and-custody'] as const).map((passes) => (
-        <label class="tick-box" for={`${id}-${passes}`}><input type="radio" id={`${id}-${passes}`} name="passes" value={passes} checked={passes === chosen} />{passes === 'custody' ? words.custody(whom(visit, row.owner)) : words.ownership}</label>
+        <label class="tick-box" for={`${id}-${passes}`}><input type="radio" id={`${id}-${passes}`} name="passes" value={passes} checked={passes === chosen} required />{passes === 'custody' ? words.custody(whom(visit, row.owner)) : words.ownership}</label>
       ))}
     </fieldset>
   );
@@ -127,7 +128,7 @@ function ToWhom({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) 
   );
 }
 
-export function HandOver({ visit, row, acts, request, part, moreToCome }: Props & Partial<NextLoad>) {
+export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
   const { words: { materials: { offer: words }, custody: { handovers: { offer: load } } }, say } = visit;
   const held = quantityOf(row);
   const { may, recipients, purposes } = acts;
@@ -144,10 +145,8 @@ export function HandOver({ visit, row, acts, request, part, moreToCome }: Props 
           : <ToWhom visit={visit} acts={acts} />}
         <input type="hidden" name="unit" value={held.unit} />
         <AmountField visit={visit} name="amount" label={load.amount} hint={load.amountHint(exactAmount(visit, held))} unit={held.unit}
-          value={part} />
-        {request && (
-          <Select visit={visit} name="afterwards" label={load.afterwards} options={[['', load.last], ['more', load.more]]} value={moreToCome ? 'more' : ''} />
-        )}
+          value={wanted && compare(wanted, held) < 0 ? wanted.amount : undefined} />
+        {request && <Afterwards visit={visit} held={held} wanted={wanted} />}
         <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
         {purposes.length > 0 && <Select visit={visit} name="purpose" label={words.purpose} options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]} />}
         <Select visit={visit} name="expiresAt" label={words.expires} options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]} />

@@ -2,11 +2,11 @@
 import { heapsView, isMixed } from '../../custody/heaps/index.ts';
 import { lotsFound, summing, type Balance, type Balances, type CustodyTables, type LotRow, type LotsAsked } from '../../custody/index.ts';
 import { inTurns } from '../../http/index.ts';
-import { add, convert, isUuid, type Quantity } from '../../kernel/index.ts';
+import { add, convert, isUuid, massOf, type Quantity } from '../../kernel/index.ts';
 import type { Page } from '../../runtime/index.ts';
 import type { Sentence } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
-import { stuffOf, whoIs } from './naming.ts';
+import { quantityOf, stuffOf, whoIs } from './naming.ts';
 
 /** What a form or a link asks for. Fields that were left empty ask for nothing. */
 export function askedIn({ query }: Pick<Visit, 'query'>): LotsAsked {
@@ -34,6 +34,16 @@ export interface Stock {
 
 const countOf = (sums: readonly Balance[]): number => sums.reduce((all, { lots }) => all + lots, 0);
 
+/** Of the whole stock or of one material, so that what was sold is not taken for ours. */
+function heldOutside({ people, viewer }: Visit, { holding }: CustodyTables, { material, ...others }: LotsAsked): Quantity | undefined {
+  if (!viewer.member || isNarrowed(others)) return undefined;
+  const masses = [...people.party.scan()]
+    .filter(({ kind }) => kind !== 'facility')
+    .flatMap(({ key }) => [...holding.scan({ custodian: key })])
+    .flatMap((row) => ((material ?? row.material) === row.material ? (massOf(quantityOf(row)) ?? []) : []));
+  return masses.length === 0 ? undefined : masses.reduce(add);
+}
+
 function headingOf(visit: Visit, tables: CustodyTables, asked: LotsAsked, { balanced, unbalanced }: Balances): Sentence {
   const { words: { materials }, say, viewer } = visit;
   const { custodian, owner, material } = asked;
@@ -45,7 +55,10 @@ function headingOf(visit: Visit, tables: CustodyTables, asked: LotsAsked, { bala
   const stuff = material === undefined ? undefined : stuffOf(visit, tables, material);
   if (balanced.length === 0) return materials.stock.unweighed(who, lots(unbalanced), stuff);
   const mass = visit.amount(balanced.map(({ quantity }) => quantity).reduce(add));
-  return materials.stock.weighed(who, stuff === undefined ? mass : materials.of(mass, stuff), lots(balanced), unbalanced.length === 0 ? undefined : lots(unbalanced));
+  const outside = heldOutside(visit, tables, asked);
+  const [sum, unweighed] = [stuff === undefined ? mass : materials.of(mass, stuff), unbalanced.length === 0 ? undefined : lots(unbalanced)];
+  const all = materials.stock.weighed(outside ? materials.stock.booked : who, sum, lots(balanced), unweighed);
+  return outside ? [...all, ` ${materials.stock.outside(visit.amount(outside))}`] : all;
 }
 
 /** Of many litres nobody has an idea. */

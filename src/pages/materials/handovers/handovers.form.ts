@@ -5,7 +5,7 @@ import { AcceptOffer, OfferCustody, RequestMaterial } from '../../../custody/com
 import { MATERIAL_CODE } from '../../../custody/handovers/index.ts';
 import type { TransferRow } from '../../../custody/index.ts';
 import { edgeRejections } from '../../../http/index.ts';
-import { defined, instantOf, isPositive, UNITS, type Unit } from '../../../kernel/index.ts';
+import { AMOUNT, compare, defined, instantOf, isPositive, UNITS, type Unit } from '../../../kernel/index.ts';
 import { IsText, Optional } from '../../../validation/index.ts';
 import { exactNumber, typedQuantity } from '../../kit/amount.tsx';
 import { instantOfLocal } from '../../speech.ts';
@@ -16,6 +16,14 @@ export class FilledOffer extends OmitType(OfferCustody, ['quantity', 'occurredAt
   @Optional()
   @IsIn(['more'])
   readonly afterwards?: 'more';
+
+  @Optional()
+  @Matches(AMOUNT)
+  readonly held?: string;
+
+  @Optional()
+  @Matches(AMOUNT)
+  readonly wanted?: string;
 
   @Optional()
   @IsText(40)
@@ -68,9 +76,11 @@ function typedMoment({ say }: Visit, when: string | undefined): string | undefin
   return instantOf(ms);
 }
 
-export function offerOf(visit: Visit, { amount, unit, when, afterwards, ...terms }: FilledOffer): OfferCustody {
+export function offerOf(visit: Visit, { amount, unit, when, afterwards, held, wanted, ...terms }: FilledOffer): OfferCustody {
   const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, unit);
-  return Object.assign(new OfferCustody(), terms, defined({ quantity, moreToCome: afterwards && true, occurredAt: typedMoment(visit, when) }));
+  const isShort = held && wanted && compare(quantity ?? { amount: held, unit }, { amount: wanted, unit }) < 0;
+  const moreToCome = afterwards || isShort ? true : undefined;
+  return Object.assign(new OfferCustody(), terms, defined({ quantity, moreToCome, occurredAt: typedMoment(visit, when) }));
 }
 
 /** A field that still shows the amount offered states nothing new. */

@@ -1,7 +1,8 @@
 // A request that takes several loads: those sent so far, what is still wanted, and what to offer next.
 import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '../../../custody/index.ts';
-import { compare, convert, dimensionOf, isPositive, subtract, type Quantity } from '../../../kernel/index.ts';
+import { convert, dimensionOf, isPositive, subtract, type Quantity } from '../../../kernel/index.ts';
 import { exactAmount } from '../../kit/amount.tsx';
+import { Select } from '../../kit/form.tsx';
 import type { Visit } from '../../visit.ts';
 import { quantityOf } from '../naming.ts';
 
@@ -31,16 +32,25 @@ function stillWanted(seen: Seen): Quantity | undefined {
 /** How the form starts out. */
 export interface NextLoad {
   readonly request: RequestRow;
-  /** In the lot's unit. Absent: all of it. */
-  readonly part?: string;
-  readonly moreToCome?: boolean;
+  /** What is still to send, in the lot's unit. */
+  readonly wanted: Quantity | undefined;
 }
 
 export function nextLoad(seen: Seen, lot: LotRow): NextLoad {
-  const [{ request }, held, wanted] = [seen, quantityOf(lot), stillWanted(seen)];
-  if (!wanted || !agree(held, wanted)) return { request };
-  const order = compare(wanted, held);
-  return order < 0 ? { request, part: convert(wanted, held.unit).amount } : { request, moreToCome: order > 0 };
+  const [held, wanted] = [quantityOf(lot), stillWanted(seen)];
+  return { request: seen.request, wanted: wanted && agree(held, wanted) ? convert(wanted, held.unit) : undefined };
+}
+
+/** Whether more will follow is asked only if the amounts cannot tell. They travel with the form, so that sending it twice means the same. */
+export function Afterwards({ visit, held, wanted }: { readonly visit: Visit; readonly held: Quantity } & Pick<NextLoad, 'wanted'>) {
+  const { offer: words, loads } = visit.words.custody.handovers;
+  if (!wanted) return <Select visit={visit} name="afterwards" label={words.afterwards} options={[['', words.last], ['more', words.more]]} />;
+  return (
+    <>
+      <input type="hidden" name="held" value={held.amount} /><input type="hidden" name="wanted" value={wanted.amount} />
+      <p class="soft">{loads.wanted(exactAmount(visit, wanted))}. {words.staysOpen}</p>
+    </>
+  );
 }
 
 export function RequestedLoads(seen: Seen) {

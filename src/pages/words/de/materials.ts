@@ -16,6 +16,8 @@ export const materials: Words['materials'] = {
 
   stock: {
     has: { us: () => 'Wir haben ', you: () => 'Ihr Eigentum, bei Ihnen oder Ihnen angeboten: ' },
+    booked: 'In den Büchern: ',
+    outside: (amount) => `Davon bei Außenstehenden: ${amount}.`,
     holds: { us: () => 'Wir alle verwahren ', you: () => 'Sie verwahren ', other: (name) => `${name} verwahrt ` },
     owns: { us: () => 'Uns allen gehören ', you: () => 'Ihnen gehören ', other: (name) => `${name} besitzt ` },
     weighed: (who, sum, lots, others) => [who, strong(sum), ` in ${lots}${others === undefined ? '' : `, dazu ${others} ohne Gewichtsangabe`}.`],
@@ -184,6 +186,7 @@ export const materials: Words['materials'] = {
     custody: (owner) => `Nur zur Verwahrung. Es bleibt Eigentum von ${owner}`,
     ownership: 'Zur Verwahrung und als Eigentum',
     purpose: 'Wofür ist es?',
+    custodyOnly: 'Das Eigentum bleibt unverändert. Soll es verkauft oder verschenkt werden, geben Sie es zuerst dem Eigentümer zurück.',
     noPurpose: 'Für nichts Bestimmtes',
     expires: 'Wie lange gilt das Angebot?',
     never: 'Unbegrenzt',

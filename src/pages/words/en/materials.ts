@@ -20,6 +20,8 @@ export const materials = {
 
   stock: {
     has: { us: () => 'We have ', you: () => 'Yours, or on offer to you: ' },
+    booked: 'On the books: ',
+    outside: (amount: string) => `Outside parties hold ${amount} of it.`,
     holds: { us: () => 'All of us hold ', you: () => 'You hold ', other: (name: string) => `${name} holds ` },
     owns: { us: () => 'All of us own ', you: () => 'You own ', other: (name: string) => `${name} owns ` },
     weighed: (who: string, sum: string, lots: string, others: string | undefined): Sentence => [who, strong(sum), ` in ${lots}${others === undefined ? '' : `, and ${others} with no recorded weight`}.`],
@@ -193,6 +195,7 @@ export const materials = {
     custody: (owner: string) => `They hold it. It still belongs to ${owner}`,
     ownership: 'They hold it and own it',
     purpose: 'What is it for?',
+    custodyOnly: 'Its owner stays the same. To sell it or give it away, hand it back to its owner first.',
     noPurpose: 'Nothing in particular',
     expires: 'How long do they have to answer?',
     never: 'As long as they like',

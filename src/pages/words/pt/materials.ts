@@ -30,6 +30,8 @@ export const materials: Words['materials'] = {
 
   stock: {
     has: { us: () => 'Temos ', you: () => 'O que é seu ou lhe foi oferecido: ' },
+    booked: 'Nos registos: ',
+    outside: (amount) => `Deste total, entidades externas guardam ${amount}.`,
     holds: { us: () => 'A comunidade guarda ', you: () => 'Tem à sua guarda ', other: (name) => `${name} guarda ` },
     owns: { us: () => 'A comunidade possui ', you: () => 'Possui ', other: (name) => `${name} possui ` },
     weighed: (who, sum, lots, others) => [who, strong(sum), ` em ${lots}${others === undefined ? '' : `, além de ${others} sem pesagem`}.`],
@@ -175,6 +177,7 @@ export const materials: Words['materials'] = {
     custody: (owner) => `Só a guarda. Continua a ser ${ownedBy(owner)}`,
     ownership: 'A guarda e a propriedade',
     purpose: 'Para que fim?',
+    custodyOnly: 'O proprietário não muda. Para o vender ou doar, devolva-o primeiro ao proprietário.',
     noPurpose: 'Nenhum em especial',
     expires: 'Qual é o prazo de resposta?',
     never: 'Sem prazo',

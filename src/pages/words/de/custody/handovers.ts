@@ -10,6 +10,7 @@ export const handovers: Words['custody']['handovers'] = {
     amount: 'Menge für die Übergabe',
     amountHint: (all) => `Leer lassen für alles (${all}). Ein Teil bekommt ein eigenes Etikett.`,
     part: 'Einen Teil anbieten',
+    staysOpen: 'Liefern Sie weniger, bleibt die Anfrage offen.',
     afterwards: 'Ist das die letzte Ladung für die Anfrage?',
     last: 'Ja, Anfrage abschließen',
     more: 'Nein, es folgt noch mehr',

@@ -8,6 +8,7 @@ export const handovers = {
     amount: 'Amount to hand over',
     amountHint: (all: string) => `Leave empty for all ${all}. A part gets its own label.`,
     part: 'Offer a part',
+    staysOpen: 'If you send less, the request stays open.',
     afterwards: 'Is this the last load for the request?',
     last: 'Yes, close the request',
     more: 'No, more will follow',

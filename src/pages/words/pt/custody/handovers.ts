@@ -10,6 +10,7 @@ export const handovers: Words['custody']['handovers'] = {
     amount: 'Quantidade a entregar',
     amountHint: (all) => `Deixe em branco para entregar tudo (${all}). Uma parte recebe etiqueta própria.`,
     part: 'Oferecer uma parte',
+    staysOpen: 'Se enviar menos, o pedido continua aberto.',
     afterwards: 'É a última carga deste pedido?',
     last: 'Sim, fechar o pedido',
     more: 'Não, seguem-se mais',
