@@ -15,7 +15,6 @@ inBrowser('a file of tickets', (browser) => {
   test('is corrected, asked about, and recorded once', async () => {
     const { service: { url }, kim, commons } = yard;
     const glass = await yard.material('Glass');
-    await yard.material('Sand');
     const page = await browser.page(PHONE);
     const press = (name: string) => page.getByRole('button', { name }).click();
     const sees = async (heading: string): Promise<void> => {
@@ -36,8 +35,19 @@ inBrowser('a file of tickets', (browser) => {
     await page.getByLabel('3 April').check();
     await page.getByLabel('1800 (thousands)').check();
     await press('Continue');
-    await sees('A question about this file');
     await page.getByLabel('Which material is “Jars”?').selectOption({ label: 'Glass' });
+    await page.getByLabel('Which material is “Sand”?').selectOption({ label: 'Add it to the catalogue' });
+    const [name, wasteCode] = [page.getByRole('textbox', { name: 'called' }), page.getByRole('textbox', { name: 'Waste code' })];
+    expect(await name.inputValue()).toBe('Sand');
+    await wasteCode.fill('17 05 03');
+    await press('Continue');
+    await sees('A question about this file');
+    expect(await page.getByRole('alert').innerText()).toContain('Sand: This code stands for hazardous waste.');
+    await wasteCode.fill('17 05 04');
+    await name.fill(glass);
+    await press('Continue');
+    await page.getByRole('alert').getByText('already has this name').waitFor();
+    await name.fill('Sand');
     await press('Continue');
     await sees('Are these amounts right?');
     await page.getByLabel('Yes, these amounts are right').check();
@@ -47,6 +57,7 @@ inBrowser('a file of tickets', (browser) => {
     await sees('2 loads are ready to record');
     await press('Record 2 loads');
     await sees('2 loads are on record');
+    expect(await yard.reads(kim, '/materials/sand')).toMatchObject({ name: 'Sand', wasteCode: '170504' });
     expect(await page.getByRole('listitem').filter({ hasText: 'ticket 1' }).innerText()).toMatch(/Glass\s+1,800\skg\s+3 April 2024, Mill Lane/);
 
     await page.getByRole('link', { name: 'Take in a file' }).click();

@@ -2,11 +2,11 @@
 import { MOST_LISTED, NUMBERS, WEIGHTS, type Question } from '../../../custody/tickets/index.ts';
 import { UNITS } from '../../../kernel/index.ts';
 import { exactAmount, exactNumber, unitName } from '../../kit/amount.tsx';
-import { Field } from '../../kit/form.tsx';
+import { Field, Mend } from '../../kit/form.tsx';
 import { Speech } from '../../speech.ts';
 import type { Visit } from '../../visit.ts';
 import { MaterialChoice, materialName, StepForm, type Step } from './step.tsx';
-import { LONGEST_SOURCE, sourceField } from './upload.form.ts';
+import { LONGEST_SOURCE, materialFields, sourceField } from './upload.form.ts';
 
 function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly [value: string, label: string])[] {
   const { tickets: words } = visit.words.custody;
@@ -18,12 +18,31 @@ function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly
   return Object.entries(readings).map(([answer, reading]) => [answer, about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading)]);
 }
 
+const WASTE_CODE = /\(?\b(\d\d ?\d\d ?\d\d\b(?: ?\*)?)\)?/;
+
+/** The style sheet shows the fields once the keeper chooses to add the material. */
+function UnknownMaterial({ step, written }: { readonly step: Step; readonly written: string }) {
+  const { visit } = step;
+  const { intake: words } = visit.words.materials;
+  const fields = materialFields(written);
+  const [name, code] = [written.replace(WASTE_CODE, '').trim(), WASTE_CODE.exec(written)?.[1]];
+  return (
+    <div class="field unknown-material">
+      <MaterialChoice {...step} written={written} />
+      <div role="group" aria-label={written}>
+        <Field visit={visit} name={`${fields}.name`} label={words.name} value={name} maxLength={200} />
+        <Field visit={visit} name={`${fields}.wasteCode`} label={words.wasteCode} hint={words.wasteCodeHint} value={code} />
+      </div>
+    </div>
+  );
+}
+
 function Ask({ step, question }: { readonly step: Step; readonly question: Question }) {
   const { visit } = step;
   const { tickets: words } = visit.words.custody;
   const { about, line, text } = question;
   if (about === 'confirmed' || about === 'lookalikes') return null;
-  if (about === 'material') return <MaterialChoice {...step} written={text} />;
+  if (about === 'material') return <UnknownMaterial step={step} written={text} />;
   if (about === 'source') return <Field visit={visit} name={sourceField('')} label={words.noSource} maxLength={LONGEST_SOURCE} required />;
   return (
     <fieldset class="field">
@@ -53,17 +72,19 @@ export function QuestionsPage(step: Step) {
   const { tickets: words } = step.visit.words.custody;
   const questions = step.checked.findings.questions.slice(0, MOST_LISTED);
   const asks = (subject: Question['about']): boolean => questions.some(({ about }) => about === subject);
+  const labels = questions.flatMap(({ text }) =>
+    ['name', 'wasteCode'].map((field) => [`${materialFields(text)}.${field}`, text || step.visit.words.materials.intake.material]));
   return (
     <div class="slim">
       <h1><b>{asks('confirmed') ? words.improbable : words.unclear(questions.length)}</b></h1>
       <p class="big">{asks('confirmed') ? words.improbableHow : asks('material') ? words.remembered : words.unclearHow}</p>
+      <Mend visit={step.visit} labels={Object.fromEntries(labels)} />
       <StepForm step={step} to="check">
         <div class="yours">
           {asks('confirmed') ? <Improbable {...step} /> : questions.map((question) => <Ask step={step} question={question} />)}
           <button class="btn wide">{words.goOn}</button>
         </div>
       </StepForm>
-      {asks('material') && <p><a href="/materials/new">{step.visit.words.materials.intake.newMaterial}</a></p>}
       <p><a href="/ticket-files">{words.otherFile}</a></p>
     </div>
   );

@@ -5,6 +5,7 @@ import { LEFT_OUT, type CheckedUpload, type Intake, type Skipped, type TicketFil
 import { exactAmount } from '../../kit/amount.tsx';
 import { PostForm } from '../../kit/form.tsx';
 import type { Visit } from '../../visit.ts';
+import { materialFields, NEW_MATERIAL } from './upload.form.ts';
 
 export interface Seen {
   readonly visit: Visit;
@@ -34,11 +35,13 @@ export function StepForm({ step, to, children }: { readonly step: Step; readonly
 export function MaterialChoice({ visit, custody, written, means }: Seen & { readonly written: string; readonly means?: string }) {
   const { tickets: words } = visit.words.custody;
   const catalogue = [...custody.material.scan()].toSorted((a, b) => a.name.localeCompare(b.name, visit.say.language));
+  const wasRefused = visit.refused?.typed.has(`${materialFields(written)}.name`);
   return (
     <label class="field">
       {written === '' ? words.noMaterial : words.whichMaterial(written)}
       <select class="f" name="material[]" required>
         {means === undefined && <option value="">{visit.words.materials.intake.choose}</option>}
+        {means === undefined && <option value={`${written}=${NEW_MATERIAL}`} selected={wasRefused}>{words.addMaterial}</option>}
         {[...catalogue, { key: LEFT_OUT, name: words.leaveOut }].map(({ key, name }) => (
           <option value={`${written}=${key}`} selected={key === means}>{name}</option>
         ))}

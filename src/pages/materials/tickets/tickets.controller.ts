@@ -1,10 +1,11 @@
 // Taking in a file: choose it, answer its questions, see what it would record, record it.
-import { Controller } from '@nestjs/common';
+import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
+import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { materialCustody } from '../../../custody/index.ts';
 import { assertKeeper, ticketFilesView, TicketUploads, type CheckedUpload, type Upload } from '../../../custody/tickets/index.ts';
-import { Acting, Command, FileContent, ForLinkedPersons, notFound, SeeOther, SentFile, type Html } from '../../../http/index.ts';
+import { Acting, Command, Commands, FileContent, ForLinkedPersons, notFound, SeeOther, SentFile, type Html } from '../../../http/index.ts';
 import { keptOf } from '../../kit/kept-file.ts';
 import { Pages } from '../../pages.ts';
 import { FileForm, Page, Visiting } from '../../routing.ts';
@@ -12,6 +13,7 @@ import type { Visit } from '../../visit.ts';
 import { Visits } from '../../visits.ts';
 import { FilePage } from './file.page.tsx';
 import { LookalikesPage } from './lookalikes.page.tsx';
+import { addMaterials } from './new-materials.ts';
 import { NothingNewPage, PreviewPage } from './preview.page.tsx';
 import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
@@ -20,6 +22,7 @@ import { FilledUpload, uploadOf } from './upload.form.ts';
 @Controller('ticket-files')
 export class TicketFilePages {
   constructor(
+    private readonly commands: Commands,
     private readonly modules: ModuleRef,
     private readonly pages: Pages,
     private readonly visits: Visits,
@@ -37,10 +40,13 @@ export class TicketFilePages {
     @SentFile() file: FileContent | undefined,
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
   ): Promise<Html> {
     assertKeeper(visit.viewer);
-    const upload = await uploadOf(filled, file);
-    return this.nextStep(visit, upload, await this.uploads.check(upload, acting));
+    const { material, position, refusal } = await addMaterials(filled, this.commands, acting);
+    const upload = await uploadOf({ ...filled, material }, file);
+    await this.visits.shown({ position });
+    return this.nextStep(await this.visits.begin(request, refusal), upload, await this.uploads.check(upload, acting));
   }
 
   @FileForm('record', 'start')

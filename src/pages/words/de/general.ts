@@ -70,6 +70,7 @@ export const faults: Words['faults'] = {
   amount: 'Geben Sie eine Zahl ein, etwa 12,5.',
   missing: 'Füllen Sie das aus.',
   isLength: 'Das ist zu kurz oder zu lang.',
+  catalogued: 'Dieser Name steht schon im Katalog. Wählen Sie dieses Material oder einen anderen Namen.',
   hazardIsMarked: 'Dieser Schlüssel steht für gefährlichen Abfall. Ergänzen Sie das *, oder wählen Sie den Schlüssel der ungefährlichen Art.',
   maxLength: 'Das ist zu lang.',
   matches: 'Das Format stimmt nicht.',

@@ -77,6 +77,7 @@ export const faults: Readonly<Record<string, string>> = {
   amount: 'Enter a number, such as 12.5.',
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',
+  catalogued: 'The catalogue already has this name. Choose that material, or use another name.',
   hazardIsMarked: 'This code stands for hazardous waste. Add the * after it, or choose the code for the non-hazardous kind.',
   maxLength: 'This is too long.',
   matches: 'This is not in the right format.',

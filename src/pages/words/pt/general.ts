@@ -64,6 +64,7 @@ export const faults: Words['faults'] = {
   amount: 'Indique um número, por exemplo 12,5.',
   missing: 'Preencha este campo.',
   isLength: 'O texto é demasiado curto ou demasiado longo.',
+  catalogued: 'Este nome já está no catálogo. Escolha esse material ou use outro nome.',
   hazardIsMarked: 'Este código é de um resíduo perigoso. Acrescente o * no fim ou escolha o código do resíduo não perigoso.',
   maxLength: 'O texto é demasiado longo.',
   matches: 'O formato não está correto.',

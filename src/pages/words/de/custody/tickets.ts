@@ -58,6 +58,7 @@ export const tickets: Words['custody']['tickets'] = {
   noMaterial: 'Material für Zeilen ohne Angabe',
   noSource: 'Herkunft für Zeilen ohne Angabe',
   sourceAs: (name) => `Herkunft „${name}“ buchen als`,
+  addMaterial: 'Neu im Katalog anlegen',
   leaveOut: 'Diese Zeilen auslassen',
   matches: 'Material und Herkunft ändern',
   remembered: 'Zugeordnete Namen gelten auch für die nächste Datei.',

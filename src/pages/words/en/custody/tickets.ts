@@ -58,6 +58,7 @@ export const tickets = {
   noMaterial: 'Material for lines that name none',
   noSource: 'Source for lines that name none',
   sourceAs: (name: string) => `Record the source “${name}” as`,
+  addMaterial: 'Add it to the catalogue',
   leaveOut: 'Leave these lines out',
   matches: 'Change materials and sources',
   remembered: 'Names you match are remembered for the next file.',

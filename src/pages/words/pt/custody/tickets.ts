@@ -58,6 +58,7 @@ export const tickets: Words['custody']['tickets'] = {
   noMaterial: 'Material das linhas que não o indicam',
   noSource: 'Origem das linhas que não a indicam',
   sourceAs: (name) => `Registar a origem «${name}» como`,
+  addMaterial: 'Adicionar ao catálogo',
   leaveOut: 'Ignorar estas linhas',
   matches: 'Alterar materiais e origens',
   remembered: 'Os nomes que associar ficam guardados para o próximo ficheiro.',
