@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 inBrowser('a count of stock', (browser) => {
   let yard: Yard;
@@ -45,5 +45,19 @@ inBrowser('a count of stock', (browser) => {
     await shows(lee, '787.5 kg');
     await lee.getByRole('button', { name: 'Confirm the count' }).click();
     await lee.getByText('Booked as lost. Checked by Lee.').waitFor();
+  });
+
+  test('tells the second keeper what confirming would book after late entries', async () => {
+    const { kim, place, commons, does, makes } = yard;
+    const lot = await yard.lot(await yard.material('Bricks'), 3000);
+    const occurredAt = commons.place.in({ hours: 1 });
+    await commons.place.passes({ hours: 2 });
+    const count = await makes(kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(1000) }] });
+    const lee = await signedIn(yard.lee);
+    for (const [used, outlook] of [[1500, '500 kg will be booked as lost'], [500, 'nothing is booked']] as const) {
+      await does(kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(used), occurredAt });
+      await lee.goto(`${yard.service.url}/counts/${count}`);
+      await shows(lee, `If you confirm it now, ${outlook}`);
+    }
   });
 });

@@ -1,5 +1,5 @@
 // What pages need for counting stock.
 export * from './count.commands.ts';
-export type { Outcome } from './count.events.ts';
+export type { Comparison, Outcome } from './count.events.ts';
 export * from './counts.queries.ts';
 export * from './counts.view.ts';

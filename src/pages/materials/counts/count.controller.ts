@@ -1,11 +1,16 @@
 // Counting stock: choose a place, fill in its sheet, and see how it compares with the books.
+import { randomUUID } from 'node:crypto';
 import { Controller } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
 import { maySee } from '../../../community/index.ts';
-import { ConfirmCountedLot, countById, countsSeen, DismissCountedLot, lotsAt, stockCounts } from '../../../custody/counts/index.ts';
+import {
+  ConfirmCountedLot, countById, countsSeen, DismissCountedLot, lotsAt, stockCounts, type Comparison, type Count,
+} from '../../../custody/counts/index.ts';
 import { heapsView, isMixed } from '../../../custody/heaps/index.ts';
 import { actsAs, materialCustody, membersAnd, movementRejections, type CustodyTables, type LotRow } from '../../../custody/index.ts';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, Views, type Html } from '../../../http/index.ts';
-import { instantOf } from '../../../kernel/index.ts';
+import { instantOf, subtract } from '../../../kernel/index.ts';
+import { CommandExecutor } from '../../../runtime/index.ts';
 import { Forms } from '../../forms.ts';
 import { Pages } from '../../pages.ts';
 import { Form, Page, Visiting } from '../../routing.ts';
@@ -15,6 +20,7 @@ import { placeOptions } from '../place-options.ts';
 import { countOf, FilledCount, LOTS_PER_SHEET } from './count.form.ts';
 import { CountPage } from './count.page.tsx';
 import { CountsPage } from './counts.page.tsx';
+import { mayConfirm } from './seconds.ts';
 import { SheetPage } from './sheet.page.tsx';
 
 /** In ms: the time that the reader stated, or else when the sheet was first opened. */
@@ -44,6 +50,7 @@ export class StockCountPages {
     private readonly pages: Pages,
     private readonly views: Views,
     private readonly log: LogReader,
+    private readonly modules: ModuleRef,
   ) {}
 
   @Page('')
@@ -88,7 +95,7 @@ export class StockCountPages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const id = visit.params['count'] ?? '';
     const count = countById(await visit.read(stockCounts), visit.viewer, id) ?? notFound('count', id);
-    const main = CountPage({ visit, count, tables: await visit.read(materialCustody) });
+    const main = CountPage({ visit, count, tables: await visit.read(materialCustody), toBook: await this.toBook(visit, count) });
     return this.pages.show(visit, { title: `${visit.words.custody.counts.title}: ${count.location}`, section: 'materials', main });
   }
 
@@ -102,5 +109,19 @@ export class StockCountPages {
   @ForLinkedPersons()
   dismiss(@Command(DismissCountedLot) command: DismissCountedLot, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, `/counts/${command.count}`);
+  }
+
+  /** Rehearses each confirmation that waits for the reader. */
+  private async toBook(visit: Visit, count: Count): Promise<Map<string, string>> {
+    const [amounts, actor] = [new Map<string, string>(), visit.viewer.person];
+    if (actor === undefined || visit.isPast || !mayConfirm(visit, count)) return amounts;
+    const executor = this.modules.get(CommandExecutor, { strict: false });
+    for (const { lot } of count.lots.filter(({ outcome }) => outcome === 'waiting')) {
+      const command = Object.assign(new ConfirmCountedLot(), { count: count.key, lot });
+      const { events } = await executor.rehearse({ command, actor, commandId: randomUUID() });
+      const now = events.find(({ type }) => type === 'CountedLotReviewed')?.data as Comparison | undefined;
+      if (now) amounts.set(lot, now.outcome === 'booked' ? subtract(now.counted, now.book).amount : '0');
+    }
+    return amounts;
   }
 }

@@ -14,6 +14,8 @@ interface Seen {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly count: Count;
+  /** By lot: the signed amount that confirming would book now. */
+  readonly toBook: ReadonlyMap<string, string>;
 }
 
 type OfLine = Seen & { readonly line: CountLine };
@@ -35,11 +37,12 @@ function Bar({ line }: Pick<OfLine, 'line'>) {
   );
 }
 
-/** What has become of a difference that was booked. */
-function revision({ visit, line }: OfLine): string {
-  const { counts: words } = visit.words.custody;
-  const cause = line.booked.startsWith('-') ? 'lost' : 'found';
-  return line.booked === '0' ? words.explained : words.revised[cause](amountOf(visit, line, line.booked.replace('-', '')));
+/** What is booked, or would be, if later entries have changed the difference. */
+function revision({ visit, line, toBook }: OfLine): string | undefined {
+  const { revised, confirming } = visit.words.custody.counts;
+  const [words, amount] = line.outcome === 'booked' ? [revised, line.booked] : [confirming, toBook.get(line.lot)];
+  if (amount === undefined || amount === line.difference) return undefined;
+  return amount === '0' ? words.nothing : words[amount.startsWith('-') ? 'lost' : 'found'](amountOf(visit, line, amount.replace('-', '')));
 }
 
 function Difference(props: OfLine) {
@@ -50,6 +53,8 @@ function Difference(props: OfLine) {
   const confirms = isOpen && mayConfirm(visit, count);
   const path = `/counts/${count.key}/lots/${line.lot}`;
   const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
+  const state = confirms ? words.check : outcomes[line.outcome as Outcome];
+  const revised = revision(props);
   return (
     <section class={confirms ? 'yours' : undefined}>
       <h2><LotLink {...props} /></h2>
@@ -59,8 +64,7 @@ function Difference(props: OfLine) {
         <div><dt>{words.book}</dt><dd>{amountOf(visit, line, line.book)}</dd></div>
         <div><dt>{isShort ? words.missing : words.extra}</dt><dd>{amountOf(visit, line, line.difference.replace('-', ''))}</dd></div>
       </dl>
-      <p>{confirms ? words.check : outcomes[line.outcome as Outcome]} {line.reviewedBy !== null && words.reviewed(visit.name(line.reviewedBy))}</p>
-      {line.outcome === 'booked' && line.booked !== line.difference && <p><b>{revision(props)}</b></p>}
+      <p>{revised ? <b>{revised}</b> : state} {line.reviewedBy !== null && words.reviewed(visit.name(line.reviewedBy))}</p>
       {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
         <div class="acts">
           {confirms && <PostForm action={`${path}/confirmation`}><button class="btn">{words.confirm}</button></PostForm>}

@@ -25,7 +25,7 @@ export const counts: Words['custody']['counts'] = {
     empty: 'An diesem Ort verwahren Sie keine Posten.',
     act: 'Zählung eintragen',
     next: 'Nächste Liste (diese zuerst eintragen)',
-    unlisted: 'Etwas annehmen, das nicht auf der Liste steht',
+    unlisted: 'Etwas aufnehmen, das nicht auf der Liste steht',
   },
   refusedFor: (lot) => `Es liegt an ${lot}.`,
   result: (place, differing) => differing === 0
@@ -37,10 +37,15 @@ export const counts: Words['custody']['counts'] = {
   extra: 'Zu viel',
   lost: 'Als Verlust gebucht.',
   found: 'Als Fund gebucht.',
-  explained: 'Spätere Einträge erklären die Differenz. Es bleibt weder ein Verlust noch ein Fund gebucht.',
   revised: {
+    nothing: 'Spätere Einträge erklären die Differenz. Es bleibt weder ein Verlust noch ein Fund gebucht.',
     lost: (amount) => `Nach späteren Einträgen beträgt der Verlust ${amount}.`,
     found: (amount) => `Nach späteren Einträgen beträgt der Fund ${amount}.`,
+  },
+  confirming: {
+    nothing: 'Seit der Zählung gab es weitere Einträge. Wenn Sie jetzt bestätigen, buchen Sie weder Verlust noch Fund.',
+    lost: (amount) => `Seit der Zählung gab es weitere Einträge. Wenn Sie jetzt bestätigen, buchen Sie ${amount} als Verlust.`,
+    found: (amount) => `Seit der Zählung gab es weitere Einträge. Wenn Sie jetzt bestätigen, buchen Sie ${amount} als Fund.`,
   },
   outcomes: {
     agrees: 'Ohne Differenz',

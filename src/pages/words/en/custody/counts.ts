@@ -36,10 +36,15 @@ export const counts = {
   extra: 'Extra',
   lost: 'Booked as lost.',
   found: 'Booked as found.',
-  explained: 'Entries made since explain this difference. Nothing stays booked as lost or found.',
   revised: {
+    nothing: 'Entries made since explain this difference. Nothing stays booked as lost or found.',
     lost: (amount: string) => `Entries made since have changed the loss to ${amount}.`,
     found: (amount: string) => `Entries made since have changed the find to ${amount}.`,
+  },
+  confirming: {
+    nothing: 'The books have changed since this count. If you confirm it now, nothing is booked as lost or found.',
+    lost: (amount: string) => `The books have changed since this count. If you confirm it now, ${amount} will be booked as lost.`,
+    found: (amount: string) => `The books have changed since this count. If you confirm it now, ${amount} will be booked as found.`,
   },
   outcomes: {
     agrees: 'No difference',

@@ -37,10 +37,15 @@ export const counts: Words['custody']['counts'] = {
   extra: 'A mais',
   lost: 'Lançado como perda.',
   found: 'Lançado como material encontrado.',
-  explained: 'Registos posteriores explicam a diferença. Nada fica lançado como perdido ou encontrado.',
   revised: {
+    nothing: 'Registos posteriores explicam a diferença. Nada fica lançado como perdido ou encontrado.',
     lost: (amount) => `Após registos posteriores, a perda é de ${amount}.`,
     found: (amount) => `Após registos posteriores, o excedente é de ${amount}.`,
+  },
+  confirming: {
+    nothing: 'Os registos mudaram desde a contagem. Se confirmar agora, nada é lançado como perdido ou encontrado.',
+    lost: (amount) => `Os registos mudaram desde a contagem. Se confirmar agora, lança uma perda de ${amount}.`,
+    found: (amount) => `Os registos mudaram desde a contagem. Se confirmar agora, lança um excedente de ${amount}.`,
   },
   outcomes: {
     agrees: 'Sem diferença',
