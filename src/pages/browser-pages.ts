@@ -5,6 +5,7 @@ import { BrowserPages, type Answer, type Html } from '../http/index.ts';
 import type { Rejection } from '../kernel/index.ts';
 import { Readable, titleOf } from './frame/readable.tsx';
 import { Refused } from './frame/refused.tsx';
+import { withMaterialsNamed } from './materials/ledger/sheet.ts';
 import { Pages } from './pages.ts';
 import { spreadsheet } from './spreadsheet.ts';
 import { Visits } from './visits.ts';
@@ -30,6 +31,7 @@ export class PlainPages extends BrowserPages {
   }
 
   async sheet(request: FastifyRequest, rows: readonly Readonly<Record<string, unknown>>[]): Promise<string> {
-    return spreadsheet(await this.visits.begin(request), rows);
+    const visit = await this.visits.begin(request);
+    return spreadsheet(visit, await withMaterialsNamed(visit, rows));
   }
 }

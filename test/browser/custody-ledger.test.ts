@@ -30,7 +30,7 @@ inBrowser('the ledger', (browser) => {
     await signIn(page, yard.service, yard.mara.id);
 
     await open(`/lots/${part}`);
-    await follow('Where it came from and went', 'Harbour, 360 kg');
+    await follow('Where it came from and went', 'First load: Harbour');
     await follow('2 more: 15 kg', 'out of 10 kg · District 1');
     await open('/lots');
     await follow('Does it add up?', 'Everything that came in is accounted for.');

@@ -22,6 +22,10 @@ const confirms = (id: string, by: Somebody = yard.lee) => yard.does(by, `POST /c
 const amountOf = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
 const shown = (id: string) => yard.reads(yard.kim, `/corrections/${id}`);
 const rows = async (path: string, by: Somebody = yard.kim) => (await yard.reads<Rows>(by, path)).rows;
+async function text(path: string, accept: string): Promise<string> {
+  await yard.commons.place.passes({});
+  return (await fetch(yard.service.url + path, { headers: { accept, authorization: `Bearer ${yard.kim.token}` } })).text();
+}
 const books = async (lot: string, what: string, body: object) => (await yard.does(yard.kim, `POST /lots/${lot}/${what}`, body)).body['position'];
 const refusal = async (...request: Parameters<Yard['tries']>) => String((await yard.tries(...request)).body['type']).split(/[/#:]/).at(-1);
 const refused = (lot: string, body: object, by: Somebody = yard.kim) => refusal(by, `POST /lots/${lot}/corrections`, body);
@@ -146,6 +150,29 @@ describe('in a town with two keepers', () => {
     expect(booked.map(({ data }) => data)).toMatchObject([
       { cause: 'lost', change: kg(898) }, { cause: 'found', change: kg(2) }, { cause: 'intake', change: kg(-900), left: kg(102) },
     ]);
+  });
+
+  test('a corrected arrival is in the giver’s account, and in what the buyer received', async () => {
+    const { kim, rana, meridian, community, does, makes } = yard;
+    const heap = await yard.lot(glass, 2000);
+    const lot = await makes(kim, `POST /lots/${heap}/splits`, { parts: [kg(1500)] });
+    const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
+    expect(await text(`/lots/${heap}`, 'text/html')).toContain('Offered to Meridian');
+    await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, { arrived: kg(1400), reason: 'Less' });
+    await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(1490) }, rana));
+    expect((await rows(`/movements?lot=${lot}`))[0]).toMatchObject({ kind: 'lost', amount: '90', owner: meridian, bookedTo: community });
+    expect((await rows(`/movements?lot=${lot}`, rana))[0]).toMatchObject({ amount: '90', bookedTo: null });
+    expect(await text(`/movements?lot=${lot}`, 'text/csv')).toContain('Lot,At,Material,Kind,Amount,Balance,Unit,Booked to,');
+    expect(await yard.reads(rana, `/lots/${lot}/trace`)).toMatchObject({ up: { ends: [{ kind: 'received', share: kg(1490) }] } });
+    expect(await text(`/lots/${heap}`, 'text/html')).toContain('Passed on to Meridian');
+  });
+
+  test('a heap’s page names its loads, and a correction that waits on one', async () => {
+    const [heap, load] = [await yard.lot(glass, 10), await yard.lot(glass, 2150, { provenance: 'Mill', ticket: 'T7' })];
+    await books(heap, 'merges', { lots: [load] });
+    const correction = await corrects(load, to(1250));
+    expect(await text(`/lots/${heap}`, 'text/html')).toMatch(/A correction is waiting.*Mill · ticket T7/s);
+    await confirms(correction);
   });
 
   test('after a change of owner, the giver’s intake is corrected, along with what was given and received', async () => {

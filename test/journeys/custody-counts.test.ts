@@ -177,6 +177,8 @@ test('loads that are entered late explain what a count found, and are traced int
   const { body: second } = await delivers(heap, 80, tipped);
   expect([await amount(heap), await booked(count)]).toEqual([207, 0]);
   expect(await page(`/counts/${count}`)).toContain('explain this difference');
+  expect(await page(`/counts/${count}`)).not.toContain('Booked as found');
+  expect(await page(`/lots/${heap}`)).toContain('Found in a count');
   expect(await page(`/counts/new?place=${yard.place}`)).toContain('Heap of several loads');
   const ends = [{ lot: second['id'], share: kg(40) }, { lot: first['id'], share: kg(110) }, { lot: heap, share: kg(50) }];
   expect(await yard.reads(yard.kim, `/lots/${part}/trace`)).toMatchObject({ up: { ends } });

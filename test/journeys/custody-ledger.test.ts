@@ -87,7 +87,7 @@ test('spreadsheets have signed numbers in the reader’s notation, and no formul
   expect(movements[0]).toMatchObject({ Kind: 'lost', Amount: '-2,5', Balance: '57,5', Custodian: 'Loom', By: 'Kim' });
   expect(movements).toContainEqual(expect.objectContaining({ Provenance: "'=Market" }));
   expect(await sheet('ledger')).toMatchObject([{ Held: '57,5' }]);
-  expect(await sheet('lots')).toMatchObject([{ Amount: '57,5' }]);
+  expect(await sheet('lots')).toMatchObject([{ Material: 'Fibre', Amount: '57,5', Unit: 'kg', Provenance: 'Haufen aus mehreren Ladungen' }]);
 });
 
 test('EPCIS tells a product’s run, its correction and its handover', async () => {

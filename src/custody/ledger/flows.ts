@@ -80,14 +80,22 @@ export class Flows {
     return entries.toSorted((a, b) => a.order - b.order);
   }
 
-  private *readLot(lot: string): Generator<void, LotFlows | undefined> {
+  /** By the position that they amend. For an outsider, a correction of an entry from before their time amends what they received. */
+  private amendmentsOf(lot: string, entries: readonly EntryRow[]) {
     const visible = [...this.tables.amendment.scan({ lot })].filter(({ owner, custodian }) => seesBooksOf(this.viewer, owner, custodian));
-    const amendments = Map.groupBy(visible, ({ entry }) => entry);
+    const hidden = new Set(entries.filter((entry) => !seesEntry(this.viewer, entry)).map(({ since }) => since));
+    const receipts = entries.filter((entry) => !hidden.has(entry.since) && !this.sawBefore(entry)).map(({ since }) => since);
+    return Map.groupBy(visible, ({ entry, since }) => (hidden.has(entry) ? receipts.findLast((receipt) => receipt < since) : entry));
+  }
+
+  private *readLot(lot: string): Generator<void, LotFlows | undefined> {
+    const ordered = yield* this.inOrder(lot);
+    const amendments = this.amendmentsOf(lot, ordered.map(({ entry }) => entry));
     // Positions of the corrections that are already counted in the entry they correct.
     const applied = new Set<number>();
     const flows: Flow[] = [];
     let result: LotFlows | undefined;
-    for (const [index, { entry, order }] of (yield* this.inOrder(lot)).entries()) {
+    for (const [index, { entry, order }] of ordered.entries()) {
       if (index % TURN === TURN - 1) yield;
       if (!seesEntry(this.viewer, entry) || applied.has(entry.since)) continue;
       const before = result?.balance ?? amountIn(entry.unit);
@@ -110,8 +118,12 @@ export class Flows {
 
   /** For an outsider, a lot begins when it reaches them and ends when they pass it on. */
   private changeIn(entry: EntryRow, before: Quantity): Quantity {
-    const { owner, custodian, formerOwner, formerCustodian, unit } = entry;
+    const { owner, custodian, unit } = entry;
     if (!seesBooksOf(this.viewer, owner, custodian)) return negated(before);
-    return amountIn(unit, seesBooksOf(this.viewer, formerOwner ?? owner, formerCustodian ?? custodian) ? entry.amount : entry.balance);
+    return amountIn(unit, this.sawBefore(entry) ? entry.amount : entry.balance);
+  }
+
+  private sawBefore({ owner, custodian, formerOwner, formerCustodian }: EntryRow): boolean {
+    return seesBooksOf(this.viewer, formerOwner ?? owner, formerCustodian ?? custodian);
   }
 }

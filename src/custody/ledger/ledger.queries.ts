@@ -29,6 +29,10 @@ function narrowestList({ entry, mention }: LedgerTables, { lot, party, material 
   return { ...mentions, rows: mentions.rows.flatMap((row) => entry.get(row.entry) ?? []) };
 }
 
+/** A correction does not tell an outsider who had the material before. */
+const shownTo = (viewer: Viewer, row: EntryRow): EntryRow =>
+  (row.bookedTo === row.owner || seesBooksOf(viewer, row.bookedTo) ? row : { ...row, bookedTo: null });
+
 /** Newest first. */
 export function entries(tables: LedgerTables, viewer: Viewer, filter: EntryFilter & PageOf): Page<EntryRow> {
   const { party, material, afterPosition = 0 } = filter;
@@ -36,7 +40,7 @@ export function entries(tables: LedgerTables, viewer: Viewer, filter: EntryFilte
   return visiblePage(viewer, ofEntry, (later) => {
     const page = narrowestList(tables, filter, paging(filter, later));
     const recent = page.rows.filter(({ since }) => since > afterPosition);
-    return { ...(recent.length === page.rows.length && page), rows: recent.filter(fits) };
+    return { ...(recent.length === page.rows.length && page), rows: recent.filter(fits).map((row) => shownTo(viewer, row)) };
   });
 }
 

@@ -5,7 +5,7 @@ import { ENTRY_KINDS } from './entries.ts';
 import { ledgerView } from './ledger.view.ts';
 import { END_KINDS, STEP_KINDS, type Trace, type TraceEnd, type TraceSide, type TraceStep } from './trace.ts';
 
-export const ENTRY_PARTIES = ['owner', 'custodian', 'formerOwner', 'formerCustodian', 'by'] as const;
+export const ENTRY_PARTIES = ['bookedTo', 'owner', 'custodian', 'formerOwner', 'formerCustodian', 'by'] as const;
 
 const text = { type: 'string' };
 const id = (description: string) => ({ type: 'string', format: 'uuid', description });
@@ -19,6 +19,8 @@ export const ENTRY = rowOf(ledgerView.tables.entry, {
   amount: 'How the lot’s quantity changed, as a signed exact decimal. Zero if it only changed hands or places.',
   balance: 'What was in the lot afterwards.',
   unit,
+  bookedTo: 'Id of the owner in whose account `amount` counts as `kind`. For a correction, that is the owner at the corrected entry. '
+    + 'Null if you may not see that account.',
   owner: 'Id of the lot’s owner afterwards.',
   custodian: 'Id of the lot’s holder afterwards.',
   formerOwner: 'Id of the previous owner, if ownership passed.',
@@ -32,6 +34,7 @@ export const ENTRY = rowOf(ledgerView.tables.entry, {
   ticket: 'Number of a new lot’s weighbridge ticket or count sheet.',
   reason: 'The reason given, if any.',
   operation: 'The recovery or disposal code, if any.',
+  count: 'Id of the stock count that found this difference, if any.',
   corrects: 'The log position of the entry that this one corrects, if any.',
   by: 'Who recorded it.',
   recordedAt: 'When it was recorded.',

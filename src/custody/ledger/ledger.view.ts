@@ -9,10 +9,10 @@ import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 
 const tables = {
   entry: facts({
-    at: 'instant', lot: 'text', material: 'text', kind: 'text', amount: 'text', balance: 'text', unit: 'text',
+    at: 'instant', lot: 'text', material: 'text', kind: 'text', amount: 'text', balance: 'text', unit: 'text', bookedTo: 'text?',
     owner: 'text', custodian: 'text', formerOwner: 'text?', formerCustodian: 'text?', location: 'text', place: 'text?',
     otherLot: 'text?', run: 'text?', container: 'text?', provenance: 'text?', ticket: 'text?', reason: 'text?', operation: 'text?',
-    corrects: 'integer?', by: 'text', recordedAt: 'instant',
+    count: 'text?', corrects: 'integer?', by: 'text', recordedAt: 'instant',
   }, [['lot'], ['material'], ['run']]),
   /** The keys of the entries that name a party. */
   mention: facts({ party: 'text', entry: 'text' }, [['party']]),
@@ -59,17 +59,19 @@ function stateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState
 }
 
 function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows) {
-  const none = { run: null, provenance: null, ticket: null, reason: null, operation: null, corrects: null };
+  const none = { run: null, count: null, provenance: null, ticket: null, reason: null, operation: null, corrects: null };
   if (type === 'LotRegistered') {
     const run = data.cause === 'made' ? rows.run.current(commandId)?.run : undefined;
     return { ...none, provenance: data.provenance, ticket: data.ticket ?? null, run: run ?? null };
   }
   if (type !== 'QuantityBooked') return none;
   const { partOf, reason = null, operation = null, corrects = null } = data;
-  return { ...none, reason, operation, corrects, run: partOf?.kind === 'run' ? partOf.id : null };
+  const idOf = (kind: 'run' | 'count') => (partOf?.kind === kind ? partOf.id : null);
+  return { ...none, reason, operation, corrects, run: idOf('run'), count: idOf('count') };
 }
 
-function post(rows: Rows, event: LedgerEvent, entry: Entry, before: LotState | undefined, after: LotState): void {
+/** Gives the owner to whose account the entry's cause was posted. */
+function post(rows: Rows, event: LedgerEvent, entry: Entry, before: LotState | undefined, after: LotState): string {
   const { material } = event.data;
   const givers = giversOf(event, (lot) => lineageIn(rows.lot.current(lot)));
   const holding = ({ owner, unit, balance }: LotState) => ({ owner, material, quantity: amountIn(unit, balance) });
@@ -78,6 +80,7 @@ function post(rows: Rows, event: LedgerEvent, entry: Entry, before: LotState | u
     const account = rows.account.current(key);
     rows.account[account ? 'change' : 'open'](key, posted(account, posting));
   }
+  return givers[0] ?? entry.owner;
 }
 
 function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
@@ -90,14 +93,15 @@ function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
     const after = stateAfter(event, entry, before);
     const { balance, unit, location, place } = after;
     rows.lot[before ? 'change' : 'open'](lot, after);
+    const bookedTo = post(rows, event, entry, before, after);
     rows.entry.add({
       at, lot, material: data.material, kind, amount: change?.amount ?? '0', balance, unit, owner, custodian, formerOwner, formerCustodian,
-      location, place, otherLot, container: after.container ?? before?.container ?? null, ...detailsOf(event, rows), by: actor, recordedAt,
+      location, place, otherLot, container: after.container ?? before?.container ?? null, ...detailsOf(event, rows),
+      bookedTo, by: actor, recordedAt,
     });
     for (const party of new Set([owner, custodian, formerOwner, formerCustodian])) {
       if (party !== null) rows.mention.add({ party, entry: `${position}.${index}` });
     }
-    post(rows, event, entry, before, after);
   }
 }
 
@@ -132,7 +136,7 @@ function noteMasses({ run, inputs, outputs }: OfRun & Figures, rows: Rows): void
 
 export const ledgerView = view<LedgerEvent | RunEvent>()({
   name: 'ledger',
-  version: 3,
+  version: 4,
   tables,
   project: {
     RunRecorded({ data, commandId }, rows) {

@@ -1,12 +1,19 @@
 // The pages for correcting entries.
 import { correctionsView, correctionsWhere, entriesOn, mayCorrect, unreadCorrections } from '../../../custody/corrections/index.ts';
-import { materialCustody } from '../../../custody/index.ts';
+import { anyLot, materialCustody, type CustodyTables } from '../../../custody/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
 import { CorrectionPages } from './corrections.controller.ts';
 import { entryPath, isSecond, summaryOf } from './corrections.ts';
 import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 
 const MOST_ON_A_LOT = 20;
+const MOST_WAITING = 200;
+
+function wentInto(custody: CustodyTables, load: string, heap: string): boolean {
+  let lot = anyLot(custody, load)?.mergedInto;
+  while (lot && lot !== heap) lot = anyLot(custody, lot)?.mergedInto;
+  return lot === heap;
+}
 
 export const correctionsPages: CustodyPages = {
   routes: [CorrectionPages],
@@ -29,6 +36,8 @@ export const correctionsPages: CustodyPages = {
     const tables = await visit.read(correctionsView);
     const [entry, another] = entriesOn(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
     const found = [{ lot }, { bookedOn: lot }].flatMap((where) => correctionsWhere(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows);
+    const waiting = correctionsWhere(tables, viewer, { state: 'waiting' }, { limit: MOST_WAITING }).rows;
+    found.push(...waiting.filter((row) => wentInto(custody, row.lot, lot)));
     const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
     return {
       acts: entry ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text: visit.words.custody.corrections.correct }] : [],

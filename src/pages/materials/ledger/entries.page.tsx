@@ -1,6 +1,6 @@
 // Entries as a statement: what happened, how much, and what was in the lot afterwards.
-import { theftOf, type HeapTables } from '../../../custody/heaps/index.ts';
-import { anyLot, chainOf, type LinkRow } from '../../../custody/index.ts';
+import { isMixed, theftOf, type HeapTables } from '../../../custody/heaps/index.ts';
+import { anyLot, chainOf, lotById, type LinkRow } from '../../../custody/index.ts';
 import { amountIn, type EntryFilter, type EntryKind, type EntryRow } from '../../../custody/ledger/index.ts';
 import type { Page } from '../../../runtime/index.ts';
 import { exactAmount } from '../../kit/amount.tsx';
@@ -15,21 +15,25 @@ interface OfEntry {
   readonly row: EntryRow;
 }
 
-interface WithThefts {
-  /** Tells a part that was taken from one that a keeper split off. */
-  readonly heaps?: HeapTables | undefined;
+interface WithHeaps {
+  /** Tells a part that was taken from one that a keeper split off, and a heap from a single load. */
+  readonly heaps: HeapTables;
 }
 
-function Happened({ visit, row, heaps }: OfEntry & WithThefts) {
+function Happened({ visit, row, heaps }: OfEntry & WithHeaps) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
   const kind = row.kind as EntryKind;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
   if (kind === 'split' || kind === 'merged') {
     const other = row.otherLot ?? '';
-    const theft = heaps && kind === 'split' && side === 'down' ? theftOf(heaps, visit.viewer, { key: other, owner: row.owner }) : undefined;
+    const theft = kind === 'split' && side === 'down' ? theftOf(heaps, visit.viewer, { key: other, owner: row.owner }) : undefined;
     return <a href={visit.to(`/lots/${other}`)}>{theft?.at === row.at ? kinds.taken : steps[side][kind](lotNumber(other))}</a>;
   }
   if (kind === 'taken' && side === 'up' && row.corrects === null) return <>{visit.words.custody.heaps.forms.recovered.name}</>;
+  if (row.count !== null && (kind === 'found' || kind === 'lost')) {
+    const counted = row.corrects === null ? movements.counted[kind] : movements.corrected(movements.counted[kind]);
+    return visit.viewer.member ? <a href={visit.to(`/counts/${row.count}`)}>{counted}</a> : <>{counted}</>;
+  }
   const plain = row.run === null ? kinds[kind] : kind === 'used' ? steps.down.used() : steps.up.made();
   const text = row.corrects === null ? plain : movements.corrected(plain);
   return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
@@ -41,7 +45,26 @@ function Signed({ visit, custody, link }: Reader & { readonly link: LinkRow }) {
   return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
 }
 
-function detailsOf({ visit, row }: OfEntry, isSigned: boolean): string {
+/** Of a load, whether it is this lot or was added to it. */
+function sourceOf({ visit, custody, heaps, row }: OfEntry & Reader & WithHeaps): (string | null)[] {
+  const load = row.kind === 'merged' && !row.amount.startsWith('-') ? lotById(custody, visit.viewer, row.otherLot ?? '') : undefined;
+  if (load && isMixed(heaps, load.key)) return [visit.words.custody.counts.sheet.heap];
+  const { provenance, ticket } = load ?? row;
+  return [provenance, ticket && visit.words.custody.tickets.ticket(ticket)];
+}
+
+/** Of a part that was split off this lot. */
+function recipientOf({ visit, custody, row: { kind, amount, otherLot } }: OfEntry & Reader): string | undefined {
+  if (kind !== 'split' || !amount.startsWith('-') || otherLot === null) return undefined;
+  const { trace, movements } = visit.words.custody.ledger;
+  const handover = chainOf(custody, visit.viewer, otherLot).find(({ how }) => how === 'handed-over');
+  if (handover) return trace.given(visit.name(handover.custodian));
+  const offeredTo = lotById(custody, visit.viewer, otherLot)?.offeredTo;
+  return offeredTo ? movements.offeredTo(visit.name(offeredTo)) : undefined;
+}
+
+function detailsOf(entry: OfEntry & Reader & WithHeaps, isSigned: boolean): string {
+  const { visit, row } = entry;
   const { words: { custody: { ledger }, materials }, say } = visit;
   const people = [
     visit.nameOf(row.by),
@@ -52,7 +75,8 @@ function detailsOf({ visit, row }: OfEntry, isSigned: boolean): string {
     say.dayAndTime(row.at),
     ...(isSigned ? [] : people),
     row.kind === 'moved' && row.location,
-    row.provenance,
+    ...sourceOf(entry),
+    recipientOf(entry),
     row.operation,
     row.reason && materials.quoted(row.reason),
   ].filter(Boolean).join(' · ');
@@ -63,7 +87,7 @@ function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
 }
 
 /** The entries of one lot say who signed for it. Those of several each name their lot. */
-function Entries({ visit, custody, lot, rows, heaps }: Reader & WithThefts & Pick<EntryFilter, 'lot'> & Page<EntryRow>) {
+function Entries({ visit, custody, lot, rows, heaps }: Reader & WithHeaps & Pick<EntryFilter, 'lot'> & Page<EntryRow>) {
   const { movements } = visit.words.custody.ledger;
   const chain = lot ? chainOf(custody, visit.viewer, lot) : [];
   return (
@@ -75,7 +99,7 @@ function Entries({ visit, custody, lot, rows, heaps }: Reader & WithThefts & Pic
             {!lot && <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>{materialName(custody, row.material)}, {lotNumber(row.lot)}</a>}
             <div>
               {link ? <Signed visit={visit} custody={custody} link={link} /> : <Happened visit={visit} row={row} heaps={heaps} />}
-              <small>{detailsOf({ visit, row }, link !== undefined)}</small>
+              <small>{detailsOf({ visit, custody, heaps, row }, link !== undefined)}</small>
             </div>
             <div class="n">
               <b>{changeOf({ visit, row })}</b>
@@ -88,7 +112,7 @@ function Entries({ visit, custody, lot, rows, heaps }: Reader & WithThefts & Pic
   );
 }
 
-interface OfLot extends Reader, WithThefts {
+interface OfLot extends Reader, WithHeaps {
   readonly lot: string;
   readonly page: Page<EntryRow>;
 }
@@ -130,7 +154,7 @@ function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFi
   );
 }
 
-export function MovementsPage({ visit, custody, filter, page }: Reader & { readonly filter: EntryFilter; readonly page: Page<EntryRow> }) {
+export function MovementsPage({ visit, custody, heaps, filter, page }: Omit<OfLot, 'lot'> & { readonly filter: EntryFilter }) {
   const { movements } = visit.words.custody.ledger;
   const { lot, party } = filter;
   const subject = lot ? `/lots/${lot}` : party && `/parties/${party}`;
@@ -144,7 +168,7 @@ export function MovementsPage({ visit, custody, filter, page }: Reader & { reado
         <>
           <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
           {subject && <p class="foot no-print"><a href={visit.to(`${subject}/epcis.json`)} download>{movements.epcis}</a></p>}
-          <section class="lead"><Entries visit={visit} custody={custody} lot={lot} rows={page.rows} /></section>
+          <section class="lead"><Entries visit={visit} custody={custody} lot={lot} rows={page.rows} heaps={heaps} /></section>
         </>
       )}
       <NextPage visit={visit} page={page} />

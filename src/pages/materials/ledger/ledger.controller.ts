@@ -1,6 +1,7 @@
 // The trace, the accounts, the list of movements and sheets of labels.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
+import { heapsView } from '../../../custody/heaps/index.ts';
 import { lotsFound, materialCustody } from '../../../custody/index.ts';
 import { allPages, entries, ledgerAccounts, ledgerView, tracing } from '../../../custody/ledger/index.ts';
 import { inTurns, PublicUrl, SeeOther, type Html } from '../../../http/index.ts';
@@ -49,7 +50,7 @@ export class LedgerPages {
     return this.show(visit, visit.words.custody.ledger.movements.title, async (reader) => {
       const filter = { lot: idIn(visit, 'lot'), party: idIn(visit, 'party'), material: askedIn(visit).material };
       const page = entries(await visit.read(ledgerView), visit.viewer, { ...filter, after: cursorIn(visit) });
-      return MovementsPage({ ...reader, filter, page });
+      return MovementsPage({ ...reader, filter, page, heaps: await visit.read(heapsView) });
     });
   }
 

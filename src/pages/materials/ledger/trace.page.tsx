@@ -64,12 +64,25 @@ function Ends({ side, ends, rest = [] }: Of<{ readonly ends: readonly TraceEnd[]
 
 const leadsToRun = ({ kind }: TraceStep, direction: Direction): boolean => kind === (direction === 'up' ? 'made' : 'used');
 
-function Step({ side, step }: Of<{ readonly step: TraceStep }>) {
+const endsAt = ({ trace, direction }: Side, id: string): TraceEnd[] =>
+  summedEnds(trace[direction].ends.filter(({ lot, kind }) => lot === id && kind !== 'run-loss'));
+
+/** What begins or ends in the lot itself, listed with its steps so that together they add up. */
+function OwnEnds({ side, lot }: Of<{ readonly lot: string }>) {
+  const { visit } = side;
+  const { firstLoad } = visit.words.custody.ledger.trace;
+  const nameOf = (end: TraceEnd) => (end.kind === 'intake' ? firstLoad(endName(visit, end)) : endName(visit, end));
+  return <>{endsAt(side, lot).map((end) => <li><p><span>{nameOf(end)}</span><b>{amountOf(side, end)}</b></p></li>)}</>;
+}
+
+const leadsOn = ({ branches, rest }: Fork): boolean => branches.length + rest.length > 0;
+
+function Step({ side, step, isContinued }: Of<{ readonly step: TraceStep; readonly isContinued?: boolean }>) {
   const { visit, direction, trace } = side;
   const words = visit.words.custody.ledger;
   const far = farEnd(step, direction);
   const href = visit.to(leadsToRun(step, direction) ? `/runs/${far}` : `/lots/${far}/trace`);
-  const ends = far === trace.lot ? [] : summedEnds(trace[direction].ends.filter(({ lot, kind }) => lot === far && kind !== 'run-loss'));
+  const ends = isContinued || far === trace.lot ? [] : endsAt(side, far);
   const details = [
     visit.say.day(step.at),
     step.share.amount !== step.quantity.amount && words.trace.outOf(rounded(visit, step.quantity)),
@@ -83,10 +96,16 @@ function Step({ side, step }: Of<{ readonly step: TraceStep }>) {
   );
 }
 
-function Branches({ side, fork: { branches, rest } }: Of<{ readonly fork: Fork }>) {
-  return branches.length + rest.length === 0 ? null : (
+function Branches({ side, lot, fork: { branches, rest } }: Of<{ readonly lot: string; readonly fork: Fork }>) {
+  return (
     <ul class="trace-steps">
-      {branches.map(({ step, fork }) => <li><Step side={side} step={step} /><Branches side={side} fork={fork} /></li>)}
+      <OwnEnds side={side} lot={lot} />
+      {branches.map(({ step, fork }) => (
+        <li>
+          <Step side={side} step={step} isContinued={leadsOn(fork)} />
+          {leadsOn(fork) && <Branches side={side} lot={farEnd(step, side.direction)} fork={fork} />}
+        </li>
+      ))}
       <More side={side} rest={rest} list="steps" />
     </ul>
   );
@@ -96,10 +115,11 @@ function Overview({ side }: Of) {
   const { visit, trace, direction } = side;
   const words = visit.words.custody.ledger.trace;
   const [ends, { steps }] = [summedEnds(trace[direction].ends), trace[direction]];
+  const fork = outline(trace.lot, steps, direction);
   return (
     <section><h2>{words[direction]}</h2>
       {ends.length === 0 ? <p>{words.nothing}</p> : <Ends side={side} ends={ends.slice(0, MOST_ENDS)} rest={ends.slice(MOST_ENDS)} />}
-      {steps.length > 0 && <><h3>{words.stepByStep}</h3><Branches side={side} fork={outline(trace.lot, steps, direction)} /></>}
+      {steps.length > 0 && <><h3>{words.stepByStep}</h3><Branches side={side} lot={trace.lot} fork={fork} /></>}
     </section>
   );
 }
@@ -119,7 +139,10 @@ function AllSteps({ side }: Of) {
       {[...grouped(page.rows)].map(([id, steps]) => (
         <>
           <h3>{runs.has(id) ? <a href={visit.to(`/runs/${id}`)}>{visit.words.custody.ledger.trace.run}</a> : lotName(visit, id)}</h3>
-          <ul class="trace-steps">{steps.map((step) => <li><Step side={side} step={step} /></li>)}</ul>
+          <ul class="trace-steps">
+            {id === trace.lot && !visit.query['cursor'] && <OwnEnds side={side} lot={id} />}
+            {steps.map((step) => <li><Step side={side} step={step} /></li>)}
+          </ul>
         </>
       ))}
       <NextPage visit={visit} page={page} />

@@ -146,7 +146,7 @@ export const runs: Words['custody']['runs'] = {
     account: 'Konto',
     noShare: 'Keine geltende Regel gibt diesem Konto einen Anteil.',
     everything: 'Alle Materialien',
-    pool: (mass, period) => `${mass} erzeugt oder angenommen (Zeitraum: ${period}). Aufgeteilt nach`,
+    pool: (mass, period) => `${mass} erzeugt oder aufgenommen (Zeitraum: ${period}). Aufgeteilt nach`,
     due: (fraction) => `Ganzer Anteil (${fraction})`,
     delivered: 'Geliefert',
     claimed: 'Abgerufen',
