@@ -79,7 +79,7 @@ inBrowser('the example', (browser) => {
       const lists = ['/proposals', '/protocols', '/sessions', '/materials', '/requests', '/defence', '/members', '/parties', '/transfers'];
       for (const path of lists) expect(await rowsAt(path)).not.toEqual([]);
       const lots = await rowsAt('/lots?search=&material=biosilk');
-      expect(new Set(lots.map((row) => row.split(',')[1]))).toEqual(new Set(['biosilk']));
+      expect(new Set(lots.map((row) => row.includes(',biosilk,')))).toEqual(new Set([true]));
     });
 
     test('finds links only on rows that have an address', async () => {
