@@ -28,6 +28,7 @@ async function weigh(page: Page, amount: string, material: string): Promise<void
   await follow(page, 'Take in');
   await page.getByLabel('The scale shows').fill(amount);
   await page.getByRole('radio', { name: material }).check();
+  for (const list of await page.getByRole('combobox', { name: 'Where from?' }).all()) await list.selectOption({ index: 1 });
   for (const asked of await page.getByRole('textbox', { name: /Where|called/ }).all()) await asked.fill('Old harbour');
 }
 
@@ -164,6 +165,7 @@ inBrowser('the yard', (browser) => {
     await isAccessible(page);
     await follow(page, '329 kg of timber');
     await page.getByLabel('To whom?').selectOption('Meridian');
+    await page.getByLabel('Will they own it?').selectOption('no');
     await yard.does(yard.lee, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
     await press(page, 'Hand over 329 kg');
     await page.getByText('This lot is already on offer').waitFor();
@@ -177,6 +179,52 @@ inBrowser('the yard', (browser) => {
     await page.getByText('Nothing is open').waitFor();
     await page.goto(`${network.url}/tares`);
     await isAccessible(page);
+  });
+
+  test('asks for the source of every load, and shows later corrections', async () => {
+    await yard.lot('timber', 1);
+    const page = await openAs(yard.kim, await browser.page(PHONE));
+    await follow(page, 'Take in');
+    await page.getByLabel('The scale shows').fill('215');
+    await page.getByRole('radio', { name: 'Timber' }).check();
+    await press(page, 'Take in 215 kg');
+    await page.getByText('Choose one.').waitFor();
+    await page.getByLabel('Where from?').selectOption('Door to door');
+    await page.getByText('It came earlier').click();
+    await page.getByLabel('When did it come?').fill('2020-03-04T12:00');
+    await isAccessible(page);
+    await press(page, 'Take in 215 kg');
+    const lot = await entry(page, 'Recorded', '4 Mar 2020').getByRole('link').getAttribute('href');
+    for (const [correction, shown] of [[{ quantity: kg(125) }, '125 kg'], [{ reason: 'Entered twice' }, 'Struck out']] as const) {
+      await yard.does(yard.kim, `POST ${lot}/corrections`, correction);
+      await wake(page);
+      await entry(page, 'Recorded', shown).waitFor();
+    }
+  });
+
+  test('counts loads towards a request without a network, and asks whether the buyer will own them', async () => {
+    const lot = await yard.lot('timber', 20_000);
+    const asked = { party: yard.meridian, material: 'timber', quantity: { amount: '11', unit: 'TNE' }, purpose: 'Roofs' };
+    const request = await yard.makes(yard.rana, 'POST /requests', asked);
+    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    network.cut();
+    for (const [amount, shown] of [['4,000', 'Meridian asked for 11 tonnes'], ['7,000', 'Still to send: 7 tonnes']] as const) {
+      await page.goto(`${network.url}/yard/hand-over?lot=${lot}`);
+      await page.getByLabel('How much goes?').fill(amount);
+      await page.getByLabel('To whom?').selectOption('Meridian');
+      await page.getByText(shown).waitFor();
+      await press(page, 'Hand over');
+      await page.getByText('Choose one.').waitFor();
+      await page.getByLabel('Will they own it?').selectOption('yes');
+      await press(page, 'Hand over');
+      await waiting(page, amount).waitFor();
+    }
+    network.restore();
+    await wake(page);
+    await entry(page, 'Recorded', '7,000').waitFor();
+    const { state, loads } = await yard.reads<{ state: string; loads: string[] }>(yard.kim, `/requests/${request}`);
+    expect([state, loads.length]).toEqual(['offered', 2]);
+    expect(await yard.reads(yard.kim, `/transfers/${loads[0]}`)).toMatchObject({ passes: 'ownership-and-custody' });
   });
 
   test('holds a handover back until the refused load that it counts on has been confirmed', async () => {

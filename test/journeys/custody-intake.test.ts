@@ -87,6 +87,20 @@ test('without script the form asks about the improbable, keeps what was typed, a
   expect((await kim.open('/yard')).html).not.toContain(typed.newSource);
 });
 
+test('a forgotten load or loss that is dated before a count explains it', async () => {
+  const [material, kim] = [await yard.material(), await browserOf(yard.service, yard.kim.id)];
+  const [over, short] = [await takesIn(material, 500), await takesIn(material, 500)];
+  const when = yard.commons.place.in({ days: 1 }).slice(0, 16);
+  const forgotten = { material, amount: '400', source: 'Harbour', into: over, when };
+  expect((await kim.send('/intakes', forgotten)).html).toContain(`value="${when}"`);
+  expect((await kim.send('/intakes', { ...forgotten, when: 'Monday' })).status).toBe(400);
+  await yard.commons.place.passes({ days: 2 });
+  await yard.does(yard.kim, 'POST /counts', { place: yard.place, lots: [{ lot: over, quantity: kg(900) }, { lot: short, quantity: kg(450) }] });
+  expect((await kim.send('/intakes', forgotten)).status).toBe(303);
+  expect((await kim.send(`/lots/${short}/change/used`, { amount: '50', when })).status).toBe(303);
+  expect(await stockOf(material)).toEqual(['900', '450']);
+});
+
 test('outside parties see nothing of the yard, and nobody makes entries in the past', async () => {
   const [rana, kim] = [await browserOf(yard.service, yard.rana.id), await browserOf(yard.service, yard.kim.id)];
   for (const path of ['/yard', '/tares', '/open-matters']) expect((await rana.open(path)).text).toContain('The yard is for members');
@@ -106,6 +120,20 @@ describe('an entry from a phone', () => {
     const statuses = [];
     for (const sender of [yard.kim, yard.lee, yard.kim]) statuses.push((await sends(sender, key, entry)).status);
     expect([statuses, await stockOf(material)]).toEqual([[200, 401, 200], ['5']]);
+  });
+
+  test('is recorded once, although its request was closed while it waited', async () => {
+    const material = await yard.material();
+    const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(10)];
+    const request = await yard.makes(yard.rana, 'POST /requests', { party: yard.meridian, material, quantity: kg(50), purpose: 'Bottles' });
+    const entry = { kind: 'offer', material, quantity, lot, body: { to: yard.meridian, passes: 'custody', quantity, request, moreToCome: true } };
+    await sends(yard.kim, randomUUID(), entry);
+    await yard.does(yard.lee, `POST /requests/${request}/refusal`);
+    const [first, again] = [await (await sends(yard.kim, key, entry)).json(), await (await sends(yard.kim, key, entry)).json()];
+    expect([first, again, await stockOf(material)]).toMatchObject([{ state: 'recorded' }, first, ['80', '10', '10']]);
+    const rana = await browserOf(yard.service, yard.rana.id);
+    expect((await rana.open('/')).text).toContain('No more will be sent');
+    expect((await rana.open('/my-page')).html).toContain('href="/requests/new"');
   });
 
   test('that is refused after its material left stays one open matter until a keeper resolves it', async () => {

@@ -1,6 +1,7 @@
 // Facilities turn lots into products, restrictions follow the material, and districts get their shares.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { RunShown, YieldShare } from '../../src/custody/runs/index.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 let yard: Yard;
@@ -54,6 +55,17 @@ describe('a facility', () => {
       expect(await tries()).toBe(expected);
     }
     expect(await describes({})).toBe('FacilityStateOutOfOrder');
+  });
+
+  test('is linked for a representative who is not a member, and they can record an earlier run', async () => {
+    const { facility, lot, silk } = await workshop();
+    const { id } = await yard.commons.representative(facility, 'Otto');
+    await yard.shown();
+    const otto = await browserOf(yard.service, id);
+    for (const path of ['/', '/lots']) expect((await otto.open(path)).html).toContain(`href="/facilities/${facility}/runs/new"`);
+    const typed = { [`inputs.${lot}.amount`]: '10', 'outputs.0.material': silk, 'outputs.0.amount': '10', 'when': '2020-03-04T12:00' };
+    const { location } = await otto.send(`/facilities/${facility}/runs`, typed);
+    expect((await yard.reads<RunShown>(yard.kim, location ?? '')).at).toMatch(/^2020-03-04/);
   });
 
   test('receives only what it takes, and nothing while it rests', async () => {

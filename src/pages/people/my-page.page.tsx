@@ -5,6 +5,7 @@ import { Field, Mend, PostForm } from '../kit/form.tsx';
 import { NoLetters } from '../kit/no-letters.tsx';
 import { Qr } from '../kit/qr.tsx';
 import { scopeInWords } from '../kit/scope.ts';
+import { AskLink, mayAsk } from '../materials/handovers/ask-link.tsx';
 import type { Visit } from '../visit.ts';
 import { actName } from './act-name.ts';
 import { AddressForm, CodeForm } from './contact.page.tsx';
@@ -155,7 +156,7 @@ export function MyPage({ visit, mine, contact, devices, steps, isPosted, needsNe
   return (
     <>
       <Who visit={visit} member={mine.member} parties={mine.parties} />
-      {!visit.viewer.member && mine.parties.length > 0 && <p class="big">{visit.words.materials.stock.ownEmptyWhy}</p>}
+      {!visit.viewer.member && mayAsk(visit) && <><p class="big">{visit.words.materials.stock.ownEmptyWhy}</p><AskLink visit={visit} /></>}
       <Mend visit={visit} labels={{ address: visit.words.signIn.address, code: visit.words.signIn.code, statement: joining.mine.statement }} />
       <div class="two">
         <div>

@@ -2,13 +2,15 @@
 import { requests, type CustodyTables, type RequestState } from '../../custody/index.ts';
 import { refusedRequests, type DecidingBarrier, type DecidingClause, type DefenceTables } from '../../defence/index.ts';
 import type { Instant, Quantity, Unit } from '../../kernel/index.ts';
+import { hasLoads } from '../materials/requests.ts';
 import type { Visit } from '../visit.ts';
 
 export interface Asked {
   readonly request: string;
   readonly material: string;
   readonly holder: string;
-  readonly state: RequestState;
+  /** `ended`: declined after loads were sent. */
+  readonly state: RequestState | 'ended';
   readonly at: Instant;
 }
 
@@ -48,7 +50,10 @@ export function outsidePage({ viewer }: Pick<Visit, 'viewer'>, custody: CustodyT
   const refused = parties.flatMap((party) => refusedRequests(defence, viewer, { party, limit: MOST }).rows);
   return {
     parties,
-    asked: newestFirst(asked.map(({ key, material, holder, state, requestedAt }) => ({ request: key, material: materials(material), holder, state: state as RequestState, at: requestedAt }))),
+    asked: newestFirst(asked.map((row): Asked => ({
+      request: row.key, material: materials(row.material), holder: row.holder, at: row.requestedAt,
+      state: row.state === 'declined' && hasLoads(row) ? 'ended' : (row.state as RequestState),
+    }))),
     refused: newestFirst(refused.map(refusedShown(materials, rules))),
   };
 }

@@ -2,6 +2,7 @@ import { excerpt } from '../kit/excerpt.ts';
 import { Phrase } from '../kit/phrase.tsx';
 import { RollBar } from '../kit/roll.tsx';
 import { AskLink } from '../materials/handovers/ask-link.tsx';
+import { ownFacilityLinks } from '../materials/runs/facilities/own.ts';
 import type { Visit } from '../visit.ts';
 import { Clocks, WaitsList } from './dashboard.page.tsx';
 import { decidedInWords, type Decided } from './news.ts';
@@ -83,18 +84,21 @@ export function Outside({ visit, waits, own, shown }: { readonly visit: Visit; r
   const { words: { today }, say, viewer } = visit;
   const parties = say.list(own.parties.map((party) => visit.name(party)));
   const [name] = visit.name(viewer.person ?? '').split(' ');
+  const facilities = ownFacilityLinks(visit);
+  const answers = { ...today.answers, ended: () => visit.words.custody.handovers.loads.ended };
   return (
     <>
       <p class="when">{say.full(say.now)}, {say.time(say.now)}</p>
       <h1>{waits.all > 0 ? <Phrase of={greeting(visit, name ?? '', waits)} /> : <Phrase of={today.nothingWaits(parties)} />}</h1>
       <WaitsList visit={visit} waits={waits} />
+      {facilities.length > 0 && <p class="acts">{facilities.map(({ href, text }) => <a class="btn line" href={href}>{text}</a>)}</p>}
       <AskLink visit={visit} />
       <div class="two">
         <div>
           <section>
             <h2>{today.asked(parties)}</h2>
             {own.asked.length === 0 && <p class="soft">{today.notAsked}</p>}
-            <ul class="news">{own.asked.map(({ request, material, holder, state, at }) => <li><a href={visit.to(`/requests/${request}`)}>{material}</a><span>{today.answers[state](visit.name(holder))} · {say.day(at)}</span></li>)}</ul>
+            <ul class="news">{own.asked.map(({ request, material, holder, state, at }) => <li><a href={visit.to(`/requests/${request}`)}>{material}</a><span>{answers[state](visit.name(holder))} · {say.day(at)}</span></li>)}</ul>
           </section>
           <section>
             <h2>{today.refusedYou}</h2>

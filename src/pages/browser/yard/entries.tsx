@@ -1,6 +1,6 @@
 // The entries in this phone, each with its state.
 import { Swatch } from '../../kit/material.tsx';
-import { isChangeable, isPending, type Entry, type Screen } from '../../materials/intake/screens/index.ts';
+import { isChangeable, isPending, isSome, type Entry, type Screen } from '../../materials/intake/screens/index.ts';
 import { currentId, isHeldUp } from './expected.ts';
 import type { Outbox } from './outbox.ts';
 
@@ -12,7 +12,8 @@ interface Props extends Screen {
 
 type OfEntry = Props & { readonly entry: Entry };
 
-const did = ({ say, entry: { draft, at } }: OfEntry): string => `${say.words.did[draft.kind](say.name(draft.party))}, ${say.time(at)}`;
+const did = ({ say, entry: { draft, at } }: OfEntry): string =>
+  `${say.words.did[draft.kind](say.name(draft.party))}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
 
 function remark({ yard, say: { words: { entries: words } }, outbox, entry }: OfEntry): string | undefined {
   const { status } = entry;
@@ -32,10 +33,20 @@ function pageOf({ yard, outbox, entry: { status, draft } }: OfEntry): string | u
   return `/lots/${yard.offers.find(({ transfer }) => transfer === status.id)?.id ?? currentId(draft.lot ?? '', outbox.entries)}`;
 }
 
+/** A load that was corrected since shows what the books say now. */
+function Summary(props: OfEntry) {
+  const { yard, say, entry: { draft, status } } = props;
+  const { entries: words } = say.words;
+  const quantity = status.state === 'recorded' ? yard.corrected[status.id] : undefined;
+  if (!quantity) return <><b>{say.what(draft)}</b> {did(props)} <em>{remark(props)}</em></>;
+  if (!isSome(quantity)) return <><b><s>{say.what(draft)}</s></b> {did(props)} <em>{words.struckOut}</em></>;
+  return <><b>{say.what({ ...draft, quantity })}</b> {did(props)} <em>{words.corrected(say.amount(draft.quantity))}</em></>;
+}
+
 function Row(props: OfEntry) {
   const { say, entry } = props;
   const href = pageOf(props);
-  const text = <><b>{say.what(entry.draft)}</b> {did(props)} <em>{remark(props)}</em></>;
+  const text = <Summary {...props} />;
   return (
     <li>
       <Swatch code={entry.draft.material} />

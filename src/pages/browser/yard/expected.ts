@@ -19,10 +19,14 @@ export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
 const changed = ({ lots }: Yard, id: string, by: (lot: YardLot) => YardLot['quantity']): YardLot[] =>
   lots.map((lot) => (lot.id === id ? { ...lot, quantity: by(lot) } : lot)).filter((lot) => lot.id !== id || isSome(lot.quantity));
 
+const requestsAfter = ({ requests }: Yard, { body, quantity }: Entry['draft']): Yard['requests'] => requests
+  .filter(({ id }) => id !== body['request'] || body['moreToCome'])
+  .map((request) => (request.id === body['request'] ? { ...request, sent: [...request.sent, quantity] } : request));
+
 function after(yard: Yard, { draft, fields }: Entry, id: string): Yard {
   const { kind, material, quantity, newPlace, body } = draft;
   const location = newPlace ?? yard.places.find((place) => place.id === fields['place'])?.name;
-  if (kind === 'offer') return { ...yard, lots: changed(yard, id, (lot) => minus(lot.quantity, quantity)) };
+  if (kind === 'offer') return { ...yard, requests: requestsAfter(yard, draft), lots: changed(yard, id, (lot) => minus(lot.quantity, quantity)) };
   if (kind === 'acceptance') {
     const offer = yard.offers.find((one) => one.id === id);
     if (!offer) return yard;

@@ -4,6 +4,7 @@ import { MergeLots, MoveLot, OPERATIONS, RecordFind, RecoverTaken, SplitLot, WRI
 import { defined, type Unit } from '../../../kernel/index.ts';
 import { IsText, Optional } from '../../../validation/index.ts';
 import { typedQuantity } from '../../kit/amount.tsx';
+import { typedMoment } from '../../kit/earlier.tsx';
 import type { Visit } from '../../visit.ts';
 
 /** The forms of a group link to each other. */
@@ -46,14 +47,18 @@ export class FilledChange {
   @RequiredFor('found')
   @IsText(1000)
   readonly reason?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
 }
 
-export function commandOf(visit: Visit, { lot, change, amount = '', lots, place, operation, reason }: FilledChange, unit: Unit): object {
+export function commandOf(visit: Visit, { lot, change, amount = '', lots, place, operation, reason, when }: FilledChange, unit: Unit): object {
   if (change === 'merge') return Object.assign(new MergeLots(), { lot, lots });
   if (change === 'move') return Object.assign(new MoveLot(), { lot, place });
   const quantity = typedQuantity(visit, 'amount', amount, unit);
   if (change === 'split') return Object.assign(new SplitLot(), { lot, parts: [quantity] });
-  const booking = { lot, quantity, ...defined({ reason }) };
+  const booking = { lot, quantity, ...defined({ reason, occurredAt: typedMoment(visit, when) }) };
   if (change === 'found') return Object.assign(new RecordFind(), booking);
   if (change === 'recovered') return Object.assign(new RecoverTaken(), booking);
   return Object.assign(new WriteOff(), { ...booking, cause: change, ...defined({ operation }) });

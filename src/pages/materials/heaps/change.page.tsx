@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { mergeable, OPERATIONS, type TheftRow } from '../../../custody/heaps/index.ts';
 import type { CustodyTables, LotRow } from '../../../custody/index.ts';
 import { AmountField, exactAmount } from '../../kit/amount.tsx';
+import { Earlier } from '../../kit/earlier.tsx';
 import { Field, Mend, PostForm, Select } from '../../kit/form.tsx';
 import type { Visit } from '../../visit.ts';
 import { lotName, quantityOf, stuffOf } from '../naming.ts';
@@ -66,7 +67,7 @@ function MoveForm(seen: ChangeSeen) {
 
 function AmountForm(seen: ChangeSeen) {
   const { visit, lot, change, theft } = seen;
-  const { fields, operations, choose, optionalNote } = visit.words.custody.heaps;
+  const { fields, operations, choose, optionalNote, earlier } = visit.words.custody.heaps;
   const { unit } = quantityOf(lot);
   const missing = change === 'recovered' && theft?.missing.unit === unit ? theft.missing.amount : undefined;
   const needsReason = change === 'lost' || change === 'taken' || change === 'found';
@@ -78,6 +79,7 @@ function AmountForm(seen: ChangeSeen) {
       {change !== 'split' && (
         <Field visit={visit} name="reason" label={needsReason ? fields.reason : optionalNote} rows={2} maxLength={1000} required={needsReason} />
       )}
+      {change !== 'split' && <Earlier visit={visit} summary={earlier} label={fields.when} />}
     </LotForm>
   );
 }

@@ -19,6 +19,10 @@ export class SentEntry extends PickType(OpenMatter, ['kind', 'material', 'quanti
   readonly newPlace?: string;
 
   @Optional()
+  @IsText(40)
+  readonly when?: string;
+
+  @Optional()
   @IsBoolean()
   readonly hasMoved?: boolean;
 

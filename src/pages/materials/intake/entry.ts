@@ -8,6 +8,7 @@ import { checked, type Acting, type Commands } from '../../../http/index.ts';
 import { commandIdOfRequest, defined, derivedId, Rejection } from '../../../kernel/index.ts';
 import { refusalText } from '../../frame/refused.tsx';
 import { clauseInWords } from '../../kit/clause.ts';
+import { typedMoment } from '../../kit/earlier.tsx';
 import type { Visit } from '../../visit.ts';
 import type { Visits } from '../../visits.ts';
 import { BEGUN_BY, type Draft, type Outcome } from './screens/index.ts';
@@ -23,12 +24,20 @@ type Dated = Draft & { readonly occurredAt?: string };
 
 const COMMANDS = { intake: TakeInLoad, offer: OfferCustody, acceptance: AcceptOffer };
 
+/**
+ * A load counts even if its request was settled while the entry waited: it is then offered without the request.
+ * If that entry is sent again, its key is found to belong to the offer without the request.
+ */
+const WORTH_TRYING_WITHOUT_REQUEST = ['RequestSettled', 'RequestBeingAnswered', 'IdempotencyKeyReused'];
+
 async function run(of: new () => object, body: object, { acting, commands, visits }: Recording, commandId = acting.commandId) {
   const command: object = await checked(of).transform(defined(body), { type: 'custom' });
   const { position } = await commands.run(command, { ...acting, commandId });
   await visits.shown({ position });
   return { id: derivedId(commandId), position };
 }
+
+const timeOf = ({ when, occurredAt }: Dated, { visit }: Recording): string | undefined => typedMoment(visit, when) ?? occurredAt;
 
 const lotIdOf = ({ lot }: Draft, { actor }: Acting): string | undefined =>
   lot?.startsWith(BEGUN_BY) ? derivedId(commandIdOfRequest(actor, lot.slice(BEGUN_BY.length))) : lot;
@@ -43,10 +52,17 @@ async function placeNamed(name: string, party: unknown, recording: Recording): P
 
 /** @throws Rejection the command's */
 export async function record(entry: Dated, recording: Recording) {
-  const { kind, body, newPlace, occurredAt } = entry;
+  const { kind, body, newPlace } = entry;
+  const occurredAt = timeOf(entry, recording);
   const lot = lotIdOf(entry, recording.acting);
   const place = newPlace === undefined ? body['place'] : await placeNamed(newPlace, body['custodian'], recording);
-  return run(COMMANDS[kind], { ...body, place, occurredAt, ...(kind === 'intake' ? { into: lot } : { lot }) }, recording);
+  const command = { ...body, place, occurredAt, ...(kind === 'intake' ? { into: lot } : { lot }) };
+  try {
+    return await run(COMMANDS[kind], command, recording);
+  } catch (error) {
+    if (!body['request'] || !(error instanceof Rejection) || !WORTH_TRYING_WITHOUT_REQUEST.includes(error.name)) throw error;
+    return run(COMMANDS[kind], { ...command, request: undefined, moreToCome: undefined }, recording);
+  }
 }
 
 async function clausesBehind({ details }: Rejection, visit: Visit): Promise<Clause[]> {
@@ -62,8 +78,9 @@ async function afterRefusal(entry: Dated, rejection: Rejection, recording: Recor
   const clauses = await clausesBehind(rejection, visit);
   if (clauses.length > 0 && clauses.every(({ kind }) => kind === 'two-person')) return { state: 'needs-second' };
   const why = clauses.map((clause) => clauseInWords(visit, clause)).join(' ') || refusalText(visit, rejection);
-  if (!entry.hasMoved || !visit.viewer.member) return { state: 'refused', why };
-  const { kind, material, quantity, party, occurredAt } = entry;
+  if (!entry.hasMoved || !visit.viewer.member || rejection.name === 'NotHappenedYet') return { state: 'refused', why };
+  const { kind, material, quantity, party } = entry;
+  const occurredAt = timeOf(entry, recording);
   const matter = { kind, material, quantity, party, occurredAt, lot: lotIdOf(entry, acting), refusal: rejection.name };
   await run(OpenMatter, matter, recording, matterCommandId(acting));
   return { state: 'open-matter', why };

@@ -19,8 +19,8 @@ function Shown({ visit, yard, screen }: Props) {
   if (screen === 'home') return <Home {...listing} />;
   if (screen !== 'takeIn') return <FindLot {...listing} title={say.words[screen].title} />;
   const { refused, query: { material, into } } = visit;
-  const { source, place, material: what, tare, into: heap } = say.words.takeIn;
-  const labels = { amount: say.words.scale, material: what, newSource: source, newPlace: place, tare, otherTare: tare, into: heap };
+  const { source, place, material: what, tare, into: heap, when } = say.words.takeIn;
+  const labels = { amount: say.words.scale, material: what, source, newSource: source, newPlace: place, tare, otherTare: tare, into: heap, when };
   return (
     <TakeIn yard={yard} say={say} typed={refused ? Object.fromEntries(refused.typed) : { material, into }} cameBack={refused !== undefined}>
       <input type="hidden" name="idempotency-key" value={randomUUID()} />

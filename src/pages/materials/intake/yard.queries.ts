@@ -1,4 +1,5 @@
 // Gathers what a keeper's phone takes along. Every list is bounded, whatever the size of the stock.
+import { correctionsView, correctionsWhere } from '../../../custody/corrections/index.ts';
 import { actsAs, anyLot, materialCustody, mayWith, missingSeconds, type Asking, type CustodyTables, type LotRow } from '../../../custody/index.ts';
 import { loadLimit, usualLoad, yardView, type YardTables } from '../../../custody/intake/index.ts';
 import { protocolStatus } from '../../../governance/index.ts';
@@ -8,12 +9,14 @@ import { partiesNamed } from '../../kit/members.ts';
 import type { Visit } from '../../visit.ts';
 import { quantityOf, stuffOf } from '../naming.ts';
 import { recipientsOf } from '../recipients.ts';
-import { INTAKE_UNITS, type Yard, type YardLot, type YardMaterial, type YardOffer } from './screens/index.ts';
+import { INTAKE_UNITS, type Yard, type YardLot, type YardMaterial, type YardOffer, type YardRequest } from './screens/index.ts';
 
 /** For each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
 const OLDEST_LOTS = 50;
 const MOST_OFFERS = 50;
+const MOST_REQUESTS = 100;
+const LATEST_CORRECTIONS = 100;
 export const MOST_LISTED = 500;
 
 const distinct = <Row extends { readonly key: string }>(rows: readonly Row[]): Row[] => [...new Map(rows.map((row) => [row.key, row])).values()];
@@ -52,6 +55,25 @@ function openOffers(visit: Visit, tables: CustodyTables, asking: Asking, parties
   });
 }
 
+function openRequests({ request, transfer }: CustodyTables, parties: readonly string[]): YardRequest[] {
+  const open = parties.flatMap((holder) => request.list({ where: { holder, state: 'open' }, limit: MOST_REQUESTS }).rows);
+  return open.map(({ key: id, party, material, lot, amount, unit, loads }) => ({
+    id, party, material, lot,
+    quantity: amount === null || unit === null ? null : quantityOf({ amount, unit }),
+    sent: (loads as readonly string[])
+      .flatMap((load) => transfer.get(load) ?? [])
+      .filter(({ state }) => state === 'offered' || state === 'accepted')
+      .map((load) => quantityOf({ amount: load.accepted ?? load.amount, unit: load.unit })),
+  }));
+}
+
+async function correctedLoads(visit: Visit): Promise<Yard['corrected']> {
+  const tables = await visit.read(correctionsView);
+  const { rows } = correctionsWhere(tables, visit.viewer, { state: 'made' }, { limit: LATEST_CORRECTIONS });
+  const loads = rows.filter(({ cause }) => cause === 'intake').flatMap(({ lot }) => tables.entry.get(lot) ?? []);
+  return Object.fromEntries(loads.map((load) => [load.lot, quantityOf(load)]));
+}
+
 function materialsOf(visit: Visit, tables: CustodyTables, yard: YardTables, lots: readonly YardLot[]): YardMaterial[] {
   const stock = new Map([...tables.stock.scan()].toSorted((a, b) => a.changes - b.changes).map((row) => [row.material, row]));
   const uses = (material: string): number => stock.get(material)?.changes ?? -1;
@@ -86,10 +108,13 @@ export async function yardOf(visit: Visit): Promise<Yard | undefined> {
     materials: materialsOf(visit, tables, yard, lots),
     custodians: viewer.roles.includes('keeper') ? owners : owners.filter(({ id }) => actsFor.includes(id)),
     recipients: (await recipientsOf(visit, '', new Map(), undefined)).groups,
+    outsiders: [...people.party.scan({ kind: 'external' })].map(({ key }) => key),
     places: places.toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
     sources: (habit?.sources ?? []) as readonly string[],
     tares: yard.tare.list({ limit: MOST_LISTED }).rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),
     offers: openOffers(visit, tables, { viewer, people, governance, now }, actsFor),
+    requests: openRequests(tables, actsFor),
+    corrected: await correctedLoads(visit),
     openMatters: yard.matter.count({ state: 'open' }),
   };
 }

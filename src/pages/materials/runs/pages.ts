@@ -2,6 +2,7 @@
 import { production, runById, runsShown } from '../../../custody/runs/index.ts';
 import type { CustodyPages } from '../custody-pages.ts';
 import { FacilityPages } from './facilities/facility.controller.ts';
+import { ownFacilityLinks } from './facilities/own.ts';
 import { maySecond } from './may.ts';
 import { RunPages } from './recording/run.controller.ts';
 import { MadeIn } from './recording/run.page.tsx';
@@ -15,7 +16,7 @@ export const runsPages: CustodyPages = {
     return visit.viewer.member ? [
       { href: visit.to('/facilities'), text: facilities.title },
       { href: visit.to('/yields'), text: yields.title, isRare: true },
-    ] : [];
+    ] : ownFacilityLinks(visit);
   },
 
   async waiting(visit) {

@@ -100,6 +100,17 @@ export function Tick({ form, name, label, value = 'yes' }: Control & { readonly 
   );
 }
 
+/** It starts folded unless it is filled in, and then stays as the keeper leaves it. */
+export function When({ form, summary, label, children }: Omit<Control, 'name'> & { readonly summary: string }) {
+  const [startsOpen] = useState(Boolean(form.fields['when']));
+  return (
+    <details open={startsOpen}>
+      <summary>{summary}</summary>
+      <Labelled form={form} name="when" label={label}>{children}<input class="f" type="datetime-local" {...bound(form, 'when')} /></Labelled>
+    </details>
+  );
+}
+
 /** `children`: the unit. */
 export const Scale = ({ form, label, children }: Omit<Control, 'name'>) => (
   <div class="yard-scale">

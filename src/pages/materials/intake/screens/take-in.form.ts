@@ -6,6 +6,9 @@ import type { Checked, Fields, Yard, YardLot } from './yard.ts';
 
 export const INTAKE_UNITS = ['KGM', 'TNE', 'LTR', 'MTQ', 'H87'] as const;
 
+/** The first option in the list of sources. The empty value stands for a new source. */
+export const UNCHOSEN = ':unchosen';
+
 const unitIn = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fields['unit']) ?? 'KGM';
 
 /** Without script the list cannot follow the choice of material, so it starts with a few of every kind. */
@@ -16,12 +19,13 @@ export function heapsFor({ lots }: Yard, fields: Fields): readonly YardLot[] {
   return lots.filter(({ material, quantity }) => material === fields['material'] && areAlike(quantity.unit, unitIn(fields)));
 }
 
-/** What the keeper has not chosen is as it was last time. */
+/** What the keeper has not chosen is as it was last time, except for the source, which changes from load to load. */
 export function asLastTime(yard: Yard, typed: Fields): Fields {
   const material = yard.materials.length === 1 ? yard.materials[0] : yard.materials.find(({ id }) => id === typed['material']);
   const custodian = typed['custodian'] ?? yard.custodians[0]?.id;
   const place = yard.places.find(({ party }) => party === custodian)?.id;
-  const fields = { unit: material?.unit ?? 'KGM', source: yard.sources[0], place, custodian, owner: yard.owners[0]?.id, ...typed };
+  const source = yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '';
+  const fields = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id, ...typed };
   const fitting = heapsFor(yard, { ...fields, material: material?.id }).map(({ id }) => id);
   const into = [typed['into'], ...(material ? yard.heaps : [])].find((id) => id === '' || (id !== undefined && fitting.includes(id)));
   return { ...fields, material: material?.id, into: into ?? '' };
@@ -53,6 +57,7 @@ export function checkIntake(screen: Screen, fields: Fields): Checked {
     amount: gross ? (net ? undefined : tareTooHeavy) : say.noAmount(unit),
     confirmed: question && fields['confirmed'] !== question.answer ? unconfirmed : undefined,
     material: material ? undefined : choose,
+    source: provenance === UNCHOSEN ? choose : undefined,
     newSource: provenance ? undefined : missing,
     ...(lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose })),
     into: into && !heap ? say.words.faults.heap : undefined,
@@ -60,5 +65,5 @@ export function checkIntake(screen: Screen, fields: Fields): Checked {
   };
   const { owner, custodian } = heap ?? fields;
   const body = { material, quantity: gross, tare, owner, custodian, provenance, confirmed: question && true, ...(!heap && place && { place }) };
-  return checked(faults, net && { kind: 'intake', material, quantity: net, lot: heap?.id, newPlace, body });
+  return checked(faults, net && { kind: 'intake', material, quantity: net, lot: heap?.id, newPlace, when: fields['when'] || undefined, body });
 }

@@ -1,10 +1,10 @@
-// Taking in: the scale first, then the material. The rest is as it was last time.
+// Taking in: the scale first, then the material and its source. The rest is as it was last time.
 import type { ComponentChildren } from 'preact';
 import { patternOf } from '../../../kit/material.tsx';
 import {
-  bound, Choice, ChoiceOrNew, Fault, fieldClass, Heading, options, Scale, Submit, Text, Tick, useForm, type Form, type FormScreen,
+  bound, Choice, ChoiceOrNew, Fault, fieldClass, Heading, options, Scale, Submit, Text, Tick, useForm, When, type Form, type FormScreen,
 } from './controls.tsx';
-import { asLastTime, checkIntake, heapsFor, INTAKE_UNITS, weighing } from './take-in.form.ts';
+import { asLastTime, checkIntake, heapsFor, INTAKE_UNITS, UNCHOSEN, weighing } from './take-in.form.ts';
 import type { Screen } from './voice.ts';
 import type { YardMaterial } from './yard.ts';
 
@@ -94,7 +94,8 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
   const { unit, isWeighed, net } = weighing(screen, form.fields);
   const { material } = form.fields;
   const part = { yard, say, form };
-  const sources = yard.sources.map((name) => ({ id: name, name }));
+  const recent = yard.sources.map((name) => ({ id: name, name }));
+  const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
   const heading = <Heading say={say} title={words.title} />;
   if (yard.materials.length === 0) return <>{heading}<p class="big">{words.noMaterial} <a href="/materials/new">{words.newMaterial}</a></p></>;
   return (
@@ -109,6 +110,7 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
       <ChoiceOrNew form={form} say={say} name="source" textName="newSource" label={words.source} known={sources} />
       {isWeighed && <Tare {...part} unit={say.unit(unit)} />}
       <Destination {...part} />
+      <When form={form} summary={words.earlier} label={words.when}><span class="hint">{words.whenHint}</span></When>
       <Submit text={screen.save && net && material ? words.act(say.what({ quantity: net, material })) : words.title} />
     </form>
   );

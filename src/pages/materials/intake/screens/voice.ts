@@ -26,6 +26,8 @@ export function voiceOf({ timeZone, units, materials, recipients }: Yard, words:
     name: (party: string | undefined): string =>
       recipients.flatMap((group) => group.recipients).find(({ id }) => id === party)?.name ?? words.somebody,
     time: (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' }),
+    /** A typed date and time, which is local already. */
+    moment: (when: string): string => new Date(`${when}Z`).toLocaleString(locale, { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' }),
     /** What was typed, if it is more than nothing, and whole where pieces are counted. */
     read(typed: string | undefined, as: Unit): Quantity | undefined {
       const plain = plainAmount(typed ?? '', locale);

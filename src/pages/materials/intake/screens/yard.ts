@@ -36,6 +36,16 @@ export interface YardOffer extends YardLot {
   readonly mayConfirm: boolean;
 }
 
+export interface YardRequest {
+  readonly id: string;
+  readonly party: string;
+  readonly material: string;
+  /** A request names a lot or a quantity. */
+  readonly lot: string | null;
+  readonly quantity: Quantity | null;
+  readonly sent: readonly Quantity[];
+}
+
 /** All that a keeper needs in order to work without a network. */
 export interface Yard {
   readonly keeper: Named;
@@ -51,6 +61,8 @@ export interface Yard {
   readonly owners: readonly Named[];
   readonly actsFor: readonly string[];
   readonly recipients: readonly { readonly label: string; readonly recipients: readonly Named[] }[];
+  /** The recipients that are outside parties, not counting carriers. */
+  readonly outsiders: readonly string[];
   /** These three begin with what the keeper chose last. */
   readonly places: readonly (Named & { readonly party: string })[];
   readonly sources: readonly string[];
@@ -58,6 +70,9 @@ export interface Yard {
   readonly tares: readonly (Named & { readonly mass: Quantity })[];
   readonly lots: readonly YardLot[];
   readonly offers: readonly YardOffer[];
+  readonly requests: readonly YardRequest[];
+  /** By lot: the amounts of recently corrected loads, zero if struck out. */
+  readonly corrected: Readonly<Record<string, Quantity>>;
   readonly openMatters: number;
 }
 
@@ -74,6 +89,8 @@ export interface Draft {
   readonly party?: string | undefined;
   /** The name of a place that has no id yet. */
   readonly newPlace?: string | undefined;
+  /** The local date and time, if it happened before the entry was made. */
+  readonly when?: string | undefined;
   /** The material has moved, so a refusal has to stay on record. */
   readonly hasMoved?: boolean | undefined;
   /** The command's other properties. */

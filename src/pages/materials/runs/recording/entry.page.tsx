@@ -4,6 +4,7 @@ import type { LotRow } from '../../../../custody/index.ts';
 import { MOST_LINES, MOST_LOTS, runRejections, totalMass, turnedAway, type Line, type LotLine, type Recipe } from '../../../../custody/runs/index.ts';
 import { massOf, UNITS, type Quantity } from '../../../../kernel/index.ts';
 import { AmountField, exactAmount, unitName } from '../../../kit/amount.tsx';
+import { Earlier } from '../../../kit/earlier.tsx';
 import { Field, PostForm, Select } from '../../../kit/form.tsx';
 import type { Visit } from '../../../visit.ts';
 import { quantityOf } from '../../naming.ts';
@@ -147,7 +148,7 @@ function usableLots({ custody, facility }: FacilitySeen, recipe: Recipe | undefi
 
 export function NewRunPage(seen: FacilitySeen & Pick<RunSeen, 'refusal'>) {
   const { visit, refusal, facility: { facility, name, recipes } } = seen;
-  const { form } = visit.words.custody.runs;
+  const { form, fields } = visit.words.custody.runs;
   const recipe = recipes.find((one) => one.recipe === (visit.refused?.typed.get('recipe') ?? visit.query['recipe']));
   const lots = usableLots(seen, recipe);
   const entry = lots.length === 0 ? <p class="big">{form.noLots}</p> : (
@@ -156,6 +157,7 @@ export function NewRunPage(seen: FacilitySeen & Pick<RunSeen, 'refusal'>) {
       <Inputs {...seen} lots={lots} recipe={recipe} />
       <Products {...seen} recipe={recipe} />
       <Losses visit={visit} recipe={recipe} />
+      <Earlier visit={visit} summary={form.earlier} label={fields.when} />
       <div class="acts"><button class="btn">{form.act}</button></div>
     </PostForm>
   );

@@ -7,6 +7,7 @@ import { edgeRejections } from '../../../../http/index.ts';
 import { defined, UNITS, type Unit } from '../../../../kernel/index.ts';
 import { IsText, Optional } from '../../../../validation/index.ts';
 import { typedQuantity } from '../../../kit/amount.tsx';
+import { typedMoment } from '../../../kit/earlier.tsx';
 import type { Visit } from '../../../visit.ts';
 
 class FilledLine {
@@ -46,6 +47,10 @@ export class FilledRun extends OnFacility {
   @Optional()
   @IsUUID()
   readonly recipe?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
 
   @Lines(MOST_LOTS)
   readonly inputs: readonly FilledLine[] = [];
@@ -93,9 +98,9 @@ const lossesOf = (visit: Visit, lines: readonly FilledLine[]) => lines.filter(is
   mass: typedQuantity(visit, `losses.${key}.amount`, amount, 'KGM'),
 }));
 
-export const runOf = (visit: Visit, { facility, recipe, inputs, outputs, losses }: FilledRun): RecordRun => Object.assign(new RecordRun(), {
+export const runOf = (visit: Visit, { facility, recipe, when, inputs, outputs, losses }: FilledRun): RecordRun => Object.assign(new RecordRun(), {
   facility,
-  ...defined({ recipe }),
+  ...defined({ recipe, occurredAt: typedMoment(visit, when) }),
   inputs: inputs.filter(isFilled).map((line) => ({ lot: line.key, ...amounts(visit, 'inputs', line) })),
   outputs: outputs.filter(isFilled).map((line) => ({
     material: line.material ?? missing(`outputs.${line.key}.material`),

@@ -38,6 +38,7 @@ export const runs: Words['custody']['runs'] = {
     'struck-out': 'Dieser Durchlauf wurde gestrichen',
   },
   fields: {
+    when: 'Wann war der Durchlauf?',
     material: 'Material',
     amount: 'Menge',
     unit: 'Einheit',
@@ -87,6 +88,7 @@ export const runs: Words['custody']['runs'] = {
   },
   form: {
     title: 'Durchlauf erfassen',
+    earlier: 'Der Durchlauf war schon früher',
     byRecipe: 'Nach Rezept:',
     noLots: 'Hier liegt nichts für diesen Durchlauf. Übergeben Sie der Anlage zuerst Material.',
     takes: (inputs) => `Das Rezept braucht ${inputs}.`,

@@ -36,6 +36,7 @@ export const runs = {
     'struck-out': 'This run was struck out',
   },
   fields: {
+    when: 'When did it run?',
     material: 'Material',
     amount: 'Amount',
     unit: 'Unit',
@@ -85,6 +86,7 @@ export const runs = {
   },
   form: {
     title: 'Record a run',
+    earlier: 'It ran earlier',
     byRecipe: 'Use a recipe:',
     noLots: 'Nothing here can go into this run. Hand material over to the facility first.',
     takes: (inputs: string) => `The recipe takes ${inputs}.`,

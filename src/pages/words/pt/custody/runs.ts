@@ -38,6 +38,7 @@ export const runs: Words['custody']['runs'] = {
     'struck-out': 'Esta produção foi anulada',
   },
   fields: {
+    when: 'Quando foi a produção?',
     material: 'Material',
     amount: 'Quantidade',
     unit: 'Unidade',
@@ -87,6 +88,7 @@ export const runs: Words['custody']['runs'] = {
   },
   form: {
     title: 'Registar uma produção',
+    earlier: 'A produção foi mais cedo',
     byRecipe: 'Usar uma receita:',
     noLots: 'Não há material para esta produção. Entregue-o primeiro à instalação.',
     takes: (inputs) => `A receita leva ${inputs}.`,
