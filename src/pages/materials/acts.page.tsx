@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { LotRow, RequestRow } from '../../custody/index.ts';
 import { compare } from '../../kernel/index.ts';
 import { AmountField, exactAmount } from '../kit/amount.tsx';
+import { Earlier } from '../kit/earlier.tsx';
 import { materialWord } from '../kit/clause.ts';
 import { Field, PostForm, Select } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
@@ -150,9 +151,7 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
         <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
         {purposes.length > 0 && <Select visit={visit} name="purpose" label={words.purpose} options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]} />}
         <Select visit={visit} name="expiresAt" label={words.expires} options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]} />
-        <details class="load-earlier" open={Boolean(visit.refused?.typed.get('when'))}><summary>{load.earlier}</summary>
-          <Field visit={visit} name="when" label={load.when} type="datetime-local" />
-        </details>
+        <Earlier visit={visit} summary={load.earlier} label={load.when} />
         <div class="acts"><button class="btn">{words.act}</button></div>
         <p class="soft">{words.note}</p>
       </PostForm>

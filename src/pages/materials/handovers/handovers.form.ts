@@ -4,11 +4,10 @@ import { IsIn, Matches } from 'class-validator';
 import { AcceptOffer, OfferCustody, RequestMaterial } from '../../../custody/commands/index.ts';
 import { MATERIAL_CODE } from '../../../custody/handovers/index.ts';
 import type { TransferRow } from '../../../custody/index.ts';
-import { edgeRejections } from '../../../http/index.ts';
-import { AMOUNT, compare, defined, instantOf, isPositive, UNITS, type Unit } from '../../../kernel/index.ts';
+import { AMOUNT, compare, defined, isPositive, UNITS, type Unit } from '../../../kernel/index.ts';
 import { IsText, Optional } from '../../../validation/index.ts';
 import { exactNumber, typedQuantity } from '../../kit/amount.tsx';
-import { instantOfLocal } from '../../speech.ts';
+import { typedMoment } from '../../kit/earlier.tsx';
 import type { Visit } from '../../visit.ts';
 import { quantityOf } from '../naming.ts';
 
@@ -67,13 +66,6 @@ export class FilledRequest extends PickType(RequestMaterial, ['party', 'purpose'
 
   @IsIn(UNITS)
   readonly unit!: Unit;
-}
-
-function typedMoment({ say }: Visit, when: string | undefined): string | undefined {
-  if (when === undefined) return undefined;
-  const ms = instantOfLocal(when, say.timeZone);
-  if (ms === undefined) throw edgeRejections.MalformedRequest({ problems: [{ property: 'when', problem: 'when must be a date and time' }] });
-  return instantOf(ms);
 }
 
 export function offerOf(visit: Visit, { amount, unit, when, afterwards, held, wanted, ...terms }: FilledOffer): OfferCustody {

@@ -18,13 +18,17 @@ const loadsOf = ({ visit, tables, request }: Seen): TransferRow[] =>
     .filter(({ state }) => state === 'offered' || state === 'accepted');
 
 const sizeOf = ({ accepted, amount, unit }: TransferRow): Quantity => quantityOf({ amount: accepted ?? amount, unit });
+
+/** What has been accepted, or is on its way. */
+export const amountsSent = (seen: Seen): Quantity[] => loadsOf(seen).map(sizeOf);
+
 const agree = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
 
 /** undefined if nothing is, or if it cannot be worked out: the request names a lot, or a load was measured in another way. */
 function stillWanted(seen: Seen): Quantity | undefined {
   const { amount, unit } = seen.request;
   if (amount === null || unit === null) return undefined;
-  const [wanted, sent] = [quantityOf({ amount, unit }), loadsOf(seen).map(sizeOf)];
+  const [wanted, sent] = [quantityOf({ amount, unit }), amountsSent(seen)];
   const rest = sent.every((load) => agree(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
   return rest && isPositive(rest) ? rest : undefined;
 }

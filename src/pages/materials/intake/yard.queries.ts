@@ -7,6 +7,7 @@ import { massOf, UNITS } from '../../../kernel/index.ts';
 import { unitName } from '../../kit/amount.tsx';
 import { partiesNamed } from '../../kit/members.ts';
 import type { Visit } from '../../visit.ts';
+import { amountsSent } from '../handovers/requested-loads.tsx';
 import { quantityOf, stuffOf } from '../naming.ts';
 import { recipientsOf } from '../recipients.ts';
 import { INTAKE_UNITS, type Yard, type YardLot, type YardMaterial, type YardOffer, type YardRequest } from './screens/index.ts';
@@ -55,16 +56,13 @@ function openOffers(visit: Visit, tables: CustodyTables, asking: Asking, parties
   });
 }
 
-function openRequests({ request, transfer }: CustodyTables, parties: readonly string[]): YardRequest[] {
-  const open = parties.flatMap((holder) => request.list({ where: { holder, state: 'open' }, limit: MOST_REQUESTS }).rows);
-  return open.map(({ key: id, party, material, lot, amount, unit, loads }) => ({
-    id, party, material, lot,
-    quantity: amount === null || unit === null ? null : quantityOf({ amount, unit }),
-    sent: (loads as readonly string[])
-      .flatMap((load) => transfer.get(load) ?? [])
-      .filter(({ state }) => state === 'offered' || state === 'accepted')
-      .map((load) => quantityOf({ amount: load.accepted ?? load.amount, unit: load.unit })),
-  }));
+function openRequests(visit: Visit, tables: CustodyTables, parties: readonly string[]): YardRequest[] {
+  const open = parties.flatMap((holder) => tables.request.list({ where: { holder, state: 'open' }, limit: MOST_REQUESTS }).rows);
+  return open.map((request) => {
+    const { key: id, party, material, lot, amount, unit } = request;
+    const quantity = amount === null || unit === null ? null : quantityOf({ amount, unit });
+    return { id, party, material, lot, quantity, sent: amountsSent({ visit, tables, request }) };
+  });
 }
 
 async function correctedLoads(visit: Visit): Promise<Yard['corrected']> {
@@ -113,7 +111,7 @@ export async function yardOf(visit: Visit): Promise<Yard | undefined> {
     sources: (habit?.sources ?? []) as readonly string[],
     tares: yard.tare.list({ limit: MOST_LISTED }).rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),
     offers: openOffers(visit, tables, { viewer, people, governance, now }, actsFor),
-    requests: openRequests(tables, actsFor),
+    requests: openRequests(visit, tables, actsFor),
     corrected: await correctedLoads(visit),
     openMatters: yard.matter.count({ state: 'open' }),
   };
