@@ -325,7 +325,7 @@ inBrowser('the example', (browser) => {
     await type(page.getByLabel('The scale shows'), '12,5');
     const takeIn = page.getByRole('button', { name: 'Take in 12.5 kg of brass fittings' });
     await takeIn.waitFor();
-    // Source and place are asked for only if the keeper has none to go by.
+    await type(page.getByLabel('Where from?'), 'Somewhere');
     for (const asked of await page.getByRole('textbox', { name: /Where|called/ }).all()) await type(asked, 'Old harbour');
     expect(await barriers(page)).toEqual([]);
     await press(takeIn);
