@@ -8,6 +8,9 @@ import { noticesView } from '../notices/index.ts';
 import { instantOfLocal } from './speech.ts';
 import { Visit } from './visit.ts';
 
+/** A link cannot name a position to wait for, yet its page must show what a program or a colleague has just done. In ms. */
+const CATCH_UP = 2_000;
+
 /** What the guard has said of the caller; a visitor where it never came to that. */
 function seenBy(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
   try {
@@ -30,7 +33,7 @@ export class Visits {
   /** @param refused the refusal of the form that the request brought @throws Rejection InvalidAsOf, InstantInFuture */
   async begin(request: FastifyRequest, refused?: Rejection): Promise<Visit> {
     const reading = request.method === 'POST' ? {} : readingOf(request);
-    const present = await this.views.read(communityView, reading.waitFor === undefined ? {} : { waitFor: reading.waitFor });
+    const present = await this.views.read(communityView, reading.waitFor === undefined ? { catchUpFor: CATCH_UP } : { waitFor: reading.waitFor });
     const chosen = this.chosen(request, present.tables.community.get(SELF)?.timeZone);
     const asOf = reading.asOf ?? (chosen === undefined ? undefined : this.log.positionAt(chosen));
     const { position, tables: people } = asOf === undefined ? present : await this.views.read(communityView, { asOf, waitFor: asOf });

@@ -171,6 +171,8 @@ export interface ReadAt {
   readonly asOf?: number;
   /** Wait until the view has applied this position. */
   readonly waitFor?: number;
+  /** Give the view this many ms to reach the log's present head. After that it is read as it is. */
+  readonly catchUpFor?: number;
 }
 
 /** Reads views. */

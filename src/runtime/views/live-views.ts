@@ -56,8 +56,9 @@ export class LiveViews implements Views {
     this.upkeep = upkeep;
   }
 
-  async read<T extends Tables>(view: View<T>, { asOf, waitFor }: ReadAt = {}): Promise<Snapshot<T>> {
+  async read<T extends Tables>(view: View<T>, { asOf, waitFor, catchUpFor }: ReadAt = {}): Promise<Snapshot<T>> {
     const serving = this.upkeep.named(view.name);
+    if (catchUpFor !== undefined) await serving.reached(this.parts.log.head().position, catchUpFor);
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
     if ((serving.position ?? -1) < wanted) await this.wait(serving, wanted);
     const position = asOf ?? (serving.position as number);

@@ -95,6 +95,15 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
   });
 });
 
+test('a read that lets its view catch up gets the head if it can, and otherwise what is there', async () => {
+  live = await place.views();
+  const { before, head } = await held();
+  const patient = live.read(yard, { catchUpFor: 60_000 });
+  expect((await live.read(yard, { catchUpFor: 20 })).position).toBe(before);
+  rmSync(gate);
+  expect((await patient).position).toBe(head);
+});
+
 test('as of the beginning there is nothing', async () => {
   live = await place.views();
   await live.read(yard, { waitFor: await place.happens(stored('a', 'ada')) });
