@@ -5,6 +5,7 @@ import { mock } from 'node:test';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { contactCode, CONTACT_KEY } from '../../src/community/index.ts';
 import { instantOf } from '../../src/kernel/index.ts';
+import { views as allViews } from '../../src/registry.ts';
 import { letterOf, receiptOf } from '../../src/notices/index.ts';
 import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '../../src/governance/index.ts';
 import { amiss, Contract } from '../support/contract.ts';
@@ -51,9 +52,17 @@ const now = (): number => service.service.stores.clock.now();
 const pass = (seconds: number) => done(service.url, 'POST', '/clock', { token: operator, body: { to: instantOf(now() + seconds * 1000) } });
 const does = (who: Townsperson, method: string, path: string, body?: unknown, rest: CallOptions = {}): Promise<Reply> =>
   done(service.url, method, path, { token: who.token, ...(body === undefined ? {} : { body }), ...rest });
-const sees = (who: Townsperson, path: string, ...after: readonly Reply[]): Promise<Reply> => does(who, 'GET', after.length > 0 ? showing(path, after) : path);
+async function viewsCaughtUp(): Promise<void> {
+  const { views, log } = service.service.stores;
+  await Promise.all(allViews.map((view) => views.read(view, { waitFor: log.head().position })));
+}
+async function sees(who: Townsperson, path: string, ...after: readonly Reply[]): Promise<Reply> {
+  await viewsCaughtUp();
+  return does(who, 'GET', after.length > 0 ? showing(path, after) : path);
+}
 /** Without a token. */
 const everybodySees = async (...paths: readonly string[]): Promise<void> => {
+  await viewsCaughtUp();
   for (const path of paths) expect([path, (await fetch(service.url + path)).status]).toEqual([path, 200]);
 };
 const seesAll = async (who: Townsperson, paths: readonly string[], ...after: readonly Reply[]): Promise<void> => {

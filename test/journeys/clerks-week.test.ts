@@ -24,6 +24,7 @@ beforeAll(async () => {
   ferry = await commons.town.proposal('night-ferry', []);
   const drafted = await mara.posts('/proposals', { title: 'Fährplan für den Winter', prose: 'A ferry at night, and none on Sundays.', measure: { kind: 'resolution' } });
   hidden = drafted.body.id as string;
+  await clerk.reads('/proposals', drafted);
 });
 afterAll(() => commons.close());
 

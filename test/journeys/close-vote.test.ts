@@ -86,7 +86,7 @@ describe('given a result that some do not believe', () => {
 describe('given another vote that is open', () => {
   test('then members are told how it stands, what it needs, and how it would stand under another rule', async () => {
     proposal = await commons.town.proposal('day-barges', []);
-    expect(told(await commons.oren.reads(`/proposals/${proposal}/outlook`))).toBe('409 VotingNotOpen');
+    expect(told(await commons.oren.reads(`/proposals/${proposal}/outlook`, await commons.place.head()))).toBe('409 VotingNotOpen');
     await commons.place.passes({ days: 3 });
     await vote(commons.oren, 'no');
     const cast = await vote(mara, 'no');

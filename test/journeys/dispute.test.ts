@@ -95,7 +95,7 @@ describe('given a vote that was lost by one', () => {
     expect(told(await opens(nils))).toBe('200 DisputeJoined');
     // Nils says more; who has heard that can stand by the own opinion.
     expect(told(await finds(first, 'rejected'))).toBe('200 OpinionGiven');
-    expect(await page()).toMatchObject({ state: 'open', joinedAt: expect.any(String) });
+    expect(await page(await commons.place.head())).toMatchObject({ state: 'open', joinedAt: expect.any(String) });
     expect(await shown(await commons.place.passes({ days: 4 }))).toMatchObject({ state: 'contestable', disputes: 1 });
     const lapsed = await commons.place.passes({ days: 1 });
     expect(await page(lapsed)).toMatchObject({ state: 'lapsed' });

@@ -15,6 +15,7 @@ beforeAll(async () => {
   commons = await Commons.found();
   mara = await commons.member('Mara', ['keeper']);
   proposal = await commons.town.proposal('quiet-nights', []);
+  await shown(mara, await commons.place.head());
 });
 afterAll(() => commons.close());
 
