@@ -54,7 +54,7 @@ function Confirm({ visit, row, acts: { may, offer } }: Props) {
 /** What passes: custody alone, or ownership with it, where the reader can give that. Neither is preselected: a wrong one is hard to undo. */
 function Passes({ visit, row, owned, id }: { readonly visit: Visit; readonly row: LotRow; readonly owned: boolean; readonly id: string }) {
   const { offer: words } = visit.words.materials;
-  if (!owned) return <><input type="hidden" name="passes" value="custody" /><p class="soft">{words.custodyOnly}</p></>;
+  if (!owned) return <><input type="hidden" name="passes" value="custody" /><p class="soft load-note">{words.custodyOnly}</p></>;
   const chosen = visit.refused?.typed.get('passes');
   return (
     <fieldset class="field"><legend>{words.passes}</legend>

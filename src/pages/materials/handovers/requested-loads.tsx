@@ -52,7 +52,7 @@ export function Afterwards({ visit, held, wanted }: { readonly visit: Visit; rea
   return (
     <>
       <input type="hidden" name="held" value={held.amount} /><input type="hidden" name="wanted" value={wanted.amount} />
-      <p class="soft">{loads.wanted(exactAmount(visit, wanted))}. {words.staysOpen}</p>
+      <p class="soft load-note">{loads.wanted(exactAmount(visit, wanted))}. {words.staysOpen}</p>
     </>
   );
 }
