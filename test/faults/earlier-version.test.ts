@@ -1,6 +1,7 @@
 // A data directory that an earlier version has left: the service of today opens it, wherever its log ends, makes its views anew, does what is owed, and goes on.
 // `earlier-version.json.br` has the files of one, by name, written before the second half of governance was there: every event type of that time is in it.
-// `log-format-2.json.br` was left by the tours of custody when touches were new. Never write either of them again.
+// `log-format-2.json.br` was left by the tours of custody when touches were new, and `late-entries.json.br` when entries began to
+// explain counts. Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -92,4 +93,16 @@ test('a log with movements is read whole, and its books add up to what they did'
   const read = async (path: string) => (await done(url, 'GET', `${path}?waitFor=157`, { token })).body;
   expect(massOfAll((await read('/balances'))['balanced'] as never)).toEqual({ amount: '7818.5', unit: 'KGM' });
   expect(await read('/my-page/notices')).toMatchObject({ language: 'pt' });
+});
+
+test('a count that a late ticket explained, and a request that is partly met, read as they did', async () => {
+  const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, 'late-entries.json.br');
+  const { log, clock } = running.stores;
+  const counted = log.readAll(0).find(({ type }) => type === 'custody.place-counted.v1');
+  const { count, countedBy } = counted!.data as { count: string; countedBy: string };
+  const token = (await running.issuer?.mint(countedBy, randomUUID(), instantOf(clock.now() + 60_000)))?.token;
+  const read = async (path: string) => (await done(url, 'GET', `${path}?waitFor=${log.head().position}`, { token })).body;
+  expect(await read(`/counts/${count}`)).toMatchObject({ lots: [{ booked: '50' }] });
+  expect(await read('/ledger')).toMatchObject({ rows: [{ intake: '320', found: '50', lost: '10', held: '360' }] });
+  expect(await read('/requests')).toMatchObject({ rows: [{ state: 'open', loads: [expect.any(String)] }] });
 });
