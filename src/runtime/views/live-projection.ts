@@ -5,7 +5,7 @@ import type { Event, EventCatalogue, Recorded } from '../../kernel/index.ts';
 import { recordedOf } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
-import { createViewFile, isDamage, LiveViewFile, ViewFileUnusable } from './view-file.ts';
+import { isDamage, LiveViewFile, ViewFileUnusable } from './view-file.ts';
 import { isSqliteError, ProjectionFailed } from './view-writer.ts';
 import type { FromProjection, OpenedFile } from './protocol.ts';
 
@@ -69,9 +69,12 @@ export class LiveProjection {
       retryAt: 0,
     };
     try {
-      if (how === 'create')
-        createViewFile(opened.path, definition, layout, { position: 0, chain: log.chainAt(0) as string });
-      this.open(projected);
+      if (how === 'adopt') this.open(projected);
+      else
+        projected.file = LiveViewFile.create(opened.path, definition, layout, {
+          position: 0,
+          chain: log.chainAt(0) as string,
+        });
       this.files.push(projected);
       this.parts.advance(opened.slot, projected.position);
       this.promote(projected);

@@ -31,6 +31,8 @@ const LIVE = [
 const BUILDING = ['journal_mode = OFF', 'synchronous = OFF', 'cache_size = -4096', 'locking_mode = EXCLUSIVE'];
 const READING = ['cache_size = -1024', 'busy_timeout = 10000'];
 
+const CHECKPOINT = 'INSERT OR REPLACE INTO "~checkpoint" VALUES (1, ?, ?)';
+
 function configured(db: DatabaseSync, pragmas: readonly string[]): DatabaseSync {
   for (const pragma of pragmas) db.exec(`PRAGMA ${pragma}`);
   return db;
@@ -67,10 +69,10 @@ export class ViewFileBuild {
   }
 
   /** Writes what is left, indexes and checkpoint, and closes the file. It is not yet synced. */
-  finish(checkpoint: Checkpoint): void {
+  finish({ position, chain }: Checkpoint): void {
     this.writer.flush();
     for (const sql of definitionOf(this.view, this.layout).indexes) this.db.exec(sql);
-    writeCheckpoint(this.db, checkpoint);
+    this.db.prepare(CHECKPOINT).run(position, chain);
     this.db.exec('COMMIT');
     this.db.exec('PRAGMA locking_mode = NORMAL');
     this.db.exec('PRAGMA journal_mode = WAL');
@@ -80,25 +82,6 @@ export class ViewFileBuild {
   abandon(): void {
     if (this.db.isOpen) this.db.close();
   }
-}
-
-/** Makes a file that is kept up from the first event on. */
-export function createViewFile(path: string, view: View, layout: readonly TableLayout[], genesis: Checkpoint): void {
-  const db = begin(path, view, layout, LIVE);
-  try {
-    new ViewWriter(view, layout, db, false).flush();
-    for (const sql of definitionOf(view, layout).indexes) db.exec(sql);
-    writeCheckpoint(db, genesis);
-    db.exec('COMMIT');
-  } finally {
-    db.close();
-  }
-}
-
-const CHECKPOINT = 'INSERT OR REPLACE INTO "~checkpoint" VALUES (1, ?, ?)';
-
-function writeCheckpoint(db: DatabaseSync, { position, chain }: Checkpoint): void {
-  db.prepare(CHECKPOINT).run(position, chain);
 }
 
 /**
@@ -187,6 +170,21 @@ export class LiveViewFile {
   private readonly db: DatabaseSync;
   private readonly write: { run(position: number, chain: string): unknown };
   private inTransaction = false;
+
+  /** Makes a file that is kept up from the first event on. */
+  static create(path: string, view: View, layout: readonly TableLayout[], genesis: Checkpoint): LiveViewFile {
+    const db = begin(path, view, layout, LIVE);
+    try {
+      for (const sql of definitionOf(view, layout).indexes) db.exec(sql);
+      const file = new LiveViewFile(path, view, layout, db);
+      file.inTransaction = true;
+      file.commit(genesis);
+      return file;
+    } catch (error) {
+      db.close();
+      throw error;
+    }
+  }
 
   /** @throws ViewFileUnusable */
   static open(

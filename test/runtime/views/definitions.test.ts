@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import type { Event, Recorded } from '../../../src/kernel/index.ts';
 import { facts, temporal, view, viewsOf, type Tables, type View } from '../../../src/runtime/index.ts';
 import { layoutOf } from '../../../src/runtime/views/layout.ts';
-import { createViewFile, LiveViewFile } from '../../../src/runtime/views/view-file.ts';
+import { LiveViewFile } from '../../../src/runtime/views/view-file.ts';
 import { tablesAt, ViewReader } from '../../../src/runtime/views/view-reader.ts';
 import { catalogue, diary, yard } from '../../support/registry-views.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../../support/temporary.ts';
@@ -83,8 +83,7 @@ describe('a projection', () => {
     place = temporaryDirectory();
     position = 0;
     const path = `${place.path}/obedient.sqlite`;
-    createViewFile(path, obedient, layoutOf(obedient), { position, chain: 'same' });
-    ({ file } = LiveViewFile.open(path, obedient, layoutOf(obedient), history));
+    file = LiveViewFile.create(path, obedient, layoutOf(obedient), { position, chain: 'same' });
   });
   afterEach(() => {
     file.close();

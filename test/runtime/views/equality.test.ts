@@ -9,7 +9,7 @@ import { viewsOf, type Tables, type View } from '../../../src/runtime/index.ts';
 import { buildViews } from '../../../src/runtime/views/build.ts';
 import { layoutOf } from '../../../src/runtime/views/layout.ts';
 import { LiveProjection } from '../../../src/runtime/views/live-projection.ts';
-import { createViewFile, LiveViewFile, ViewFileBuild } from '../../../src/runtime/views/view-file.ts';
+import { LiveViewFile, ViewFileBuild } from '../../../src/runtime/views/view-file.ts';
 import { tablesAt, ViewReader } from '../../../src/runtime/views/view-reader.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
 import * as registry from '../../support/registry-views.ts';
@@ -72,8 +72,7 @@ class KeptLive {
 
 /** Feeds a live view in batches, as if after each of them nothing had been used for long. */
 function keptForgetting(memory: YardMemory, view: View, path: string, batches: readonly number[]): void {
-  createViewFile(path, view, layoutOf(view), { position: 0, chain: memory.log.chainAt(0) as string });
-  const { file } = LiveViewFile.open(path, view, layoutOf(view), memory.log);
+  const file = LiveViewFile.create(path, view, layoutOf(view), { position: 0, chain: memory.log.chainAt(0) as string });
   const events = memory.events();
   for (const [i, end] of batches.entries()) {
     file.begin();
