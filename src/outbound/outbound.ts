@@ -1,8 +1,8 @@
 // Reads from another community's service. It follows no redirect, and limits where it connects, how long and how much.
-import { get as http, type Agent, type IncomingMessage } from 'node:http';
-import { get as https } from 'node:https';
+import type { Agent, IncomingMessage } from 'node:http';
 import type { LookupFunction } from 'node:net';
 import { Rejection } from '../kernel/index.ts';
+import { clientFor } from './http-client.ts';
 import { isPublicHttps, isRefusedAddress, publicAgent } from './public-address.ts';
 import { outboundRejections } from './rejections.ts';
 
@@ -60,7 +60,8 @@ export class Outbound {
     const options = { agent, signal, headers: { accept: 'application/json, text/plain', 'user-agent': 'Biolithic' } };
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        (url.protocol === 'https:' ? https : http)(url, options, resolve)
+        clientFor(url)
+          .get(url, options, resolve)
           .on('error', reject)
           .on('close', () => reject(new Error('closed without an answer')));
       });

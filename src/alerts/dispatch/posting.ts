@@ -1,6 +1,6 @@
 // One HTTP POST to a receiver of alerts. Redirects are not followed, and the answer's body is ignored.
-import { request as http, type Agent } from 'node:http';
-import { request as https } from 'node:https';
+import type { Agent } from 'node:http';
+import { clientFor } from '../../outbound/index.ts';
 
 /** How long a receiver has to answer, in ms. */
 export const PATIENCE = 10_000;
@@ -14,10 +14,10 @@ export interface Posting {
 
 /** @returns the HTTP status, or the error that took its place */
 export function post({ url, headers, body, agent }: Posting, patience = PATIENCE): Promise<number | Error> {
-  const send = url.startsWith('https:') ? https : http;
   const options = { method: 'POST', headers, agent, signal: AbortSignal.timeout(patience) };
   return new Promise((resolve) => {
-    send(url, options, (response) => resolve(response.resume().statusCode ?? 0))
+    clientFor(new URL(url))
+      .request(url, options, (response) => resolve(response.resume().statusCode ?? 0))
       .on('error', resolve)
       .end(body);
   });
