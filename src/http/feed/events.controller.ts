@@ -88,6 +88,8 @@ const MOST_SCANNED = 50_000;
 const MOST_BYTES = 4 * 1024 * 1024;
 const DEFAULT_EVENTS = 1_000;
 const PAGE = 1_024;
+/** An export with a small limit reads no more than it needs, but at least so many at a time. */
+const SMALL_PAGE = 64;
 
 @Controller()
 export class EventsController {
@@ -169,9 +171,10 @@ export class EventsController {
     const outOfOffice = { ...caller.viewer, roles: [] };
     let inConfidence = false;
     const wanted = types && new Set(types);
+    const page = Math.min(PAGE, Math.max(limit, SMALL_PAGE));
     let [text, lines, cursor] = ['', 0, after];
     while (cursor < end && lines < limit && text.length < MOST_BYTES && cursor - after < MOST_SCANNED) {
-      const events = this.log.readAll(cursor, Math.min(PAGE, end - cursor), 'proven');
+      const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
       for (const { position, type, audience, json } of this.feed.publish(events)) {
         if ((wanted && !wanted.has(type)) || !sight.maySee(audience)) continue;
         inConfidence ||= !maySee(outOfOffice, audience);
