@@ -1,6 +1,6 @@
 // Validation at the edge: class-validator by way of Nest's pipe, refusals as one named rejection with all problems listed.
 import { ValidationPipe } from '@nestjs/common';
-import { getMetadataStorage, type ValidationError } from 'class-validator';
+import { getMetadataStorage, useContainer, type ValidationError } from 'class-validator';
 import type { Rejection } from '../../kernel/index.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
@@ -59,6 +59,15 @@ function findRulesOnce(): void {
 }
 
 findRulesOnce();
+
+/** Each rule of each property is a class of its own, and class-validator would search a list of thousands for its instance. */
+const instances = new Map<unknown, unknown>();
+useContainer({
+  get(type: new () => unknown) {
+    if (!instances.has(type)) instances.set(type, new type());
+    return instances.get(type);
+  },
+});
 
 /** A pipe that makes a checked instance of the class. One per class and parameter, made when the route is declared. */
 export const checked = (expectedType: new () => object): ValidationPipe =>
