@@ -1,7 +1,7 @@
 // What tests of the log on EventStoreDB share: a server, replicas with copies of their own, and another application's client.
 import { EventStoreDBClient, jsonEvent } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { openEventStoreDbLog } from '../../src/event-log/eventstoredb/index.ts';
 import type { EventStoreDbLog, EventStoreDbOptions } from '../../src/event-log/eventstoredb/index.ts';
@@ -11,6 +11,7 @@ import { systemClock } from '../../src/kernel/index.ts';
 import { TestServer } from '../support/eventstoredb-server/index.ts';
 import type { TestServerOptions } from '../support/eventstoredb-server/index.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
+import { until } from '../support/until.ts';
 
 export const NAMESPACE = 'grove';
 
@@ -31,6 +32,7 @@ export class Place {
   /** Opens a replica's log; the same name is the same copy. */
   async open(replica = 'ada', options: Partial<EventStoreDbOptions> = {}): Promise<EventStoreDbLog> {
     const directory = this.copyOf(replica);
+    const isNew = !existsSync(directory);
     const { connectionString } = this.server;
     const log = await openEventStoreDbLog({
       connectionString,
@@ -41,6 +43,8 @@ export class Place {
       ...options,
     });
     this.logs.push(log);
+    // Otherwise a fault that the test sets next could hit this look, and not the test's append.
+    if (isNew) await until(() => log['clusterClock'].seen, 'the first look at the cluster’s clock');
     return log;
   }
 
