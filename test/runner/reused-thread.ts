@@ -1,0 +1,25 @@
+// The thread behind a ReusedWorker: runs a worker's file again and again, while what that file imports stays loaded.
+import { syncBuiltinESMExports } from 'node:module';
+import threads, { type MessagePort } from 'node:worker_threads';
+
+export interface Run {
+  readonly file: string;
+  readonly workerData: unknown;
+  readonly parentPort: MessagePort;
+}
+
+const owner = threads.parentPort as MessagePort;
+let runs = 0;
+
+owner.on('message', async ({ file, workerData, parentPort }: Run) => {
+  Object.assign(threads, { workerData, parentPort });
+  syncBuiltinESMExports();
+  // A run ends just when a thread of its own would: a worker that leaves a timer or its port open still hangs its test.
+  owner.unref();
+  process.once('beforeExit', () => {
+    parentPort.close();
+    owner.ref();
+    owner.postMessage('free');
+  });
+  await import(`${file}?run=${(runs += 1)}`);
+});
