@@ -80,6 +80,8 @@ class NativeRuntime {
 
   unstable_importModule(path: string): Promise<unknown> {
     suites += 1;
+    // Jest asks for a hundred frames, which every refusal and every `expect` would collect.
+    Error.stackTraceLimit = 10;
     return import(`${pathToFileURL(path).href}?suite=${suites}`);
   }
 

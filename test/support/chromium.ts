@@ -35,8 +35,14 @@ const SILENT = [
   '--disable-quic',
 ];
 
-/** Without them, Chromium emulates a graphics card. */
-const FRUGAL = ['--disable-gpu', '--disable-software-rasterizer'];
+/** No emulated graphics card, fewer processes, and no new frame for each page of a site. Pages cannot tell. */
+const FRUGAL = [
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  '--in-process-gpu',
+  // This replaces Playwright's list, whose last entry keeps Chromium from calling Google.
+  '--enable-features=NetworkServiceInProcess2,RenderDocument:level/subframe,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies',
+];
 
 /** Chromium refuses to sandbox what root starts. */
 export const startChromium = (executablePath: string): Promise<Browser> =>
