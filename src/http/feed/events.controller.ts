@@ -88,8 +88,6 @@ const MOST_SCANNED = 50_000;
 const MOST_BYTES = 4 * 1024 * 1024;
 const DEFAULT_EVENTS = 1_000;
 const PAGE = 1_024;
-/** An export with a small limit reads no more than it needs, but at least so many at a time. */
-const SMALL_PAGE = 64;
 
 @Controller()
 export class EventsController {
@@ -171,7 +169,8 @@ export class EventsController {
     const outOfOffice = { ...caller.viewer, roles: [] };
     let inConfidence = false;
     const wanted = types && new Set(types);
-    const page = Math.min(PAGE, Math.max(limit, SMALL_PAGE));
+    // Pages grow from the limit, which is enough unless events are left out.
+    let page = Math.min(PAGE, limit);
     let [text, lines, cursor] = ['', 0, after];
     while (cursor < end && lines < limit && text.length < MOST_BYTES && cursor - after < MOST_SCANNED) {
       const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
@@ -186,6 +185,7 @@ export class EventsController {
         }
       }
       if (lines < limit) cursor = events.at(-1)?.position ?? end;
+      page = Math.min(PAGE, page * 2);
       await turn();
     }
     if (inConfidence) await this.disclosures.record(caller.viewer, 'log');
