@@ -86,6 +86,13 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(ben.head()).toEqual(ada.head());
   });
 
+  it('slow replies: the first append waits for the look at the cluster’s clock', async () => {
+    place = await Place.make({ faults: { delay: 500 } });
+    const log = await place.openAtOnce('ada');
+    expect(await log.append(request())).toMatchObject({ firstPosition: 2 });
+    expect(log['clusterClock'].seen).toBe(true);
+  });
+
   it('a reply lost after the commit: the append is acknowledged once, with its own place', async () => {
     place = await Place.make();
     const log = await place.open();

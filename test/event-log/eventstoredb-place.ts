@@ -31,8 +31,15 @@ export class Place {
 
   /** Opens a replica's log; the same name is the same copy. */
   async open(replica = 'ada', options: Partial<EventStoreDbOptions> = {}): Promise<EventStoreDbLog> {
+    const isNew = !existsSync(this.copyOf(replica));
+    const log = await this.openAtOnce(replica, options);
+    // Otherwise the test's next fault could hit this look. An existing copy also opens without its cluster, so it cannot wait.
+    if (isNew) await until(() => log['clusterClock'].seen, 'the first look at the cluster’s clock');
+    return log;
+  }
+
+  async openAtOnce(replica: string, options: Partial<EventStoreDbOptions> = {}): Promise<EventStoreDbLog> {
     const directory = this.copyOf(replica);
-    const isNew = !existsSync(directory);
     const { connectionString } = this.server;
     const log = await openEventStoreDbLog({
       connectionString,
@@ -43,8 +50,6 @@ export class Place {
       ...options,
     });
     this.logs.push(log);
-    // Otherwise a fault that the test sets next could hit this look, and not the test's append.
-    if (isNew) await until(() => log['clusterClock'].seen, 'the first look at the cluster’s clock');
     return log;
   }
 
