@@ -300,7 +300,9 @@ inBrowser('the yard', (browser) => {
     await page.getByText('Leaving this device?').click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.waitForURL(({ pathname }) => pathname !== '/my-page');
-    await page.evaluate('(async () => { while ((await caches.keys()).length > 0); })()');
+    await page.evaluate(
+      '(async () => { while ((await caches.keys()).length > 0) await new Promise((next) => setTimeout(next, 50)); })()',
+    );
     expect(await rows('/lots?material=textile')).toEqual([]);
 
     await openAs(yard.kim, page);

@@ -2,6 +2,7 @@
 // all held against the OpenAPI document by the letter.
 import { randomUUID } from 'node:crypto';
 import { mock } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { contactCode, CONTACT_KEY } from '../../src/community/index.ts';
 import { instantOf } from '../../src/kernel/index.ts';
@@ -1164,7 +1165,7 @@ describe('a community in force', () => {
     const views = () => done(url, 'GET', '/views', { token: operator });
     await done(url, 'POST', '/views/rebuild', { token: operator, body: { views: ['community'] } });
     await refused('RebuildUnderWay', call(url, 'POST', '/views/rebuild', { token: operator }));
-    while (((await views()).body['rebuild'] as { running: boolean }).running);
+    while (((await views()).body['rebuild'] as { running: boolean }).running) await sleep(50);
     await refused('NotFound', call(url, 'POST', '/views/rebuild', { token: operator, body: { views: ['weather'] } }));
     await refused(
       'ClockMovesForward',
