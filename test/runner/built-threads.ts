@@ -9,15 +9,23 @@ const BUILD = new URL('../../dist/', import.meta.url).href;
 
 const built = (url: string): string => url.replace(SOURCES, BUILD).replace(/\.ts$/, '.js');
 
-// Set by scripts/test.mjs when the build is sure to be fresh.
+/** Tests break these off in the middle of their work, or look at their threads: builds, and inquiries of a test's own. */
+const OWN_THREAD = /build-worker\.[jt]s$|inquiry-worker\.ts$/;
+
+function fromBuild(file: string, options: WorkerOptions): [string, WorkerOptions] {
+  const registryUrl: string | undefined = options.workerData?.registryUrl;
+  if (registryUrl?.startsWith(SOURCES) === false) return [file, options];
+  const workerData = { ...options.workerData, ...(registryUrl && { registryUrl: built(registryUrl) }) };
+  return [built(file), { ...options, workerData }];
+}
+
+// Set by scripts/test.mjs when the build is sure to be fresh, so not when Jest is given flags such as `-t` or `--watch`.
 if (process.env['BIOLITHIC_TEST_BUILT']) {
   threads.Worker = new Proxy(threads.Worker, {
-    construct(Worker, [file, options = {}]: [string | URL, WorkerOptions?]) {
-      const registryUrl: string | undefined = options.workerData?.registryUrl;
-      if (!String(file).startsWith(SOURCES) || registryUrl?.startsWith(SOURCES) === false)
-        return new Worker(file, options);
-      const workerData = { ...options.workerData, ...(registryUrl && { registryUrl: built(registryUrl) }) };
-      return new ReusedWorker(built(String(file)), { ...options, workerData });
+    construct(Worker, [source, given = {}]: [string | URL, WorkerOptions?]) {
+      if (!String(source).startsWith(SOURCES)) return new Worker(source, given);
+      const [file, options] = fromBuild(String(source), given);
+      return OWN_THREAD.test(file) ? new Worker(new URL(file), options) : new ReusedWorker(file, options);
     },
   });
   syncBuiltinESMExports();

@@ -1,5 +1,6 @@
 // The thread behind a ReusedWorker: runs a worker's file again and again, while what that file imports stays loaded.
 import { syncBuiltinESMExports } from 'node:module';
+import { getHeapStatistics } from 'node:v8';
 import threads, { type MessagePort } from 'node:worker_threads';
 
 export interface Run {
@@ -7,6 +8,9 @@ export interface Run {
   readonly workerData: unknown;
   readonly parentPort: MessagePort;
 }
+
+/** Bytes of heap with which a thread ends. Below the limit at which an inquiry's worker would give up on it. */
+const HEAVY = 100 * 2 ** 20;
 
 const owner = threads.parentPort as MessagePort;
 let runs = 0;
@@ -18,6 +22,7 @@ owner.on('message', async ({ file, workerData, parentPort }: Run) => {
   owner.unref();
   process.once('beforeExit', () => {
     parentPort.close();
+    if (getHeapStatistics().total_heap_size > HEAVY) return;
     owner.ref();
     owner.postMessage('free');
   });

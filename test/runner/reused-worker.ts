@@ -1,5 +1,5 @@
 // Stands in for a Worker, and runs its file in a thread that has run that file before, where one is free.
-// Suites start some 1,500 workers, and most took longer to load and warm up than to do their work.
+// Suites start over a thousand workers, and most took longer to load and warm up than to do their work.
 import { EventEmitter, once } from 'node:events';
 import { MessageChannel, Worker, type MessagePort, type WorkerOptions } from 'node:worker_threads';
 import type { Run } from './reused-thread.ts';
@@ -7,11 +7,16 @@ import type { Run } from './reused-thread.ts';
 /** Kept, because `built-threads.ts` replaces the export. */
 const Thread = Worker;
 const THREAD = new URL('./reused-thread.ts', import.meta.url);
-/** A terminated worker that was only waiting for messages ends within this, ms. Any other loses its thread. */
+/** A terminated worker loses its port at once, and its thread unless it ends within this, ms. One that only waits for messages does. */
 const GRACE = 100;
 
 /** By file. */
 const free = new Map<string, Worker[]>();
+
+function freeThread(file: string): Worker | undefined {
+  const thread = free.get(file)?.pop();
+  return thread?.threadId === -1 ? freeThread(file) : thread;
+}
 
 export class ReusedWorker extends EventEmitter {
   threadId: number;
@@ -25,7 +30,7 @@ export class ReusedWorker extends EventEmitter {
     super();
     const { port1, port2 } = new MessageChannel();
     this.port = port1.on('message', (message) => this.emit('message', message));
-    this.thread = free.get(file)?.pop() ?? new Thread(THREAD, options);
+    this.thread = freeThread(file) ?? new Thread(THREAD, options);
     this.threadId = this.thread.threadId;
     this.ended = this.follow(file);
     this.ref();
@@ -58,7 +63,7 @@ export class ReusedWorker extends EventEmitter {
     return this.ended;
   }
 
-  /** Events come in a Worker's order: every message, then the error, if any, then the exit. */
+  /** Events come in a Worker's order: the messages, then the error, if any, then the exit. */
   private async follow(file: string): Promise<void> {
     const { thread } = this;
     let failure: unknown;
@@ -71,7 +76,7 @@ export class ReusedWorker extends EventEmitter {
     this.unref();
     this.threadId = -1;
     for (const event of ['error', 'message', 'exit']) thread.removeAllListeners(event);
-    if (end === 'free' && !this.isCutOff) free.set(file, [...(free.get(file) ?? []), thread]);
+    if (end === 'free' && failure === undefined && !this.isCutOff) free.set(file, [...(free.get(file) ?? []), thread]);
     if (failure !== undefined) this.emit('error', failure);
     this.emit('exit', end === 'free' ? 0 : end);
   }

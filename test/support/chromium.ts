@@ -35,12 +35,12 @@ const SILENT = [
   '--disable-quic',
 ];
 
-/** No emulated graphics card, fewer processes, and no new frame for each page of a site. Pages cannot tell. */
+/** No emulated graphics card, fewer processes, and no new frame for each page of a site. */
 const FRUGAL = [
   '--disable-gpu',
   '--disable-software-rasterizer',
   '--in-process-gpu',
-  // This replaces Playwright's list, whose last entry keeps Chromium from calling Google.
+  // This flag overrides Playwright's, so the last two entries repeat its list.
   '--enable-features=NetworkServiceInProcess2,RenderDocument:level/subframe,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies',
 ];
 
