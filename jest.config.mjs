@@ -16,8 +16,8 @@ export default {
   transform: { '^.+\\.tsx?$': ['@swc/jest', { ...swc, swcrc: false, sourceMaps: 'inline' }] },
   // For what hangs, and nothing else: machines that run this may be busy with other things.
   testTimeout: 300_000,
-  // More than the two cores of a small machine: suites wait for clocks, and for processes that were killed to come back.
-  maxWorkers: 4,
+  // One more than the two cores of a small machine: suites wait for clocks, and for processes that were killed to come back.
+  maxWorkers: 3,
   // On a busy machine, a worker with nothing left open needs more than Jest's half second to end, and would be reported as leaking.
   workerGracefulExitTimeout: 10_000,
   testSequencer: '<rootDir>/test/runner/sequencer.mjs',
