@@ -1,4 +1,5 @@
 // A live page on a phone: it asks now and then, and nothing moves until a tap.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { openYard, type Yard } from '../support/yard.ts';
@@ -25,6 +26,8 @@ inBrowser('a live page', (browser) => {
     page.on('request', (request) => asked.push(new URL(request.url()).pathname));
     await page.goto(`${yard.service.url}/live/${id}`);
     await page.evaluate('document.fonts.ready.then(() => undefined)');
+    // Until then, loading the page anew would get the copy that visitors share.
+    const copyExpired = sleep(1_100);
     const first = page.getByText('The first guests are here.');
     const before = await first.boundingBox();
 
@@ -40,6 +43,7 @@ inBrowser('a live page', (browser) => {
     expect(await first.boundingBox()).toEqual(before);
     expect(await barriers(page)).toEqual([]);
 
+    await copyExpired;
     await button.click();
     await page.getByText('The band has started.').waitFor();
     expect(asked.filter((path) => path.includes('feed'))).toEqual([]);
