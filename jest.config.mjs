@@ -25,5 +25,5 @@ export default {
   coverageReporters: ['text-summary', 'html'],
   watchPathIgnorePatterns: ['<rootDir>/(dist|data|coverage|\\.staging)'],
   // What past suites loaded from test/ stays in memory.
-  workerIdleMemoryLimit: '1GB',
+  workerIdleMemoryLimit: '1.5GB',
 };
