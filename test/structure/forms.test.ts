@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from '@jest/globals';
+import { ModulesContainer } from '@nestjs/core';
 import { apiRoutes, type ApiRoute } from '../../src/http/openapi/api-routes.ts';
 import { startTestService } from '../support/service.ts';
 
@@ -30,18 +31,27 @@ const hasForm = (command: string) =>
   new RegExp(`new ${command}\\(|\\w\\(\\s*([\\w.]+,\\s+)*${command}[,)]`).test(source);
 
 let routes: (ApiRoute & { command: string })[];
+let controllers: unknown[];
 
 beforeAll(async () => {
   const here = await startTestService();
   routes = apiRoutes(here.service.edge.app)
     .filter(({ method }) => method !== 'get')
     .map((route) => ({ ...route, command: route.metadata.command?.name ?? route.id }));
+  const modules = [...here.service.edge.app.get(ModulesContainer).values()];
+  controllers = modules.flatMap((module) => [...module.controllers.values()].map(({ name }) => name));
   await here.close();
 });
 
 test('every command has a form, or a reason for having none', () => {
   const formless = new Set(routes.map(({ command }) => command).filter((command) => !hasForm(command)));
   expect([...formless].toSorted()).toEqual(Object.values(WITHOUT_A_FORM).flat().toSorted());
+});
+
+test('every derived form is served', () => {
+  const derived = [...source.matchAll(/commandForm\((\w+),/g)].map(([, command]) => `${command}Form`);
+  expect(derived.length).toBeGreaterThan(50);
+  expect(derived.filter((form) => !controllers.includes(form))).toEqual([]);
 });
 
 test('a derived form has the same access rule as its route in the API', () => {

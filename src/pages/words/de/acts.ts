@@ -1,5 +1,5 @@
 // What each event is called on My page. What follows from other events by itself is left out.
-export const acts: Readonly<Record<string, string>> = {
+export const acts = {
   AdmissionSupported: 'Einer Aufnahme zugestimmt',
   AffiliateDeclared: 'Einen verbundenen Partner hinzugefügt',
   AffiliateStruckOff: 'Einen verbundenen Partner entfernt',
