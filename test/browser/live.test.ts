@@ -26,7 +26,7 @@ inBrowser('a live page', (browser) => {
     page.on('request', (request) => asked.push(new URL(request.url()).pathname));
     await page.goto(`${yard.service.url}/live/${id}`);
     await page.evaluate('document.fonts.ready.then(() => undefined)');
-    // Until then, loading the page anew would get the copy that visitors share.
+    // Visitors share one copy of the page for a second, and a reload within it would show nothing new.
     const copyExpired = sleep(1_100);
     const first = page.getByText('The first guests are here.');
     const before = await first.boundingBox();

@@ -33,7 +33,7 @@ export class Place {
   async open(replica = 'ada', options: Partial<EventStoreDbOptions> = {}): Promise<EventStoreDbLog> {
     const isNew = !existsSync(this.copyOf(replica));
     const log = await this.openAtOnce(replica, options);
-    // Otherwise the test's next fault could hit this look. An existing copy also opens without its cluster, so it cannot wait.
+    // Otherwise the test's next fault could hit the clock check. An existing copy may open while the cluster is down, so don't wait for those.
     if (isNew) await until(() => log['clusterClock'].seen, 'the first look at the cluster’s clock');
     return log;
   }

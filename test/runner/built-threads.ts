@@ -9,7 +9,7 @@ const BUILD = new URL('../../dist/', import.meta.url).href;
 
 const built = (url: string): string => url.replace(SOURCES, BUILD).replace(/\.ts$/, '.js');
 
-/** Tests break these off in the middle of their work, or look at their threads: builds, and inquiries of a test's own. */
+/** Never reused: tests terminate builds halfway, and check which thread answers their own inquiries. */
 const OWN_THREAD = /build-worker\.[jt]s$|inquiry-worker\.ts$/;
 
 function fromBuild(file: string, options: WorkerOptions): [string, WorkerOptions] {

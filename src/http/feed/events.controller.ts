@@ -169,7 +169,7 @@ export class EventsController {
     const outOfOffice = { ...caller.viewer, roles: [] };
     let inConfidence = false;
     const wanted = types && new Set(types);
-    // Pages grow from the limit, which is enough unless events are left out.
+    // Reading `limit` events is enough unless some are filtered out, so start with that and double it.
     let page = Math.min(PAGE, limit);
     let [text, lines, cursor] = ['', 0, after];
     while (cursor < end && lines < limit && text.length < MOST_BYTES && cursor - after < MOST_SCANNED) {
