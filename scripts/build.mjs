@@ -1,4 +1,4 @@
-// Builds the service into dist, and what its pages load into dist/pages/assets.
+// Builds the service into dist, and what its pages load into dist/web/assets.
 // A running service loads files from dist whenever it starts a thread, so the build is made beside dist and then swapped in.
 import {
   copyFileSync,
@@ -28,7 +28,13 @@ const filesIn = (directory) =>
   readdirSync(directory, { recursive: true }).filter((file) => statSync(join(directory, file)).isFile());
 
 /** What processes and threads start from, and what the health check and the benchmarks import. */
-const ENTRIES = ['{cli,main,config,registry}.ts', '**/*-worker.ts', '{kernel,runtime,http,http/*,*/commands}/index.ts'];
+const ENTRIES = [
+  '{cli,main,registry,app/config}.ts',
+  '**/*-worker.ts',
+  'engine/{kernel,runtime,http,http/*}/index.ts',
+  'custody/lots/lot.commands.ts',
+  'governance/voting/ballot.commands.ts',
+];
 
 /** Libraries of many small files that every thread or command loads. Bundled, the registry loads with a third less CPU time. */
 const BUNDLED = ['@hpke/common', '@hpke/core', 'diff', 'jose', 'uuid'];
@@ -89,13 +95,11 @@ function copyLicences(out) {
 }
 
 async function bundleAssets(out) {
-  const scripts = readdirSync(join(src, 'pages/browser')).filter((name) =>
-    /^[a-z-]+\.(island|worker)\.tsx?$/.test(name),
-  );
+  const scripts = readdirSync(join(src, 'web/browser')).filter((name) => /^[a-z-]+\.(island|worker)\.tsx?$/.test(name));
   const entries = [
-    'pages/assets/style.css',
-    'http/openapi/api-reference.css',
-    ...scripts.map((name) => `pages/browser/${name}`),
+    'web/assets/style.css',
+    'engine/http/openapi/api-reference.css',
+    ...scripts.map((name) => `web/browser/${name}`),
   ];
   await build({
     entryPoints: entries.map((file) => join(src, file)),
@@ -120,8 +124,8 @@ async function bundleAssets(out) {
   }
   copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
   copyFileSync(join(dirname(require.resolve('qr')), 'LICENSE'), join(out, 'qr-reader-licence.txt'));
-  for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'pages/assets') }))
-    copyFileSync(join(src, 'pages/assets', name), join(out, name));
+  for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'web/assets') }))
+    copyFileSync(join(src, 'web/assets', name), join(out, name));
 
   for (const name of readdirSync(out)) {
     if (/\.(css|js|svg)$/.test(name))
@@ -157,7 +161,7 @@ process.once('exit', cleanUp).once('SIGINT', interrupt).once('SIGTERM', interrup
 await compileService(staging);
 leaveArrowsUnnamed(staging);
 copyLicences(staging);
-await bundleAssets(join(staging, 'pages/assets'));
+await bundleAssets(join(staging, 'web/assets'));
 swapIn(staging);
 // With `npm run dev`, this process goes on to run the service, which handles signals itself.
 process.off('SIGINT', interrupt).off('SIGTERM', interrupt);

@@ -1,7 +1,7 @@
 // The container's health check: exits with 0 if the service is ready. Its arguments are the service's own command line.
 import http from 'node:http';
 import https from 'node:https';
-import { readConfig } from '../dist/config.js';
+import { readConfig } from '../dist/app/config.js';
 
 const LOOPBACK = { '0.0.0.0': '127.0.0.1', '::': '::1' };
 

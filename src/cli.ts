@@ -1,22 +1,22 @@
 // The command line: `biolithic COMMAND`.
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
-import { EXIT, failureOf } from './cli/failure.ts';
-import { addBackupCommands } from './cli/backup.command.ts';
-import { addBallotCommands } from './cli/ballot.command.ts';
-import { addCustodyCommand } from './cli/custody.command.ts';
-import { addEraseCommand } from './cli/erase.command.ts';
-import { addLogCommands } from './cli/log.command.ts';
-import { addProofCommand } from './cli/proof.command.ts';
-import { addRecountCommand } from './cli/recount.command.ts';
-import { addServiceCommands } from './cli/service.command.ts';
-import { addSignInCommand } from './cli/sign-in.command.ts';
-import { addStartCommand } from './cli/start.command.ts';
-import { addStoryCommand } from './cli/story/story.command.ts';
-import { note } from './cli/terminal.ts';
-import { addVerifyDocumentaryCommand } from './cli/verify-documentary.command.ts';
-import { addVerifyFileCommand } from './cli/verify-file.command.ts';
-import { addViewCommands } from './cli/views.command.ts';
-import { addWitnessCommand } from './cli/witness.command.ts';
+import { EXIT, failureOf } from '#cli/failure.ts';
+import { addBackupCommands } from '#cli/backup.command.ts';
+import { addBallotCommands } from '#cli/ballot.command.ts';
+import { addCustodyCommand } from '#cli/custody.command.ts';
+import { addEraseCommand } from '#cli/erase.command.ts';
+import { addLogCommands } from '#cli/log.command.ts';
+import { addProofCommand } from '#cli/proof.command.ts';
+import { addRecountCommand } from '#cli/recount.command.ts';
+import { addServiceCommands } from '#cli/service.command.ts';
+import { addSignInCommand } from '#cli/sign-in.command.ts';
+import { addStartCommand } from '#cli/start.command.ts';
+import { addStoryCommand } from '#cli/story/story.command.ts';
+import { note } from '#cli/terminal.ts';
+import { addVerifyDocumentaryCommand } from '#cli/verify-documentary.command.ts';
+import { addVerifyFileCommand } from '#cli/verify-file.command.ts';
+import { addViewCommands } from '#cli/views.command.ts';
+import { addWitnessCommand } from '#cli/witness.command.ts';
 
 const program = new Command('biolithic')
   .description('What a community decides about its materials: the service, and the tools around it.')

@@ -1,7 +1,7 @@
 // The start: reads the configuration, starts the service, says where it is, and stops it cleanly.
 import { enableCompileCache } from 'node:module';
-import { ConfigError, optionsHelp, readConfig, type Config } from './config.ts';
-import type { Service } from './service.ts';
+import { ConfigError, optionsHelp, readConfig, type Config } from '#app/config.ts';
+import type { Service } from '#app/service.ts';
 
 /** 0 stopped cleanly, 1 could not start or failed, 2 bad options. */
 export type ExitCode = 0 | 1 | 2;
@@ -32,8 +32,8 @@ async function serve(config: Config): Promise<ExitCode> {
   let service: Service;
   try {
     service = config.example
-      ? await (await import('./example.ts')).startExample(config)
-      : await (await import('./service.ts')).startService(config);
+      ? await (await import('#app/example.ts')).startExample(config)
+      : await (await import('#app/service.ts')).startService(config);
   } catch (error) {
     const { name, message, code } = error as NodeJS.ErrnoException;
     const way = code === 'EADDRINUSE' ? '; take another port with --port or BIOLITHIC_PORT' : '';

@@ -4,10 +4,11 @@ import {
   applications,
   appointments,
   charterEvents,
-  contactEvents,
   communityView,
+  contactEvents,
   disclosureEvents,
   disclosuresView,
+  evidenceEvents,
   foundersAdmission,
   invitationEvents,
   linkingPersons,
@@ -16,41 +17,43 @@ import {
   officeProcesses,
   partyEvents,
   personEvents,
-  standingProcesses,
   registerProcesses,
   registersEvents,
   registerViews,
   signInEvents,
   stagedPersons,
-} from './community/index.ts';
+  standingProcesses,
+} from '#community';
 import {
   accountEvents,
   accounts,
+  askingReports,
+  attemptEvents,
+  custodyCapabilities,
+  enteringYields,
   grandfathered,
   grandfatheringEvents,
   holdingsEvents,
+  judgingStays,
   lapsingForbidden,
   lapsingOffers,
   lotEvents,
   materialCustody,
   materialEvents,
-  preview,
-  requestEvents,
-  reviewingEnactments,
-  askingReports,
-  enteringYields,
-  judgingStays,
+  movementEvents,
   notingAttempts,
   notingOverdue,
+  placeEvents,
+  preview,
   reportEvents,
+  requestEvents,
+  reviewingEnactments,
   settlingTakings,
   trustProcesses,
   yieldEvents,
-  custodyCapabilities,
-  movementEvents,
-  placeEvents,
-} from './custody/index.ts';
-import { attemptEvents, defenceLog, evidenceEvents, sabotageEvents } from './defence/index.ts';
+} from '#custody';
+import { defenceLog } from '#defence/defence-log';
+import { sabotageEvents } from '#defence/sabotage';
 import {
   admittingSponsored,
   aftermathProcesses,
@@ -86,27 +89,27 @@ import {
   votingOnPaperEvents,
   councilEvents,
   minutes,
-} from './governance/index.ts';
-import { noticeEvents, noticesView, postEvents, telling } from './notices/index.ts';
-import { EventCatalogue } from './kernel/index.ts';
-import { calendarAddressesView, calendarAddressEvents } from './my-page/index.ts';
-import { recordRegistry } from './record/index.ts';
-import { casesRegistry } from './cases/index.ts';
-import { caseFilesRegistry } from './case-files/index.ts';
-import { incidentsRegistry } from './incidents/index.ts';
-import { callsForHelpRegistry } from './calls-for-help/index.ts';
-import { gatheringsRegistry } from './gatherings/index.ts';
-import { siphoningRegistry } from './siphoning/index.ts';
-import { networkRegistry } from './network/index.ts';
-import { alertsRegistry } from './alerts/index.ts';
-import { responseRegistry } from './incidents/response/index.ts';
-import { mediaRegistry } from './media/index.ts';
-import { storiesRegistry } from './stories/index.ts';
-import { liveRegistry } from './live/index.ts';
-import { documentariesRegistry } from './documentaries/index.ts';
-import { neighboursRegistry } from './neighbours/index.ts';
-import { erasureRegistry } from './erasure/index.ts';
-import type { Inquiry, Process, Registered, View } from './runtime/index.ts';
+} from '#governance';
+import { noticeEvents, noticesView, postEvents, telling } from '#personal/notices';
+import { EventCatalogue } from '#kernel';
+import { calendarAddressesView, calendarAddressEvents } from '#personal/my-page';
+import { recordRegistry } from '#history/record';
+import { casesRegistry } from '#history/cases';
+import { caseFilesRegistry } from '#history/case-files';
+import { incidentsRegistry } from '#defence/incidents';
+import { callsForHelpRegistry } from '#defence/calls-for-help';
+import { gatheringsRegistry } from '#defence/gatherings';
+import { siphoningRegistry } from '#defence/siphoning';
+import { networkRegistry } from '#defence/network';
+import { alertsRegistry } from '#personal/alerts';
+import { responseRegistry } from '#defence/response';
+import { mediaRegistry } from '#chronicle/media';
+import { storiesRegistry } from '#chronicle/stories';
+import { liveRegistry } from '#chronicle/live';
+import { documentariesRegistry } from '#chronicle/documentaries';
+import { neighboursRegistry } from '#chronicle/neighbours';
+import { erasureRegistry } from '#personal/erasure';
+import type { Inquiry, Process, Registered, View } from '#runtime';
 
 /** Features that list their own entries. Add new ones at the end: a view's version depends on the order of processes. */
 const features: readonly Registered[] = [

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { INSTANT, type Instant } from '../kernel/index.ts';
+import { INSTANT, type Instant } from '#kernel';
 import { Failure, EXIT } from './failure.ts';
 
 const MANIFEST = 'manifest.txt';

@@ -2,8 +2,8 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { Config } from '../config.ts';
-import { backupLog, logFileIn, type VerificationProgress } from '../event-log/index.ts';
+import type { Config } from '#app/config.ts';
+import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
 import { erasuresIn, reapplyErasures } from './erasures.ts';
 import { Failure } from './failure.ts';
 import { backUpAll, restoreAll } from './full-backup.ts';

@@ -11,8 +11,8 @@ import {
   sealBallot,
   type Measure,
   type Sealing,
-} from '../governance/index.ts';
-import { isUuid } from '../kernel/index.ts';
+} from '#governance';
+import { isUuid } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
 import { serviceOf, takesService } from './service.command.ts';
 import type { ServiceClient } from './service-client.ts';

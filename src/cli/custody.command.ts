@@ -1,9 +1,9 @@
 // `verify custody`: whether the material adds up, from the log alone.
 import type { Command } from 'commander';
-import { lotFold, lotStream } from '../custody/index.ts';
-import { checkCustody, LEDGER_EVENTS } from '../custody/ledger/index.ts';
-import { catalogue } from '../registry.ts';
-import { wholeLog } from '../runtime/index.ts';
+import { lotFold, lotStream } from '#custody';
+import { checkCustody, LEDGER_EVENTS } from '#custody/ledger';
+import { catalogue } from '#registry.ts';
+import { wholeLog } from '#runtime';
 import { Failure } from './failure.ts';
 import { logOrBackup, openLogOf } from './log.ts';
 import { configOf, LOG, takes } from './options.ts';

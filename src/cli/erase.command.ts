@@ -1,6 +1,6 @@
 // `erase`: the operator removes a person's name and personal texts, or lists who was erased.
 import type { Command } from 'commander';
-import { openSecretsDirectory, peopleErasedIn } from '../runtime/index.ts';
+import { openSecretsDirectory, peopleErasedIn } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { namesIn, personCalled } from './names.ts';
 import { Operator } from './operator.ts';

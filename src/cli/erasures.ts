@@ -1,8 +1,8 @@
 // Restoring an older backup must not bring back the people who were erased since.
 import { readFileSync } from 'node:fs';
-import type { Config } from '../config.ts';
-import { isUuid } from '../kernel/index.ts';
-import { isPackAfterErasures, isTombstone, openSecretsDirectory, peopleErasedIn } from '../runtime/index.ts';
+import type { Config } from '#app/config.ts';
+import { isUuid } from '#kernel';
+import { isPackAfterErasures, isTombstone, openSecretsDirectory, peopleErasedIn } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { note } from './terminal.ts';
 

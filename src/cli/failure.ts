@@ -1,8 +1,8 @@
 // What can go wrong for who uses the command line: a name, a sentence, and an exit code. Never a stack trace.
-import { ConfigError } from '../config.ts';
-import { LogError, LogFileRejected } from '../event-log/index.ts';
-import { Rejection } from '../kernel/index.ts';
-import { SecretsMissing, ViewsLocked } from '../runtime/index.ts';
+import { ConfigError } from '#app/config.ts';
+import { LogError, LogFileRejected } from '#event-log';
+import { Rejection } from '#kernel';
+import { SecretsMissing, ViewsLocked } from '#runtime';
 
 /** Exit codes, as `biolithic --help` lists them. */
 export const EXIT = {

@@ -2,26 +2,13 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join, relative, resolve, sep } from 'node:path';
-import type { Config } from '../config.ts';
-import { evidenceEvents, type EvidenceEvent } from '../defence/index.ts';
-import {
-  backupLog,
-  logFileIn,
-  TargetExists,
-  type Verification,
-  type VerificationProgress,
-} from '../event-log/index.ts';
-import { instantOf, systemClock } from '../kernel/index.ts';
-import { recordBackup } from '../last-backup.ts';
-import { mediaEvents } from '../media/index.ts';
-import {
-  KeyFileDamaged,
-  KeyMissing,
-  openSecretsDirectory,
-  PUBLISHED,
-  removalMarkOf,
-  SealBroken,
-} from '../runtime/index.ts';
+import type { Config } from '#app/config.ts';
+import { evidenceEvents, type EvidenceEvent } from '#community';
+import { backupLog, logFileIn, TargetExists, type Verification, type VerificationProgress } from '#event-log';
+import { instantOf, systemClock } from '#kernel';
+import { recordBackup } from '#app/last-backup.ts';
+import { mediaEvents } from '#chronicle/media';
+import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, removalMarkOf, SealBroken } from '#runtime';
 import { checkedManifest, copyDurably, hashOf, syncDirectory, writeManifest } from './backup-files.ts';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';

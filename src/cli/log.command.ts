@@ -1,7 +1,7 @@
 // Commands on the log file: print or follow it, and check it.
 import type { Command } from 'commander';
-import type { Config } from '../config.ts';
-import { verifyLog } from '../event-log/index.ts';
+import type { Config } from '#app/config.ts';
+import { verifyLog } from '#event-log';
 import { Failure } from './failure.ts';
 import { interruption } from './interruption.ts';
 import { eventsOf, lineOf, logOrBackup, openLogOf } from './log.ts';
@@ -53,7 +53,7 @@ export function addLogCommands(program: Command, verify: Command): void {
 
 /** @throws Failure CopyDiffers; LogUnavailable */
 async function compareCopy(config: Config): Promise<void> {
-  const { compareWithCluster } = await import('../event-log/eventstoredb/index.ts');
+  const { compareWithCluster } = await import('#engine/event-log/eventstoredb');
   const reader = openLogOf(config);
   const progress = new Progress('Comparing with the cluster', 'events');
   try {

@@ -1,9 +1,9 @@
 // `log`: the log's events as JSON lines, read from the file itself, beside a service that writes it.
 import { existsSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { logFileIn, openLogReader, type LogReader, type StoredEvent } from '../event-log/index.ts';
-import { instantOf } from '../kernel/index.ts';
-import type { Config } from '../config.ts';
+import { logFileIn, openLogReader, type LogReader, type StoredEvent } from '#event-log';
+import { instantOf } from '#kernel';
+import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
 
 /** How soon a followed log is looked at again, ms. */

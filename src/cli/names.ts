@@ -1,8 +1,8 @@
 // Finds a person by name, in the log itself, beside a running service.
-import type { PersonEvent, RegisterEvent } from '../community/index.ts';
-import type { Config } from '../config.ts';
-import { isUuid } from '../kernel/index.ts';
-import { wholeLog, wordsOf } from '../runtime/index.ts';
+import type { PersonEvent, RegisterEvent } from '#community';
+import type { Config } from '#app/config.ts';
+import { isUuid } from '#kernel';
+import { wholeLog, wordsOf } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { openLogOf } from './log.ts';
 
@@ -17,7 +17,7 @@ export async function namesIn(
   open: (sealed: string) => string | undefined,
   { withRegister = false } = {},
 ): Promise<ReadonlyMap<string, string>> {
-  const { catalogue } = await import('../registry.ts');
+  const { catalogue } = await import('#registry.ts');
   const reader = openLogOf(config);
   try {
     const head = reader.head().position;

@@ -1,9 +1,9 @@
 // The operator: whoever can read the service's secrets may sign as its issuer.
-import { foundingLink, signInPath, type SignInLink } from '../community/index.ts';
-import type { Config } from '../config.ts';
-import { SigningIssuer } from '../http/signing/index.ts';
-import { instantOf, msOf, SIGN_IN_KEY, systemClock } from '../kernel/index.ts';
-import { openSecretsDirectory, SecretsMissing, type Secrets } from '../runtime/index.ts';
+import { foundingLink, signInPath, type SignInLink } from '#community';
+import type { Config } from '#app/config.ts';
+import { SigningIssuer } from '#engine/http/signing';
+import { instantOf, msOf, SIGN_IN_KEY, systemClock } from '#kernel';
+import { openSecretsDirectory, SecretsMissing, type Secrets } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import type { ServiceClient } from './service-client.ts';
 

@@ -1,7 +1,7 @@
 // The service's options on commands of the command line, from the one table in config.ts.
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { readConfig, type Config } from '../config.ts';
-import { OPTIONS } from '../options.ts';
+import { readConfig, type Config } from '#app/config.ts';
+import { OPTIONS } from '#app/options.ts';
 
 export type OptionName = keyof typeof OPTIONS;
 

@@ -1,8 +1,8 @@
 // `verify proof`: checks the proof of one entry offline, and prints the entry.
 import { readFileSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
-import { APPEND_LIMIT } from '../event-log/index.ts';
-import { NotProven, openProof, type ProvenEntry, type VerifierKey } from '../proofs/index.ts';
+import { APPEND_LIMIT } from '#event-log';
+import { NotProven, openProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
 import { Failure } from './failure.ts';
 import { grouped, say } from './terminal.ts';
 import { publicKey } from './witness.command.ts';

@@ -1,8 +1,8 @@
 // `recount`: a certified vote counted once more, from the log's file alone.
 import { existsSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { DecisionRule, Outcome } from '../community/index.ts';
-import type { Config } from '../config.ts';
+import type { DecisionRule, Outcome } from '#community';
+import type { Config } from '#app/config.ts';
 import {
   BALLOTS_KEY,
   ELECTION_METHODS,
@@ -16,10 +16,10 @@ import {
   type Extended,
   type Recount,
   type RecountAsked,
-} from '../governance/index.ts';
-import { isUuid, Rejection } from '../kernel/index.ts';
-import { catalogue } from '../registry.ts';
-import { openSecretsDirectory, wholeLog, type WholeLog } from '../runtime/index.ts';
+} from '#governance';
+import { isUuid, Rejection } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { openSecretsDirectory, wholeLog, type WholeLog } from '#runtime';
 import { Failure } from './failure.ts';
 import { logOrBackup, openLogOf } from './log.ts';
 import { configOf, LOG, position, takes, type OptionName } from './options.ts';

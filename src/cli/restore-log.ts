@@ -1,6 +1,6 @@
 // Restores the log of a backup to whichever log the configuration names, and shows how far it is.
-import type { Config } from '../config.ts';
-import { restoreLog, type RestoreOptions } from '../event-log/index.ts';
+import type { Config } from '#app/config.ts';
+import { restoreLog, type RestoreOptions } from '#event-log';
 import { grouped, note, Progress } from './terminal.ts';
 
 export interface RestoredLog {
@@ -29,7 +29,7 @@ export async function restoreEitherLog(
 
 async function fillCluster({ eventLog, data, namespace }: Config, file: string, options: RestoreOptions) {
   // Loaded only where it is used: the client brings its own HTTP/2 stack.
-  const { restoreToCluster } = await import('../event-log/eventstoredb/index.ts');
+  const { restoreToCluster } = await import('#engine/event-log/eventstoredb');
   const restored = await restoreToCluster(file, data, eventLog, {
     ...options,
     onStep: (step, from) => {

@@ -1,6 +1,6 @@
 // A running service as the command line sees it: requests that may be sent again without doing anything twice.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { systemClock } from '../kernel/index.ts';
+import { systemClock } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
 
 export interface Request {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
-import type { Config } from '../config.ts';
+import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
 import { interruption } from './interruption.ts';
 import { Operator } from './operator.ts';

@@ -1,7 +1,7 @@
 // `sign-in`: a link for somebody who has lost the way in, printed by whoever can read the service's secrets.
 import type { Command } from 'commander';
-import { CHARTER_STREAM } from '../community/index.ts';
-import type { Config } from '../config.ts';
+import { CHARTER_STREAM } from '#community';
+import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
 import { openLogOf } from './log.ts';
 import { namesIn, personCalled } from './names.ts';

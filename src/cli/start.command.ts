@@ -10,7 +10,7 @@ export function addStartCommand(program: Command): void {
     .allowExcessArguments()
     .argument('[options...]')
     .action(async (argv: readonly string[]) => {
-      const { start } = await import('../main.ts');
+      const { start } = await import('#main.ts');
       process.exitCode = await start(argv);
     });
 }

@@ -1,5 +1,5 @@
 // What is said on the way: results on standard output, progress on standard error, in place where a person watches.
-import { systemClock } from '../kernel/index.ts';
+import { systemClock } from '#kernel';
 
 /** A redrawn line at most so often, ms. */
 const REDRAW = 100;

@@ -1,9 +1,9 @@
 // `verify documentary`: checks a downloaded documentary offline, with the community's public key.
 import { stat } from 'node:fs/promises';
 import type { Command } from 'commander';
-import { checkBundle, filesInFolder, filesInZip, type Alteration } from '../documentaries/bundle/index.ts';
-import { NotProven, type VerifierKey } from '../proofs/index.ts';
-import { catalogue } from '../registry.ts';
+import { checkBundle, filesInFolder, filesInZip, type Alteration } from '#chronicle/documentaries/bundle';
+import { NotProven, type VerifierKey } from '#history/proofs';
+import { catalogue } from '#registry.ts';
 import { Failure, failureOf } from './failure.ts';
 import { grouped, printable, say } from './terminal.ts';
 import { publicKey } from './witness.command.ts';
@@ -21,7 +21,7 @@ async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> 
   const checked = await checkBundle(files, key, catalogue);
   if ('alterations' in checked) throw altered(checked.alterations);
   // Few commands need the pages' words.
-  const { accountOf } = await import('../pages/documentaries/index.ts');
+  const { accountOf } = await import('#chronicle/documentaries/pages');
   const { heading, lists } = accountOf(checked);
   say(`The documentary is genuine. All ${grouped(checked.files)} files are as they were signed.\n`);
   for (const line of heading) say(printable(line));

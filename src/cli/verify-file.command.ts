@@ -3,7 +3,7 @@ import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { checkFile, LARGEST_FILE, refusingNonsense } from '../case-files/index.ts';
+import { checkFile, LARGEST_FILE, refusingNonsense } from '#history/case-files';
 import {
   keyText,
   NotProven,
@@ -12,8 +12,8 @@ import {
   type ProvenExcerpt,
   type Receipt,
   type VerifierKey,
-} from '../proofs/index.ts';
-import { catalogue } from '../registry.ts';
+} from '#history/proofs';
+import { catalogue } from '#registry.ts';
 import { Failure } from './failure.ts';
 import { grouped, printable, say } from './terminal.ts';
 import { publicKey } from './witness.command.ts';
@@ -69,7 +69,7 @@ async function verifyFile(path: string, { key, receipt, proofs }: Options): Prom
   const { summary, excerpt } = checkFile(await contentOf(path), keyText(key), catalogue);
   const ofReceipt = receipt === undefined ? [] : [receiptChecked(String(await contentOf(receipt)), excerpt, key)];
   // No other command needs the pages' words.
-  const { reportOf } = await import('../pages/case-files/index.ts');
+  const { reportOf } = await import('#history/case-files/pages');
   const report = refusingNonsense(() => reportOf(summary, 'en'));
   const lists = {
     Outcome: report.outcome,

@@ -1,7 +1,7 @@
 // Commands on views: where they stand, building them anew, and comparing them with the log.
 import type { Command } from 'commander';
-import { instantOf } from '../kernel/index.ts';
-import type { BuildProgress, VerifiedView } from '../runtime/index.ts';
+import { instantOf } from '#kernel';
+import type { BuildProgress, VerifiedView } from '#runtime';
 import { Failure } from './failure.ts';
 import { openLogOf } from './log.ts';
 import { configOf, LOG, takes } from './options.ts';

@@ -1,9 +1,9 @@
 // The views of a data directory: through the service that keeps them where one runs, from their files where none does.
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Config } from '../config.ts';
-import { logFileIn } from '../event-log/index.ts';
-import { catalogue, processes, views as declared } from '../registry.ts';
+import type { Config } from '#app/config.ts';
+import { logFileIn } from '#event-log';
+import { catalogue, processes, views as declared } from '#registry.ts';
 import {
   rebuildViews,
   verifyViews,
@@ -12,11 +12,10 @@ import {
   type BuildProgress,
   type OfflineParts,
   type VerifiedView,
-} from '../runtime/index.ts';
+} from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { Operator } from './operator.ts';
-import type { Reply, ServiceClient } from './service-client.ts';
-import { refusalOf } from './service-client.ts';
+import { refusalOf, type Reply, type ServiceClient } from './service-client.ts';
 
 export interface ViewStanding {
   readonly name: string;

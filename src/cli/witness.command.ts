@@ -1,7 +1,7 @@
 // `witness`: checks from outside that a community's log has only grown, and keeps the checkpoint for next time.
 import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { InvalidArgumentError, type Command } from 'commander';
-import { sha256 } from '../kernel/index.ts';
+import { sha256 } from '#kernel';
 import {
   isAlarm,
   isNewer,
@@ -15,7 +15,7 @@ import {
   type TreeHead,
   type Verdict,
   type VerifierKey,
-} from '../proofs/index.ts';
+} from '#history/proofs';
 import { EXIT, Failure } from './failure.ts';
 import { grouped, say } from './terminal.ts';
 

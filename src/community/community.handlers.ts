@@ -1,6 +1,6 @@
 // Handlers for the community's commands.
-import { SIGN_IN_KEY, type Act } from '../kernel/index.ts';
-import { handles, type CommandBinding, type Load } from '../runtime/index.ts';
+import { SIGN_IN_KEY, type Act } from '#kernel';
+import { handles, type CommandBinding, type Load } from '#runtime';
 import { admission } from './membership/admission.ts';
 import { charter, CHARTER_STREAM } from './charter/charter.ts';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './people/contact.commands.ts';

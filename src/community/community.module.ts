@@ -1,11 +1,11 @@
 // The community's wiring: routes, deciders with their context, views, processes.
 import { Global, Module } from '@nestjs/common';
-import { SYSTEM_ACTOR } from '../kernel/index.ts';
-import { CallerStanding, featureModule, Inquiries, LogDisclosures, Renewals, Secrets } from '../http/index.ts';
+import { SYSTEM_ACTOR } from '#kernel';
+import { CallerStanding, featureModule, Inquiries, LogDisclosures, Renewals, Secrets } from '#http';
 import { actsView } from './people/acts.view.ts';
-import { applications, appointments, foundersAdmission, linkingPersons } from './membership/joining.process.ts';
+import { applications, appointments, foundersAdmission, linkingPersons } from './people/joining.process.ts';
 import { communityBindings } from './community.handlers.ts';
-import { communityView } from './community.view.ts';
+import { communityView } from './directory/community.view.ts';
 import { DisclosureController } from './people/disclosure.controller.ts';
 import { disclosuresView } from './people/disclosure.view.ts';
 import { FoundingController } from './charter/founding.controller.ts';

@@ -1,5 +1,5 @@
 // What the community refuses, by name.
-import { defineRejections } from '../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const communityRejections = defineRejections({
   PersonRequired: [

@@ -10,10 +10,10 @@ import {
   materialStream,
   memberStream,
   membership,
-} from '../community/index.ts';
-import { DeciderHandler } from '../http/index.ts';
-import { handles, inTurns, type CommandBinding, type Load } from '../runtime/index.ts';
-import { SYSTEM_ACTOR, type Act } from '../kernel/index.ts';
+} from '#community';
+import { DeciderHandler } from '#http';
+import { handles, inTurns, type CommandBinding, type Load } from '#runtime';
+import { SYSTEM_ACTOR, type Act } from '#kernel';
 import { NoteAttempt, ReserveTaking, SettleTaking } from './limits/account.commands.ts';
 import { accountStream } from './limits/account.events.ts';
 import { account, loadReckoning } from './limits/account.ts';
@@ -34,8 +34,8 @@ import {
 } from './lots/lot.commands.ts';
 import { lotStream } from './lots/lot.events.ts';
 import { lotFold, type Lot } from './lots/lot.ts';
-import { hadSince } from './lots.queries.ts';
-import { materialCustody } from './material-custody.view.ts';
+import { hadSince } from './lots/lots.queries.ts';
+import { materialCustody } from './lots/material-custody.view.ts';
 import { RegisterMaterial } from './lots/material.commands.ts';
 import { cataloguing } from './lots/material.ts';
 import { DueReport, FileReport, JudgeReport, OweReport } from './limits/report.commands.ts';
@@ -51,8 +51,8 @@ import { yields, yieldStream } from './limits/yield.ts';
 import { givenTo, loadAcceptance, loadOffer, loadStanding } from './lots/transfer.context.ts';
 import { confirming } from './lots/confirming.ts';
 import { answering, lapsing, offering } from './lots/transfer.ts';
-import { GiveUpOwnership, KeepTrust, ListHoldings } from './lots/trust.commands.ts';
-import { holdingsOf, holdingsStream, listing, trust } from './lots/trust.ts';
+import { GiveUpOwnership, KeepTrust, ListHoldings } from './trust/trust.commands.ts';
+import { holdingsOf, holdingsStream, listing, trust } from './trust/trust.ts';
 
 /** The holdings, offers and requests that broke a protocol when it took effect. None if it has since been replaced. */
 async function findingsOf(

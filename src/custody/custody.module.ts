@@ -1,6 +1,6 @@
 // Custody's wiring: routes, deciders with their context, views, processes.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../http/index.ts';
+import { featureModule } from '#http';
 import { notingAttempts, settlingTakings } from './limits/account.process.ts';
 import { accounts } from './limits/accounts.view.ts';
 import { AcceptOfferHandler, custodyBindings, RequestMaterialHandler } from './custody.handlers.ts';
@@ -10,21 +10,20 @@ import { lapsingForbidden, reviewingEnactments } from './enforcement/grandfather
 import { FlowController } from './lots/flow.controller.ts';
 import { lapsingOffers } from './lots/lapse.process.ts';
 import { BalanceController, LotController } from './lots/lot.controller.ts';
-import { materialCustody } from './material-custody.view.ts';
+import { materialCustody } from './lots/material-custody.view.ts';
 import { MaterialController } from './lots/material.controller.ts';
 import { PreviewController } from './enforcement/preview.controller.ts';
 import { QuotaController } from './limits/quota.controller.ts';
-import { RefusalController } from './enforcement/refusal.controller.ts';
 import { ReportController } from './limits/report.controller.ts';
 import { askingReports } from './limits/report.process.ts';
 import { RequestController } from './lots/request.controller.ts';
 import { judgingStays, notingOverdue } from './limits/stay.process.ts';
 import { TransferController } from './lots/transfer.controller.ts';
 import { enteringYields } from './limits/yield.process.ts';
-import { trustProcesses } from './lots/trust.process.ts';
+import { trustProcesses } from './trust/trust.process.ts';
 import { PlaceController } from './movements/place.controller.ts';
 import { placeBinding } from './movements/place.handlers.ts';
-import { RetirePartyHandler } from './retiring.handlers.ts';
+import { RetirePartyHandler } from './lots/retiring.handlers.ts';
 import { IntakeModule } from './intake/intake.module.ts';
 import { CorrectionsModule } from './corrections/corrections.module.ts';
 import { HandoversModule } from './handovers/handovers.module.ts';
@@ -49,7 +48,6 @@ import { LedgerModule } from './ledger/ledger.module.ts';
       FlowController,
       PreviewController,
       GrandfatheredController,
-      RefusalController,
       QuotaController,
       ReportController,
     ],

@@ -1,5 +1,5 @@
 // What custody refuses, and the rules that the refusals rest on.
-import { defineRejections } from '../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const custodyRejections = defineRejections({
   NoSuchLot: [404, 'this lot could not be found', 'Check the link, or look for it in the list.'],

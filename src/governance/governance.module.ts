@@ -1,23 +1,23 @@
 // Governance's wiring: routes, deciders with their context, views, processes.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../http/index.ts';
+import { featureModule } from '#http';
 import { AdmissionController } from './deliberation/admission.controller.ts';
 import { AmendmentController } from './deliberation/amendment.controller.ts';
-import { MeetingController } from './meeting/meeting.controller.ts';
+import { MeetingController } from './show-of-hands/meeting.controller.ts';
 import {
   CallShowOfHandsHandler,
   CountHandsHandler,
   meetingBindings,
   NameTellersHandler,
-} from './meeting/meeting.handlers.ts';
+} from './show-of-hands/meeting.handlers.ts';
 import { ClaimController } from './polling/claim.controller.ts';
 import { ObjectionController } from './polling/objection.controller.ts';
 import { objectionBindings } from './polling/objection.handlers.ts';
 import { PollingController } from './polling/polling.controller.ts';
 import { pollingBindings } from './polling/polling.handlers.ts';
 import { pollingProcesses, pollingViews } from './polling/polling.registry.ts';
-import { AftermathController } from './aftermath/aftermath.controller.ts';
-import { aftermathProcesses } from './aftermath/aftermath.process.ts';
+import { AftermathController } from './enactment/enactment.controller.ts';
+import { aftermathProcesses } from './enactment/enactment.process.ts';
 import { CheckingController } from './voting/checking.controller.ts';
 import { CommentController } from './deliberation/comment.controller.ts';
 import { CarriedController, DelegateController, DelegationController } from './delegation/delegation.controller.ts';
@@ -29,17 +29,17 @@ import { deliberationBindings } from './deliberation/deliberation.handlers.ts';
 import { PrivacyController } from './privacy/privacy.controller.ts';
 import { privacyBindings } from './privacy/privacy.handlers.ts';
 import { sealingProcesses, sealingViews } from './privacy/privacy.registry.ts';
-import { ProposalController } from './proposal/proposal.controller.ts';
-import { ProtocolController, ResolutionController } from './proposal/protocol.controller.ts';
+import { ProposalController } from './proposals/proposal.controller.ts';
+import { ProtocolController, ResolutionController } from './proposals/protocol.controller.ts';
 import { BallotController } from './voting/ballot.controller.ts';
-import { DisputeController } from './aftermath/dispute.controller.ts';
-import { disputeBindings } from './aftermath/dispute.handlers.ts';
-import { disputesView } from './aftermath/dispute.view.ts';
-import { CalendarController } from './proposal/calendar.controller.ts';
+import { DisputeController } from './disputes/dispute.controller.ts';
+import { disputeBindings } from './disputes/dispute.handlers.ts';
+import { disputesView } from './disputes/dispute.view.ts';
+import { CalendarController } from './proposals/calendar.controller.ts';
 import { TallyOverTimeController } from './voting/tally-over-time.controller.ts';
-import { aftermathBindings, VetoProposalHandler } from './aftermath/aftermath.handlers.ts';
+import { aftermathBindings, VetoProposalHandler } from './enactment/enactment.handlers.ts';
 import { delegationBindings } from './delegation/delegation.handlers.ts';
-import { DraftProposalHandler, proposalBindings, SubmitProposalHandler } from './proposal/proposal.handlers.ts';
+import { DraftProposalHandler, proposalBindings, SubmitProposalHandler } from './proposals/proposal.handlers.ts';
 import {
   CastBallotHandler,
   CloseEarlyHandler,
@@ -48,13 +48,13 @@ import {
 } from './voting/voting.handlers.ts';
 import { admittingSponsored } from './deliberation/sponsoring.process.ts';
 import { ProtocolHistoryController, RevisionController } from './deliberation/texts.controller.ts';
-import { protocolStatus } from './proposal/protocol-status.view.ts';
-import { SuspensionController } from './aftermath/suspension.controller.ts';
-import { suspensionsEnding } from './aftermath/suspension.ts';
-import { BarrierController, EmergencyController, RallyController } from './session/mandates.controller.ts';
-import { SessionController } from './session/session.controller.ts';
-import { MarkAbsentHandler, MarkPresentHandler, sessionBindings } from './session/session.handlers.ts';
-import { sessionProcesses, sessionViews } from './session/session.registry.ts';
+import { protocolStatus } from './proposals/protocol-status.view.ts';
+import { SuspensionController } from './suspensions/suspension.controller.ts';
+import { suspensionsEnding } from './suspensions/suspension.ts';
+import { BarrierController, EmergencyController, RallyController } from './sessions/mandates.controller.ts';
+import { SessionController } from './sessions/session.controller.ts';
+import { MarkAbsentHandler, MarkPresentHandler, sessionBindings } from './sessions/session.handlers.ts';
+import { sessionProcesses, sessionViews } from './sessions/session.registry.ts';
 import { votingProcesses } from './voting/voting.process.ts';
 
 @Module(

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { EventStoreDBClient, jsonEvent, NO_STREAM, START } from '@eventstore/db-client';
-import { openEventStoreDbLog } from '../../src/event-log/eventstoredb/index.ts';
-import { openSqliteLog, type AppendRequest, type EventLog } from '../../src/event-log/index.ts';
-import { createTables, hashOfCommand, hashOfName, openForWriting } from '../../src/event-log/sqlite/schema.ts';
-import { systemClock } from '../../src/kernel/index.ts';
+import { openEventStoreDbLog } from '#engine/event-log/eventstoredb';
+import { openSqliteLog, type AppendRequest, type EventLog } from '#event-log';
+import { createTables, hashOfCommand, hashOfName, openForWriting } from '#engine/event-log/sqlite/schema.ts';
+import { systemClock } from '#kernel';
 import { SpawnedServer } from '../support/eventstoredb-server/index.ts';
 import { compared, interleaved, type Bench } from './harness.ts';
 

@@ -2,14 +2,14 @@
 //
 // As-of and live reads of the same thing take turns in small batches, and a figure's ratio is the median of the batches' ratios. A
 // list is read in both up to the number of rows that the shorter of the two pages has, so that no figure rests on the past having been smaller.
-import { actsView } from '../../src/community/index.ts';
-import type { Viewer } from '../../src/kernel/index.ts';
-import { balances, materialCustody } from '../../src/custody/index.ts';
-import { logFileIn, openLogReader, type LogReader } from '../../src/event-log/index.ts';
-import { ballotKey, protocolStatus, voteKey } from '../../src/governance/index.ts';
-import { catalogue, processes, views } from '../../src/registry.ts';
-import { rebuildViews, recordedOf, type View } from '../../src/runtime/index.ts';
-import { tablesAt, ViewReader } from '../../src/runtime/views/view-reader.ts';
+import { actsView } from '#community';
+import type { Viewer } from '#kernel';
+import { balances, materialCustody } from '#custody';
+import { logFileIn, openLogReader, type LogReader } from '#event-log';
+import { ballotKey, protocolStatus, voteKey } from '#governance';
+import { catalogue, processes, views } from '#registry.ts';
+import { rebuildViews, recordedOf, type View } from '#runtime';
+import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';
 import { compared, median, type Bench, type Emit } from './harness.ts';
 import { BUSIEST, memberOf, seeded } from './history.ts';
 import { filledStore } from './product.ts';

@@ -4,14 +4,14 @@ import 'reflect-metadata';
 import { Controller, HttpCode, Module, Post, Put } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
-import { readConfig } from '../../dist/config.js';
-import { AcceptOffer, OfferCustody } from '../../dist/custody/commands/index.js';
-import { CastBallot } from '../../dist/governance/commands/index.js';
-import { Command } from '../../dist/http/index.js';
-import { SigningIssuer } from '../../dist/http/signing/index.js';
-import { TokenVerifier } from '../../dist/http/opening/index.js';
-import { systemClock } from '../../dist/kernel/index.js';
-import { openSecretsDirectory } from '../../dist/runtime/index.js';
+import { readConfig } from '../../dist/app/config.js';
+import { AcceptOffer, OfferCustody } from '../../dist/custody/lots/lot.commands.js';
+import { CastBallot } from '../../dist/governance/voting/ballot.commands.js';
+import { Command } from '../../dist/engine/http/index.js';
+import { SigningIssuer } from '../../dist/engine/http/signing/index.js';
+import { TokenVerifier } from '../../dist/engine/http/opening/index.js';
+import { systemClock } from '../../dist/engine/kernel/index.js';
+import { openSecretsDirectory } from '../../dist/engine/runtime/index.js';
 
 const config = readConfig(['--data', process.argv[2]], {});
 const issuer = new SigningIssuer(

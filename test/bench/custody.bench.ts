@@ -1,6 +1,6 @@
 // Custody over HTTP: handovers beside bare routes, runs of three sizes, and a long trace; and the rebuild of its view beside the floor.
 import { randomUUID } from 'node:crypto';
-import { commandIdOfRequest, derivedId } from '../../src/kernel/index.ts';
+import { commandIdOfRequest, derivedId } from '#kernel';
 import { compared, interleaved, median, stated, type Bench, type Emit } from './harness.ts';
 import { COMMUNITY, memberOf } from './history.ts';
 import { copyOf, filledStore, load, startBare, startProduct, Voters, type Running } from './product.ts';

@@ -1,6 +1,6 @@
 // How soon the first alert leaves, and what the defence page costs at a million refusals against ten thousand.
-import { partyStream, type PartyEvent } from '../../src/community/index.ts';
-import { attemptStream, type AttemptEvent } from '../../src/defence/index.ts';
+import { partyStream, type PartyEvent } from '#community';
+import { attemptStream, type AttemptEvent } from '#custody';
 import { firstAlert } from './alerts.ts';
 import { compared, interleaved, type Bench, type Emit } from './harness.ts';
 import { idOf, memberOf, type Chapter } from './history.ts';

@@ -8,17 +8,18 @@ import {
   type CharterEvent,
   type MembershipEvent,
   type PersonEvent,
-} from '../../src/community/index.ts';
-import { lotStream, materialStream, type LotEvent, type MaterialEvent } from '../../src/custody/index.ts';
-import { attemptStream, sabotageStream, type AttemptEvent, type SabotageEvent } from '../../src/defence/index.ts';
+} from '#community';
 import {
-  ballotStream,
-  proposalStream,
-  type BallotEvent,
-  type Choice,
-  type ProposalEvent,
-} from '../../src/governance/index.ts';
-import type { Event } from '../../src/kernel/index.ts';
+  attemptStream,
+  lotStream,
+  materialStream,
+  type AttemptEvent,
+  type LotEvent,
+  type MaterialEvent,
+} from '#custody';
+import { sabotageStream, type SabotageEvent } from '#defence/sabotage';
+import { ballotStream, proposalStream, type BallotEvent, type Choice, type ProposalEvent } from '#governance';
+import type { Event } from '#kernel';
 
 /** One append: events on a stream that must not exist yet, or must have this many events. */
 export interface Chapter {

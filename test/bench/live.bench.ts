@@ -1,7 +1,7 @@
 // A live page with 5,000 viewers behind one address, under the usual rate limit: how stale it gets, and what votes lose.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { instantOf } from '../../src/kernel/index.ts';
+import { instantOf } from '#kernel';
 import { compared, interleaved, median, stated, type Bench } from './harness.ts';
 import { cpuSecondsOf, filledStore, load, startProduct, Voters } from './product.ts';
 import { PAUSE, Viewers } from './viewers.ts';

@@ -5,7 +5,7 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { protocolStatus } from '../../src/governance/index.ts';
+import { protocolStatus } from '#governance';
 import { compared, interleaved, median, type Bench, type Comparison } from './harness.ts';
 import { historyOf, memberOf, openProposal, type HistorySize } from './history.ts';
 import { Probe } from './probe.ts';

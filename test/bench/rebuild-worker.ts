@@ -2,11 +2,11 @@
 // when it is told to, and posts what it took, or that it is done.
 import { DatabaseSync, type SQLInputValue } from 'node:sqlite';
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
-import { openLogReader } from '../../src/event-log/index.ts';
-import { catalogue, processes, views } from '../../src/registry.ts';
-import { viewsOf, type View } from '../../src/runtime/index.ts';
-import { buildViews } from '../../src/runtime/views/build.ts';
-import { viewNamed } from '../../src/runtime/views/registry.ts';
+import { openLogReader } from '#event-log';
+import { catalogue, processes, views } from '#registry.ts';
+import { viewsOf, type View } from '#runtime';
+import { buildViews } from '#engine/runtime/views/build.ts';
+import { viewNamed } from '#engine/runtime/views/registry.ts';
 
 export interface NamedFile {
   readonly view: string;

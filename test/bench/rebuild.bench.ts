@@ -8,12 +8,12 @@
 import { join } from 'node:path';
 import { rmSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { logFileIn, openLogReader } from '../../src/event-log/index.ts';
-import * as registry from '../../src/registry.ts';
-import { viewsOf } from '../../src/runtime/index.ts';
-import { MEMORY } from '../../src/runtime/views/build.ts';
-import { dealtOut, LIMITS } from '../../src/runtime/views/build-thread.ts';
-import { viewNamed } from '../../src/runtime/views/registry.ts';
+import { logFileIn, openLogReader } from '#event-log';
+import * as registry from '#registry.ts';
+import { viewsOf } from '#runtime';
+import { MEMORY } from '#engine/runtime/views/build.ts';
+import { dealtOut, LIMITS } from '#engine/runtime/views/build-thread.ts';
+import { viewNamed } from '#engine/runtime/views/registry.ts';
 import { compared, interleaved, type Bench } from './harness.ts';
 import { filledStore, newDirectory } from './product.ts';
 import type { FloorTook, NamedFile, Task, Took } from './rebuild-worker.ts';

@@ -1,8 +1,8 @@
 // What the record and its proofs cost: for a vote, for a page and a case file as the log grows, and at startup.
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { lotStream } from '../../src/custody/index.ts';
-import { logFileIn, openLogReader } from '../../src/event-log/index.ts';
+import { lotStream } from '#custody';
+import { logFileIn, openLogReader } from '#event-log';
 import { compared, interleaved, stated, type Bench, type Emit } from './harness.ts';
 import { lotOf } from './history.ts';
 import { cpuSecondsOf, filledStore, load, startProduct, Voters, type Running } from './product.ts';

@@ -2,8 +2,8 @@
 // parses and counts them, and against the same with the database's driver alone; how long the service's own loop stands still meanwhile; and
 // what memory it takes. And how many sealed ballots are opened in a second, where two of three trustees do it.
 import { DatabaseSync } from 'node:sqlite';
-import { logFileIn, openLogReader, openSqliteLog } from '../../src/event-log/index.ts';
-import { FOUNDING_RULES } from '../../src/community/index.ts';
+import { logFileIn, openLogReader, openSqliteLog } from '#event-log';
+import { FOUNDING_RULES } from '#community';
 import {
   ballotStream,
   newPrivateKey,
@@ -17,10 +17,10 @@ import {
   type ProposalEvent,
   type Recount,
   type Sealing,
-} from '../../src/governance/index.ts';
-import { derivedId, systemClock, type Event } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { Inquiries } from '../../src/runtime/index.ts';
+} from '#governance';
+import { derivedId, systemClock, type Event } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { Inquiries } from '#runtime';
 import { compared, interleaved, quantile, stated, type Bench, type Emit } from './harness.ts';
 import { memberOf } from './history.ts';
 import { newDirectory } from './product.ts';

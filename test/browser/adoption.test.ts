@@ -25,7 +25,7 @@ inBrowser('adopting a protocol', (browser) => {
     await page.goto(`${service.url}/adoption`);
     await page.getByText('I have its file instead').click();
     await passes('From another town');
-    await page.getByLabel('Protocol file').setInputFiles('test/adoption/samples/glass-stays.protocol.json');
+    await page.getByLabel('Protocol file').setInputFiles('test/chronicle/adoption/samples/glass-stays.protocol.json');
     await page.getByRole('button', { name: 'Read the file' }).click();
     await passes('Which of our materials are these?');
     await page.getByLabel('Glass').selectOption({ label: 'Add “Glass” to our catalogue' });

@@ -1,7 +1,7 @@
 // Switching alerts on in a browser. The push service is a stand-in, since a real subscription would call out.
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { keyPair } from '../../src/alerts/dispatch/web-push.ts';
+import { keyPair } from '#personal/alerts/dispatch/web-push.ts';
 import { Commons } from '../journeys/people.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
-import { Qr } from '../../src/pages/kit/qr.tsx';
+import { Qr } from '#web/kit/qr.tsx';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
 import { browserOf } from '../support/plain-browser.ts';

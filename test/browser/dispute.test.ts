@@ -1,6 +1,6 @@
 // In a community founded on the pages, with no arbiters, a member disputes a vote that was lost four to five.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { fieldsOn } from '../pages/form-fields.ts';
+import { fieldsOn } from '../web/form-fields.ts';
 import { barriers, inBrowser, PHONE, type Pages } from '../support/browser.ts';
 import { takeCaseFile, verifyCaseFile } from '../support/case-file.ts';
 import { Browser, fieldsOfLink } from '../support/plain-browser.ts';

@@ -1,6 +1,6 @@
 // The page to browse the API with, as a person sees it.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { declaredRejections } from '../../src/kernel/index.ts';
+import { declaredRejections } from '#kernel';
 import { DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { openChronicle, unpack, type Chronicle } from '../documentaries/town.ts';
+import { openChronicle, unpack, type Chronicle } from '../chronicle/documentaries/town.ts';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 

@@ -1,7 +1,7 @@
 // A small group lives through four months without mail, using only the pages. The test only moves the clock.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { after, instantOf, type Duration } from '../../src/kernel/index.ts';
+import { after, instantOf, type Duration } from '#kernel';
 import { inBrowser } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { admit, follow, found, home, openProposal, sees, submit, takeIn, turnTo, vote } from './founders.ts';

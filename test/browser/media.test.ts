@@ -1,7 +1,7 @@
 // Attaching a picture on a phone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Commons } from '../journeys/people.ts';
-import { box, EVERYTHING_PUBLIC, newPicture } from '../media/pictures.ts';
+import { box, EVERYTHING_PUBLIC, newPicture } from '../chronicle/media/pictures.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 inBrowser('a chronicler on a phone', (browser) => {

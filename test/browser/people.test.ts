@@ -1,7 +1,7 @@
 // On phones: a steward gives a buyer its representative, and lets a member back in who has lost every device.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { noticeKey, noticeStream } from '../../src/notices/index.ts';
+import { noticeKey, noticeStream } from '#personal/notices';
 import { barriers, DESK, inBrowser, PHONE, signIn, type Viewport } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { Town, type Townsperson } from '../support/town.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { newPrivateKey, publicKeyOf, sealBallot } from '../../src/governance/index.ts';
+import { newPrivateKey, publicKeyOf, sealBallot } from '#governance';
 import { Commons } from '../journeys/people.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 

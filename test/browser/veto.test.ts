@@ -1,6 +1,6 @@
 // A guardian stops a decision from its page.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { WORDS } from '../../src/pages/words/index.ts';
+import { WORDS } from '#web/words';
 import { Commons, type Person } from '../journeys/people.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 

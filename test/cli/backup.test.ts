@@ -2,11 +2,11 @@
 import { cpSync, existsSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { copyDurably } from '../../src/cli/backup-files.ts';
-import { instantOf } from '../../src/kernel/index.ts';
-import { lastBackup, recordBackup } from '../../src/last-backup.ts';
-import { KEY_PURPOSES, PublishedFiles } from '../../src/runtime/index.ts';
-import { addPicture, EVERYTHING_PUBLIC } from '../media/pictures.ts';
+import { copyDurably } from '#cli/backup-files.ts';
+import { instantOf } from '#kernel';
+import { lastBackup, recordBackup } from '#app/last-backup.ts';
+import { KEY_PURPOSES, PublishedFiles } from '#runtime';
+import { addPicture, EVERYTHING_PUBLIC } from '../chronicle/media/pictures.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { Town } from '../support/town.ts';

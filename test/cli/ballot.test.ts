@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { begin } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { sealBallot, type Sealing } from '../../src/governance/index.ts';
+import { sealBallot, type Sealing } from '#governance';
 import { Commons, type Person } from '../journeys/people.ts';
 
 let commons: Commons;

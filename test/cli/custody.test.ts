@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { logFileIn, openSqliteLog } from '../../src/event-log/index.ts';
-import { SimulatedClock, type Event } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { History, kg } from '../custody/history.ts';
+import { logFileIn, openSqliteLog } from '#event-log';
+import { SimulatedClock, type Event } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { History, kg } from '../custody/ledger/history.ts';
 import { COMMAND, NOON } from '../support/given.ts';
 import { biolithic } from './biolithic.ts';
 

@@ -3,8 +3,8 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { personStream } from '../../src/community/index.ts';
-import { openSecretsDirectory } from '../../src/runtime/index.ts';
+import { personStream } from '#community';
+import { openSecretsDirectory } from '#runtime';
 import { startTestService } from '../support/service.ts';
 import { call, Town, type Townsperson } from '../support/town.ts';
 import { until } from '../support/until.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { SAMPLE_KEY } from '../case-files/samples.ts';
+import { SAMPLE_KEY } from '../history/case-files/samples.ts';
 import { begin, biolithic, STACK } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 

@@ -1,7 +1,7 @@
 // Play files: what a line may say, what names stand for, and under which keys lines are sent.
 import { describe, expect, test } from '@jest/globals';
-import { parsePlay } from '../../src/cli/play/line.ts';
-import { difference, Names, partOf } from '../../src/cli/play/names.ts';
+import { parsePlay } from '#cli/play/line.ts';
+import { difference, Names, partOf } from '#cli/play/names.ts';
 
 const mistake = (text: string): string => {
   try {

@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { views } from '../../src/registry.ts';
+import { views } from '#registry.ts';
 import { biolithic, STACK, type Outcome } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';

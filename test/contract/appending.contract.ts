@@ -8,8 +8,8 @@ import {
   InvalidAppend,
   RevisionConflict,
   type AppendRequest,
-} from '../../src/event-log/index.ts';
-import { encodeAppend } from '../../src/event-log/append-encoding.ts';
+} from '#event-log';
+import { encodeAppend } from '#engine/event-log/append-encoding.ts';
 import type { Subject } from './event-log.contract.ts';
 import { everything, notes, placeOf, request, settled, streamOf } from './requests.ts';
 

@@ -1,6 +1,6 @@
 // What every adapter of the event log keeps, told once. The list of tests is made from the harness's capabilities.
 import { afterEach, beforeEach, describe } from '@jest/globals';
-import type { EventLog } from '../../src/event-log/index.ts';
+import type { EventLog } from '#event-log';
 import { appending } from './appending.contract.ts';
 import { faults } from './faults.contract.ts';
 import type { LogHarness, LogUnderTest } from './harness.ts';

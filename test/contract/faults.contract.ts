@@ -1,13 +1,7 @@
 // Faults: each test exists where the harness can bring the fault about.
 import { describe, expect, test } from '@jest/globals';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  CommandAlreadyAppended,
-  LogUnavailable,
-  type Appended,
-  type EventLog,
-  type StoredEvent,
-} from '../../src/event-log/index.ts';
+import { CommandAlreadyAppended, LogUnavailable, type Appended, type EventLog, type StoredEvent } from '#event-log';
 import type { Subject } from './event-log.contract.ts';
 import type { Capability } from './harness.ts';
 import { everything, notes, placeOf, request, settled } from './requests.ts';

@@ -1,5 +1,5 @@
 // What the contract suite needs of an adapter under test. Faults are capabilities: tests exist for those that a harness has.
-import type { EventLog } from '../../src/event-log/index.ts';
+import type { EventLog } from '#event-log';
 
 /** One log, newly made for one test. Everything an adapter's tests opened is closed by `dispose`. */
 export interface LogUnderTest {

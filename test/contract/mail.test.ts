@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { openMail, unknownMailOptions, type Mail } from '../../src/runtime/index.ts';
+import { openMail, unknownMailOptions, type Mail } from '#runtime';
 import { certificateFor } from '../support/certificate.ts';
 import { smtpServer, type Manners, type SmtpServer } from '../support/smtp-server.ts';
 import { temporaryDirectory } from '../support/temporary.ts';

@@ -1,6 +1,6 @@
 // Several replicas of one log: they number and void alike, and nothing is in effect twice.
 import { describe, expect, test } from '@jest/globals';
-import { LogError, type Appended, type EventLog } from '../../src/event-log/index.ts';
+import { LogError, type Appended, type EventLog } from '#event-log';
 import type { Subject } from './event-log.contract.ts';
 import type { Capability } from './harness.ts';
 import { everything, notes, request, settled } from './requests.ts';

@@ -1,6 +1,6 @@
 // Appends as the contract's tests write them.
 import { randomUUID } from 'node:crypto';
-import type { AppendRequest, EventLog, Guard, StoredEvent } from '../../src/event-log/index.ts';
+import type { AppendRequest, EventLog, Guard, StoredEvent } from '#event-log';
 
 export const ACTOR = 'ada';
 

@@ -1,8 +1,8 @@
 // The contract, kept by the local log file.
 import { join } from 'node:path';
 import { renameSync, mkdirSync } from 'node:fs';
-import { backupLog, openSqliteLog, restoreLog, type EventLog } from '../../src/event-log/index.ts';
-import { systemClock } from '../../src/kernel/index.ts';
+import { backupLog, openSqliteLog, restoreLog, type EventLog } from '#event-log';
+import { systemClock } from '#kernel';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { describeEventLogContract } from './event-log.contract.ts';
 import type { LogUnderTest } from './harness.ts';

@@ -1,6 +1,6 @@
 // Subscriptions: catch-up, then live, without gap or repeat.
 import { describe, expect, test } from '@jest/globals';
-import type { StoredEvent } from '../../src/event-log/index.ts';
+import type { StoredEvent } from '#event-log';
 import type { Subject } from './event-log.contract.ts';
 import { everything, notes, placeOf, request } from './requests.ts';
 import { until } from '../support/until.ts';

@@ -1,6 +1,6 @@
 // One append over many streams: their folds see its events in log order, and guards count them.
 import { describe, expect, test } from '@jest/globals';
-import { InvalidAppend, pastOf, RevisionConflict, type EventLog, type Guard } from '../../src/event-log/index.ts';
+import { InvalidAppend, pastOf, RevisionConflict, type EventLog, type Guard } from '#event-log';
 import type { Subject } from './event-log.contract.ts';
 import type { Capability } from './harness.ts';
 import { movement, request, settled } from './requests.ts';

@@ -1,9 +1,10 @@
 // A community with people and parties around it, over a log in memory: what the tests of custody, defence and my page happen in.
-import { FEATURE_MODULES } from '../../src/app.module.ts';
-import { featuresOf } from '../../src/http/index.ts';
+import { FEATURE_MODULES } from '#app/app.module.ts';
+import { featuresOf } from '#http';
 import {
   CHARTER_STREAM,
   charterEvents,
+  evidenceEvents,
   FOUNDING_RULES,
   membershipEvents,
   memberStream,
@@ -21,9 +22,10 @@ import {
   type PersonEvent,
   type Scope,
   type Untouchable,
-} from '../../src/community/index.ts';
+} from '#community';
 import {
   accountEvents,
+  attemptEvents,
   grandfatheringEvents,
   holdingsEvents,
   lotEvents,
@@ -32,13 +34,13 @@ import {
   reportEvents,
   requestEvents,
   yieldEvents,
-} from '../../src/custody/index.ts';
-import { photosEvents } from '../../src/custody/handovers/photos.ts';
-import { delegationEvents, proposalEvents, undertakingEvents, undertakingsEvents } from '../../src/governance/index.ts';
-import { RegisterLot } from '../../src/custody/lots/lot.commands.ts';
-import { RegisterMaterial } from '../../src/custody/lots/material.commands.ts';
-import { attemptEvents, evidenceEvents, sabotageEvents } from '../../src/defence/index.ts';
-import { incidentsRegistry } from '../../src/incidents/index.ts';
+} from '#custody';
+import { photosEvents } from '#custody/handovers/photos.ts';
+import { delegationEvents, proposalEvents, undertakingEvents, undertakingsEvents } from '#governance';
+import { RegisterLot } from '#custody/lots/lot.commands.ts';
+import { RegisterMaterial } from '#custody/lots/material.commands.ts';
+import { sabotageEvents } from '#defence/sabotage';
+import { incidentsRegistry } from '#defence/incidents';
 import {
   after,
   commandIdOfObligation,
@@ -54,7 +56,7 @@ import {
   type Fold,
   type Recorded,
   type Viewer,
-} from '../../src/kernel/index.ts';
+} from '#kernel';
 import {
   CommandExecutor,
   recordedOf,
@@ -65,7 +67,7 @@ import {
   type Secrets,
   type Tables,
   type View,
-} from '../../src/runtime/index.ts';
+} from '#runtime';
 import { given } from '../support/given.ts';
 import { inquireIn } from '../support/inquire.ts';
 import { MemoryLog } from '../support/memory-log.ts';

@@ -7,9 +7,9 @@ import {
   OfferCustody,
   RegisterLot,
   WithdrawOffer,
-} from '../../src/custody/lots/lot.commands.ts';
-import { DeclineRequest, RequestMaterial, WithdrawRequest } from '../../src/custody/lots/request.commands.ts';
-import { after, instantOf, Rejection, type Quantity, type Unit } from '../../src/kernel/index.ts';
+} from '#custody/lots/lot.commands.ts';
+import { DeclineRequest, RequestMaterial, WithdrawRequest } from '#custody/lots/request.commands.ts';
+import { after, instantOf, Rejection, type Quantity, type Unit } from '#kernel';
 import { COMMUNITY, Commons, idOf, silkStays } from './commons.ts';
 
 export const HOLDERS = [

@@ -2,11 +2,11 @@
 // The seed decides both what they do and how they interleave.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { lotFold, lotStream, massOfAll, type HeldLot } from '../../src/custody/index.ts';
-import { checkCustody } from '../../src/custody/ledger/index.ts';
-import { isPositive, subtract, type Quantity, type Recorded } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { recordedOf } from '../../src/runtime/index.ts';
+import { lotFold, lotStream, massOfAll, type HeldLot } from '#custody';
+import { checkCustody } from '#custody/ledger';
+import { isPositive, subtract, type Quantity, type Recorded } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { recordedOf } from '#runtime';
 import { interleave } from '../support/interleaving.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { kg, openYard, type Yard } from '../support/yard.ts';

@@ -1,6 +1,6 @@
 // Every act of custody, with what it works on chosen by dice. Many are refused, and that is part of the history.
-import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot } from '../../src/custody/index.ts';
-import type { Recorded } from '../../src/kernel/index.ts';
+import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot } from '#custody';
+import type { Recorded } from '#kernel';
 import { kg, type Somebody, type Yard } from '../support/yard.ts';
 
 type Request = readonly [who: Somebody, request: string, body?: object];

@@ -1,9 +1,9 @@
 // A wall clock that jumps an hour either way: commands are refused by name and no deadline fires until it can be trusted again.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
-import { instantOf, SimulatedClock } from '../../src/kernel/index.ts';
-import { ClockWatch } from '../../src/runtime/index.ts';
-import { SteeredClock } from '../runtime/service.ts';
+import { instantOf, SimulatedClock } from '#kernel';
+import { ClockWatch } from '#runtime';
+import { SteeredClock } from '../engine/runtime/service.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call, done, positionOf, Town } from '../support/town.ts';
 

@@ -5,7 +5,7 @@ import { closeSync, cpSync, openSync, readdirSync, readFileSync, statSync, write
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
-import { logFileIn } from '../../src/event-log/index.ts';
+import { logFileIn } from '#event-log';
 import { biolithic } from '../cli/biolithic.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, startTestService, type ServiceThere, type TestService } from '../support/service.ts';

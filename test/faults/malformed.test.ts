@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { readConfig } from '../../src/config.ts';
+import { readConfig } from '#app/config.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { SEED } from '../support/seed.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';

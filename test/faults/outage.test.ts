@@ -1,8 +1,8 @@
 // What the operator is told about an outage of the log. disk.test.ts and cli/dashboard.test.ts cause real ones.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { LogUnavailable, type LogStatus, type OutcomeListener } from '../../src/event-log/index.ts';
-import { createLogger } from '../../src/http/opening/index.ts';
-import { OutageWatch } from '../../src/outage-watch.ts';
+import { LogUnavailable, type LogStatus, type OutcomeListener } from '#event-log';
+import { createLogger } from '#engine/http/opening';
+import { OutageWatch } from '#app/outage-watch.ts';
 
 const BEGAN = { msg: 'the event log is unavailable' };
 const ENDED = { msg: 'the event log is available again' };

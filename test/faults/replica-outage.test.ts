@@ -1,7 +1,7 @@
 // What an outage is over two replicas: that one of them is away is none, that both are is one, found once by whichever comes first.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { msOf, type Recorded } from '../../src/kernel/index.ts';
-import type { ProposalEvent } from '../../src/governance/index.ts';
+import { msOf, type Recorded } from '#kernel';
+import type { ProposalEvent } from '#governance';
 import { BOTH, Replicas } from '../support/replicas.ts';
 import type { ServiceHere } from '../support/service.ts';
 import { done, Town } from '../support/town.ts';

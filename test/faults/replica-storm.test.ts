@@ -2,10 +2,10 @@
 // reply, and the server loses replies of its own. Nothing is in effect twice, all answers are equal, and both replicas tell one history.
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { logFileIn, openLogReader, type StoredEvent } from '../../src/event-log/index.ts';
-import { instantOf } from '../../src/kernel/index.ts';
+import { logFileIn, openLogReader, type StoredEvent } from '#event-log';
+import { instantOf } from '#kernel';
 import { everything } from '../contract/requests.ts';
-import { SteeredClock } from '../runtime/service.ts';
+import { SteeredClock } from '../engine/runtime/service.ts';
 import { Store, TestServer } from '../support/eventstoredb-server/index.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';

@@ -2,7 +2,7 @@
 // once, every guardian's veto counts once, and every acknowledged ballot counts.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import type { Recorded } from '../../src/kernel/index.ts';
+import type { Recorded } from '#kernel';
 import { expectLawful } from '../support/laws.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { BOTH, Replicas } from '../support/replicas.ts';

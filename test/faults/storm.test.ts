@@ -1,7 +1,7 @@
 // A resend storm: every command is sent one to five times at once, some connections are cut before the reply. Nothing is in effect twice,
 // and all answers of an accepted command are equal.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { instantOf } from '../../src/kernel/index.ts';
+import { instantOf } from '#kernel';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { expectAccepted, expectEqualAnswers, inStorms, storm } from '../support/storm.ts';
 import { call, done, showing, Town, type Townsperson } from '../support/town.ts';

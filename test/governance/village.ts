@@ -9,9 +9,9 @@ import {
   type MembershipEvent,
   type Outcome,
   type Untouchable,
-} from '../../src/community/index.ts';
-import type { BallotEvent, Choice, Measure, ProposalEvent, ProposedText } from '../../src/governance/index.ts';
-import { after, contentHash, instantOf, msOf, type Role } from '../../src/kernel/index.ts';
+} from '#community';
+import type { BallotEvent, Choice, Measure, ProposalEvent, ProposedText } from '#governance';
+import { after, contentHash, instantOf, msOf, type Role } from '#kernel';
 import { at, folded, NOON, type Past } from '../support/given.ts';
 
 export const [ZARA, ILMARI, NOOR, STRANGER] = [1, 2, 3, 4].map((n) => `0000000${n}-0000-5000-8000-000000000000`) as [

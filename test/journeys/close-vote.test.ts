@@ -1,6 +1,6 @@
 // A contested vote that is turned at the last moment: it goes on, once, so that everybody else can answer; and the losers can check it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { rootOf } from '../../src/governance/index.ts';
+import { rootOf } from '#governance';
 import { Commons, told, type Person } from './people.ts';
 
 let commons: Commons;

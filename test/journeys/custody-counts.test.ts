@@ -1,6 +1,6 @@
 // Keepers count the yard while material keeps moving.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import type { Count } from '../../src/custody/counts/index.ts';
+import type { Count } from '#custody/counts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 
 let yard: Yard;

@@ -1,9 +1,9 @@
 // Two loads make a heap, half of it goes through a run, and a buyer gets a product. Then everybody asks what happened.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
-import { checkCustody, type Trace, type TraceSide } from '../../src/custody/ledger/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { recordedOf } from '../../src/runtime/index.ts';
+import { checkCustody, type Trace, type TraceSide } from '#custody/ledger';
+import { catalogue } from '#registry.ts';
+import { recordedOf } from '#runtime';
 import { dataOf, positionOf } from '../support/town.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 

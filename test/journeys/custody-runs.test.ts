@@ -1,6 +1,6 @@
 // Facilities turn lots into products, restrictions follow the material, and districts get their shares.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { RunShown, YieldShare } from '../../src/custody/runs/index.ts';
+import type { RunShown, YieldShare } from '#custody/runs';
 import { browserOf } from '../support/plain-browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 

@@ -1,7 +1,7 @@
 // A keeper takes in files of tickets.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { runtimeRejections } from '../../src/runtime/index.ts';
-import { LiveViews } from '../../src/runtime/views/live-views.ts';
+import { runtimeRejections } from '#runtime';
+import { LiveViews } from '#engine/runtime/views/live-views.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { kg, openYard, type Yard } from '../support/yard.ts';

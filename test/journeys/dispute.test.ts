@@ -1,7 +1,7 @@
 // Who lost a vote disputes it: arbiters drawn by lot have it recounted, let it stand, or annul it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { FOUNDING_RULES, lotOf } from '../../src/community/index.ts';
-import { isCommitted, seedOf } from '../../src/governance/index.ts';
+import { FOUNDING_RULES, lotOf } from '#community';
+import { isCommitted, seedOf } from '#governance';
 import { Commons, told, type Person } from './people.ts';
 
 const RULES = { contest: { ordinary: { days: 2 } }, disputes: { arbiters: 3, ruling: { days: 5 } } };

@@ -1,6 +1,6 @@
 // One vote in every way at once: on a screen, on paper, by claim and by delegates, with people who leave meanwhile; everybody counts once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { sealBallot, type Sealing } from '../../src/governance/index.ts';
+import { sealBallot, type Sealing } from '#governance';
 import { roundsChecked } from '../support/case-file.ts';
 import { Commons, told, type Person } from './people.ts';
 

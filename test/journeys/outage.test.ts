@@ -1,6 +1,6 @@
 // The service is away for a night in the middle of a vote: nobody loses the time to vote, and everybody can read why it went on.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { after, SimulatedClock } from '../../src/kernel/index.ts';
+import { after, SimulatedClock } from '#kernel';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { Commons, Person, told } from './people.ts';

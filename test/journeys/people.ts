@@ -1,7 +1,7 @@
 // People at a service, as journeys tell of them: each asks and acts over HTTP under a token of their own.
 import { randomUUID } from 'node:crypto';
 import request, { type Response, type Test } from 'supertest';
-import { after, instantOf, msOf, type Duration } from '../../src/kernel/index.ts';
+import { after, instantOf, msOf, type Duration } from '#kernel';
 import { startTestService, type ServiceHere, type TestServiceOptions } from '../support/service.ts';
 import { catchingUp, charterNow, meant, Town, type Offices, type Townsperson } from '../support/town.ts';
 

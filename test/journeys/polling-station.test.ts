@@ -1,7 +1,7 @@
 // A clerk's polling station: people vote on paper beside those who vote on a screen, and everybody counts once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '../../src/governance/index.ts';
-import { contentHash } from '../../src/kernel/index.ts';
+import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import { contentHash } from '#kernel';
 import { begin } from '../cli/biolithic.ts';
 import { roundsChecked } from '../support/case-file.ts';
 import { Commons, told, type Person } from './people.ts';

@@ -1,6 +1,6 @@
 // Votes that not everybody can read: a secret ballot on a person, and ballots sealed until the close.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { newPrivateKey, openSealed, publicKeyOf, sealBallot, type Sealing } from '../../src/governance/index.ts';
+import { newPrivateKey, openSealed, publicKeyOf, sealBallot, type Sealing } from '#governance';
 import { roundsChecked } from '../support/case-file.ts';
 import { Commons, told, type Known, type Person } from './people.ts';
 

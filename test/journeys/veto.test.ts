@@ -1,6 +1,6 @@
 // What has passed is held: guardians stop it, and the same roll decides whether they are overridden.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { rootOf } from '../../src/governance/index.ts';
+import { rootOf } from '#governance';
 import { Commons, told, type Person } from './people.ts';
 
 const RULES = {

@@ -104,11 +104,11 @@ describe('a build', () => {
   beforeEach(() => {
     symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'));
     for (const file of [
-      'pages/assets/style.css',
-      'pages/assets/icon.svg',
-      'pages/assets/yard.webmanifest',
-      'pages/browser/a.island.ts',
-      'http/openapi/api-reference.css',
+      'web/assets/style.css',
+      'web/assets/icon.svg',
+      'web/assets/yard.webmanifest',
+      'web/browser/a.island.ts',
+      'engine/http/openapi/api-reference.css',
     ])
       write(`src/${file}`);
     write('dist/cli.js', 'before');

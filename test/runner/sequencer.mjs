@@ -3,8 +3,8 @@ import Sequencer from '@jest/test-sequencer';
 
 const SLOWEST_FIRST = [
   /browser\/example|faults\/(replica|damage|kill)/,
-  /test\/(faults|contract|visibility|http)\//,
-  /test\/(cli|browser|runtime|event-log)\/|laws/,
+  /test\/(faults|contract|visibility|app|engine\/http)\//,
+  /test\/(cli|browser|engine\/(runtime|event-log))\/|laws/,
   /test\/journeys\//,
   /./,
 ];

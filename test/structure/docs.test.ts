@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
-import { optionsTable } from '../../src/config.ts';
-import { Metrics } from '../../src/http/opening/index.ts';
+import { optionsTable } from '#app/config.ts';
+import { Metrics } from '#engine/http/opening';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from '@jest/globals';
 import { ModulesContainer } from '@nestjs/core';
-import { apiRoutes, type ApiRoute } from '../../src/http/openapi/api-routes.ts';
+import { apiRoutes, type ApiRoute } from '#engine/http/openapi/api-routes.ts';
 import { startTestService } from '../support/service.ts';
 
 const WITHOUT_A_FORM: Record<string, string[]> = {
@@ -21,9 +21,9 @@ const WITHOUT_A_FORM: Record<string, string[]> = {
   'pages register lots by taking in a load': ['RegisterLot'],
 };
 
-const pages = fileURLToPath(new URL('../../src/pages/', import.meta.url));
-const source = globSync('**/*.{ts,tsx}', { cwd: pages })
-  .map((file) => readFileSync(pages + file, 'utf8'))
+const src = fileURLToPath(new URL('../../src/', import.meta.url));
+const source = globSync('{web,**/pages}/**/*.{ts,tsx}', { cwd: src })
+  .map((file) => readFileSync(src + file, 'utf8'))
   .join('\n');
 
 /** A page makes a command with `new`, or passes its class to something that does, such as `@Command`. */

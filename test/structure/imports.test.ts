@@ -1,6 +1,6 @@
-// Import rules of the map: which module may reach which, and who may import what from outside.
+// Import rules: which part of src may import which, and which may use each library.
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { parseSync } from '@swc/core';
@@ -31,83 +31,66 @@ function importsOf(file: string): Import[] {
   );
   for (const [, to] of text.matchAll(/\bimport\(\s*'([^']+)'\s*\)/g))
     imports.push({ from: file, to: to ?? '', typeOnly: false });
-  return imports.map((one) =>
-    one.to.startsWith('.') ? { ...one, to: relative(src, resolve(dirname(join(src, file)), one.to)) } : one,
-  );
+  return imports.map((one) => ({ ...one, to: resolved(one.to, file) }));
+}
+
+/** The path in src that a specifier names. A library keeps its name. */
+function resolved(specifier: string, from: string): string {
+  if (specifier.startsWith('#')) return relative(src, fileURLToPath(import.meta.resolve(specifier)));
+  return specifier.startsWith('.') ? join(dirname(from), specifier) : specifier;
 }
 
 const imports = files.flatMap(importsOf);
 const isFile = ({ to }: Import) => /\.tsx?$/.test(to);
 const inside = imports.filter(isFile);
 const outside = imports.filter((one) => !isFile(one));
-const moduleOf = (file: string) => (file.includes('/') ? file.slice(0, file.indexOf('/')) : '');
+const describeAll = (broken: readonly Import[]) => broken.map(({ from, to }) => `${from} imports ${to}`);
+
+const ENGINE = ['kernel', 'validation', 'outbound', 'event-log', 'runtime', 'http'];
+const AREAS = ['community', 'governance', 'custody', 'defence', 'history', 'chronicle', 'personal'];
+/** A layer imports only the layers before it. The files directly in src belong to the last. */
+const LAYERS = [...ENGINE, ...AREAS, 'web', 'app'];
+
+const isPage = (file: string) => /\/pages\/|[./]texts\.ts$|^(web|locales)\//.test(file);
+
+/** Pages and texts show parts of each other, so they rank with the web frame. So do the modules that list them. */
+function layerOf(file: string): string {
+  const [folder = '', part = ''] = file.split('/');
+  if (folder === 'engine') return part;
+  if (!part || folder === 'cli' || folder === 'app') return 'app';
+  return isPage(file) || file.endsWith('.module.ts') ? 'web' : folder;
+}
+
+const rankOf = (file: string) => LAYERS.indexOf(layerOf(file));
+
 /** Pages are the edge for browsers, as controllers are for programs. */
 const isEdge = (file: string) =>
-  ['http', 'pages', ''].includes(moduleOf(file)) || /\.(module|controller|service|handlers|schemas)\.ts$/.test(file);
-const told = (broken: readonly Import[]) => broken.map(({ from, to }) => `${from} imports ${to}`);
+  (['http', 'web', 'app'].includes(layerOf(file)) && !file.startsWith('cli/')) ||
+  /\.(controller|service|handlers|schemas)\.ts$/.test(file);
 
-/** Modules in the order in which they may know each other: a module imports modules of lower rank only. */
-const RANK: Record<string, number> = {
-  kernel: 0,
-  validation: 1,
-  outbound: 1,
-  'event-log': 1,
-  runtime: 2,
-  community: 3,
-  defence: 4,
-  governance: 5,
-  custody: 6,
-  proofs: 7,
-  record: 7,
-  incidents: 7,
-  gatherings: 7,
-  network: 7,
-  siphoning: 7,
-  'calls-for-help': 8,
-  cases: 8,
-  'case-files': 9,
-  media: 7,
-  stories: 10,
-  live: 11,
-  adoption: 10,
-  documentaries: 11,
-  neighbours: 11,
-  notices: 12,
-  alerts: 13,
-  erasure: 13,
-  'my-page': 14,
-  pages: 15,
-};
-
-describe('the modules', () => {
-  test('are all in the map', () => {
-    expect(
-      [...new Set(files.map(moduleOf))].filter(
-        (module) => module && module !== 'http' && module !== 'cli' && !(module in RANK),
-      ),
-    ).toEqual([]);
+describe('the layers', () => {
+  test('hold every file', () => {
+    expect(files.filter((file) => rankOf(file) < 0)).toEqual([]);
   });
 
-  test('know only modules below them; the edge knows the runtime, and controllers know the edge', () => {
-    const broken = inside.filter(({ from, to }) => {
-      const [a, b] = [moduleOf(from), moduleOf(to)];
-      if (a === b || a === '' || a === 'cli') return false;
-      if (b === 'http') return !isEdge(from);
-      if (b === '') return true;
-      if (a === 'http') return (RANK[b] ?? Infinity) > (RANK['runtime'] ?? 0);
-      return (RANK[b] ?? Infinity) >= (RANK[a] ?? 0);
-    });
-    expect(told(broken)).toEqual([]);
+  test('import only the layers before them, so rules never import a page', () => {
+    expect(describeAll(inside.filter(({ from, to }) => rankOf(to) > rankOf(from)))).toEqual([]);
   });
 
-  test('reach each other only through index.ts', () => {
-    const broken = inside.filter(({ from, to }) => {
-      const [a, b] = [moduleOf(from), moduleOf(to)];
-      if (a === b || b === '') return false;
-      if (a === '' && (to.endsWith('.module.ts') || b === 'cli')) return false;
-      return !/^[a-z-]+(\/[a-z-]+)?\/index\.ts$/.test(to);
-    });
-    expect(told(broken)).toEqual([]);
+  test('leave HTTP to the edge', () => {
+    const broken = inside.filter(({ from, to }) => layerOf(to) === 'http' && !isEdge(from) && layerOf(from) !== 'app');
+    expect(describeAll(broken)).toEqual([]);
+  });
+
+  test('reach each other through an index.ts, except for decorated classes, which an index cannot hold', () => {
+    const folderOf = (file: string) => file.split('/', file.startsWith('engine/') ? 2 : 1).join('/');
+    const broken = inside.filter(
+      ({ from, to }) =>
+        folderOf(from) !== folderOf(to) &&
+        rankOf(to) < LAYERS.indexOf('web') &&
+        !/(\/index|\.(commands|service|controller|schemas|module))\.ts$/.test(to),
+    );
+    expect(describeAll(broken)).toEqual([]);
   });
 
   test('expose in index.ts only what a worker thread can load: no decorators behind it', () => {
@@ -143,18 +126,18 @@ test('no import cycle spans more than three files, type-only imports included', 
 
 describe('from outside', () => {
   const only = (library: RegExp, allowed: (file: string) => boolean) =>
-    told(outside.filter(({ from, to }) => library.test(to) && !allowed(from)));
+    describeAll(outside.filter(({ from, to }) => library.test(to) && !allowed(from)));
 
   test('only the EventStoreDB adapter imports its client', () => {
-    expect(only(/^@eventstore\//, (file) => file.startsWith('event-log/eventstoredb/'))).toEqual([]);
+    expect(only(/^@eventstore\//, (file) => file.startsWith('engine/event-log/eventstoredb/'))).toEqual([]);
   });
 
   test('only the event log and the runtime import the SQLite driver', () => {
-    expect(only(/^node:sqlite$/, (file) => ['event-log', 'runtime'].includes(moduleOf(file)))).toEqual([]);
+    expect(only(/^node:sqlite$/, (file) => ['event-log', 'runtime'].includes(layerOf(file)))).toEqual([]);
   });
 
   test('only the runtime imports the mail client', () => {
-    expect(only(/^nodemailer/, (file) => moduleOf(file) === 'runtime')).toEqual([]);
+    expect(only(/^nodemailer/, (file) => layerOf(file) === 'runtime')).toEqual([]);
   });
 
   test('only the edge imports Fastify and Nest', () => {
@@ -165,14 +148,14 @@ describe('from outside', () => {
     expect(
       only(
         /^class-(validator|transformer)/,
-        (file) => isEdge(file) || moduleOf(file) === 'validation' || file.endsWith('.commands.ts'),
+        (file) => isEdge(file) || layerOf(file) === 'validation' || file.endsWith('.commands.ts'),
       ),
     ).toEqual([]);
   });
 
   test('nothing but the clock reads the time, and no handler, decider, fold or view reads random numbers', () => {
     const pure = files.filter(
-      (file) => (!isEdge(file) || file.endsWith('.handlers.ts')) && (RANK[moduleOf(file)] ?? 0) >= 3,
+      (file) => (!isEdge(file) || file.endsWith('.handlers.ts')) && AREAS.includes(layerOf(file)),
     );
     const impure = pure.filter((file) =>
       /\b(Date\.now|new Date\(\s*\)|performance\.now|Math\.random|randomUUID|randomBytes|randomInt)\b/.test(

@@ -1,14 +1,14 @@
 // The API reference can say what every event means.
 import { expect, test } from '@jest/globals';
-import { EventCatalogue } from '../../src/kernel/index.ts';
-import { eventMeanings } from '../../src/pages/meanings/index.ts';
-import { WRITTEN } from '../../src/pages/meanings/written.ts';
-import { catalogue } from '../../src/registry.ts';
+import { EventCatalogue } from '#kernel';
+import { eventMeanings } from '#web/meanings';
+import { WRITTEN } from '#web/meanings/written.ts';
+import { catalogue } from '#registry.ts';
 
 const unexplained = (events: EventCatalogue): string[] =>
   eventMeanings(events).flatMap(({ name, meaning }) => (meaning ? [] : [name]));
 
-test('every event has a sentence in the record, or a line in src/pages/meanings/written.ts', () => {
+test('every event has a sentence in the record, or a line in src/web/meanings/written.ts', () => {
   expect(unexplained(catalogue)).toEqual([]);
 });
 

@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
-import '../../src/app.module.ts';
-import { declaredRejections } from '../../src/kernel/index.ts';
-import { WORDS } from '../../src/pages/words/index.ts';
+import '#app/app.module.ts';
+import { declaredRejections } from '#kernel';
+import { WORDS } from '#web/words';
 
 const src = fileURLToPath(new URL('../../src/', import.meta.url));
 const source = globSync('**/*.ts', { cwd: src })

@@ -1,7 +1,7 @@
 // Events as earlier versions wrote them, read as today's.
 import { describe, expect, test } from '@jest/globals';
-import { communityView, FOUNDING_RULES, missingStriking, signIns } from '../../src/community/index.ts';
-import { catalogue } from '../../src/registry.ts';
+import { communityView, FOUNDING_RULES, missingStriking, signIns } from '#community';
+import { catalogue } from '#registry.ts';
 import { given, type Past } from '../support/given.ts';
 
 const clauses = [{ kind: 'untouchable', id: 'silk', materials: ['silk'], parties: 'all-external', exceptions: [] }];

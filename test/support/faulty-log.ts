@@ -1,5 +1,5 @@
 // An event log that loses replies, loses requests, lags or is out, as told: what lies underneath stays honest.
-import { LogUnavailable, type AppendRequest, type Appended, type EventLog } from '../../src/event-log/index.ts';
+import { LogUnavailable, type AppendRequest, type Appended, type EventLog } from '#event-log';
 
 /**
  * 'ok'; 'lost-reply': written, but the sender does not learn; 'lost-request': not written, and the sender does not learn;

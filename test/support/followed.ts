@@ -1,8 +1,8 @@
 // A log as a cluster orders it: appends under the server's expectations, whatever their guards; for tests of those who follow.
-import { eventIdOf } from '../../src/kernel/index.ts';
-import type { Guard } from '../../src/event-log/index.ts';
-import { logOpening } from '../../src/event-log/log-opened.ts';
-import type { FollowedEvent } from '../../src/event-log/sqlite/local-copy.ts';
+import { eventIdOf } from '#kernel';
+import type { Guard } from '#event-log';
+import { logOpening } from '#engine/event-log/log-opened.ts';
+import type { FollowedEvent } from '#engine/event-log/sqlite/local-copy.ts';
 
 export interface SourceAppend {
   readonly stream: string;

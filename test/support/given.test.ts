@@ -1,7 +1,7 @@
 // The words in which rules are told mean what they say.
 import { describe, expect, test } from '@jest/globals';
-import { accept, decider, defineRejections, refuse, type Act, type Event } from '../../src/kernel/index.ts';
-import { facts, process, temporal, view } from '../../src/runtime/index.ts';
+import { accept, decider, defineRejections, refuse, type Act, type Event } from '#kernel';
+import { facts, process, temporal, view } from '#runtime';
 import { at, folded, given } from './given.ts';
 
 type DoorEvent = Event<'DoorOpened', { by: string }> | Event<'DoorClosed', { by: string }>;

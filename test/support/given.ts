@@ -11,10 +11,10 @@ import {
   type Fold,
   type Place,
   type Recorded,
-} from '../../src/kernel/index.ts';
-import type { ContextOf } from '../../src/runtime/command-binding.ts';
-import type { Obligation, Owed, OwedCommand, Process } from '../../src/runtime/process.ts';
-import type { Row, Tables, View } from '../../src/runtime/view.ts';
+} from '#kernel';
+import type { ContextOf } from '#engine/runtime/command-binding.ts';
+import type { Obligation, Owed, OwedCommand, Process } from '#engine/runtime/process.ts';
+import type { Row, Tables, View } from '#engine/runtime/view.ts';
 
 /** When and where everything in a test happens unless it says otherwise. */
 export const NOON = '2026-06-21T12:00:00.000Z';

@@ -1,7 +1,7 @@
 // Inquiries answered in the asking thread, for logs in memory.
-import type { EventLog, LogReader } from '../../src/event-log/index.ts';
-import type { EventCatalogue } from '../../src/kernel/index.ts';
-import { wholeLog, type Inquire } from '../../src/runtime/index.ts';
+import type { EventLog, LogReader } from '#event-log';
+import type { EventCatalogue } from '#kernel';
+import { wholeLog, type Inquire } from '#runtime';
 
 export const inquireIn =
   (log: EventLog & Pick<LogReader, 'readOf' | 'readFacts'>, catalogue: EventCatalogue): Inquire =>

@@ -4,9 +4,9 @@
 // time it goes on, the others may have changed what it read.
 import { mock } from 'node:test';
 import * as fc from 'fast-check';
-import { RevisionConflict } from '../../src/event-log/index.ts';
-import { instantOf, SYSTEM_ACTOR } from '../../src/kernel/index.ts';
-import type { Service } from '../../src/service.ts';
+import { RevisionConflict } from '#event-log';
+import { instantOf, SYSTEM_ACTOR } from '#kernel';
+import type { Service } from '#app/service.ts';
 
 /** Returns how many appends lost a race, and had to be decided again. */
 export async function interleave(service: Service, seed: number, writers: number, acts: (() => Promise<void>)[]) {

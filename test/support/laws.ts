@@ -8,8 +8,8 @@ import {
   type BallotEvent,
   type Proposal,
   type ProposalEvent,
-} from '../../src/governance/index.ts';
-import type { Recorded } from '../../src/kernel/index.ts';
+} from '#governance';
+import type { Recorded } from '#kernel';
 
 const isOfProposal = (event: Recorded): event is Recorded<ProposalEvent> => Object.hasOwn(proposalEvents, event.type);
 const isBallot = (event: Recorded): event is Recorded<BallotEvent> =>

@@ -1,7 +1,7 @@
 // A process that holds a log, does what its parent asks over IPC, and may be killed at any moment.
 import { randomUUID } from 'node:crypto';
-import { openSqliteLog, type AppendRequest } from '../../src/event-log/index.ts';
-import { systemClock } from '../../src/kernel/index.ts';
+import { openSqliteLog, type AppendRequest } from '#event-log';
+import { systemClock } from '#kernel';
 
 export type Asked =
   | { readonly ask: number; readonly append: AppendRequest }

@@ -1,7 +1,6 @@
 // A log in memory that has what a test tells, at noon.
-import type { Event } from '../../src/kernel/index.ts';
-import { derivedId, SimulatedClock } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
+import { derivedId, SimulatedClock, type Event } from '#kernel';
+import { catalogue } from '#registry.ts';
 import { NOON } from './given.ts';
 import { MemoryLog } from './memory-log.ts';
 

@@ -1,7 +1,7 @@
 // A child process that holds a log, as its parent sees it.
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import type { Appended, AppendRequest, LogStatus } from '../../src/event-log/index.ts';
+import type { Appended, AppendRequest, LogStatus } from '#event-log';
 import { AskedProcess } from './asked-process.ts';
 import type { Told } from './log-child.ts';
 

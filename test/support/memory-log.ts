@@ -16,9 +16,9 @@ import {
   type StoredEvent,
   type StoredFact,
   type Subscription,
-} from '../../src/event-log/index.ts';
-import { logOpening } from '../../src/event-log/log-opened.ts';
-import { systemClock, type Clock } from '../../src/kernel/index.ts';
+} from '#event-log';
+import { logOpening } from '#engine/event-log/log-opened.ts';
+import { systemClock, type Clock } from '#kernel';
 
 export interface MemoryLogOptions {
   readonly clock?: Clock;

@@ -1,18 +1,7 @@
 // A view's tables in memory, as queries read them: projected from events without a file, with everything that ever was.
-import { instantOf, msOf, type Recorded } from '../../src/kernel/index.ts';
-import type {
-  Columns,
-  FindOptions,
-  ListOptions,
-  Page,
-  Read,
-  ReaderOf,
-  Row,
-  TableReader,
-  Tables,
-  View,
-} from '../../src/runtime/index.ts';
-import { matching } from '../../src/kernel/search/index.ts';
+import { instantOf, msOf, type Recorded } from '#kernel';
+import type { Columns, FindOptions, ListOptions, Page, Read, ReaderOf, Row, TableReader, Tables, View } from '#runtime';
+import { matching } from '#engine/kernel/search';
 
 type Cells = Readonly<Record<string, unknown>>;
 type Table = Tables[string];

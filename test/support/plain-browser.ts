@@ -1,7 +1,7 @@
 // A browser without script: it keeps its cookie, sends forms as our own pages do, and stops where it is led to.
 import { randomUUID } from 'node:crypto';
-import { signInPath } from '../../src/community/index.ts';
-import { after, instantOf, SIGN_IN_KEY } from '../../src/kernel/index.ts';
+import { signInPath } from '#community';
+import { after, instantOf, SIGN_IN_KEY } from '#kernel';
 import type { ServiceHere } from './service.ts';
 
 export interface PageSeen {

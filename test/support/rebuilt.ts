@@ -1,7 +1,7 @@
 // Views as they lie in a data directory, compared row by row with what the product's own registry makes of the log beside them, or of another.
-import { logFileIn } from '../../src/event-log/index.ts';
-import * as registry from '../../src/registry.ts';
-import { verifyViews, type VerifiedView } from '../../src/runtime/index.ts';
+import { logFileIn } from '#event-log';
+import * as registry from '#registry.ts';
+import { verifyViews, type VerifiedView } from '#runtime';
 
 /** Every view with the rows compared, and its first difference from a rebuild, if there is one. Also beside a running service. */
 export const comparedWithRebuild = (

@@ -1,6 +1,6 @@
 // The yard's registry a release later: lots know where they came from, the diary is kept in other words, and beams may break.
-import { instantOf } from '../../src/kernel/index.ts';
-import { facts, temporal, view } from '../../src/runtime/index.ts';
+import { instantOf } from '#kernel';
+import { facts, temporal, view } from '#runtime';
 import {
   fragile as fragileBefore,
   diary as diaryBefore,

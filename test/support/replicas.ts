@@ -1,9 +1,9 @@
 // Two replicas of the service on one cluster, each with a clock and a way to the cluster of its own; time passes when told.
 import { join } from 'node:path';
-import { instantOf, msOfDuration, type Duration, type Recorded } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { recordedOf } from '../../src/runtime/index.ts';
-import { SteeredClock } from '../runtime/service.ts';
+import { instantOf, msOfDuration, type Duration, type Recorded } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { recordedOf } from '#runtime';
+import { SteeredClock } from '../engine/runtime/service.ts';
 import { Store, TestServer } from './eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from './service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from './temporary.ts';

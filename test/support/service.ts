@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { readConfig } from '../../src/config.ts';
-import { SigningIssuer } from '../../src/http/signing/index.ts';
-import { instantOf, msOf, type Clock } from '../../src/kernel/index.ts';
-import * as registry from '../../src/registry.ts';
-import { openSecretsDirectory, viewsOf } from '../../src/runtime/index.ts';
-import { startService, type Service } from '../../src/service.ts';
+import { readConfig } from '#app/config.ts';
+import { SigningIssuer } from '#engine/http/signing';
+import { instantOf, msOf, type Clock } from '#kernel';
+import * as registry from '#registry.ts';
+import { openSecretsDirectory, viewsOf } from '#runtime';
+import { startService, type Service } from '#app/service.ts';
 import { CHILD_ENV } from './child-env.ts';
 import { catchingUp } from './town.ts';
 

@@ -1,6 +1,6 @@
 // A town for scenarios: a community in force with its founders, members and an outside party, each with a token of their own, over HTTP.
 import { randomUUID } from 'node:crypto';
-import type { Office } from '../../src/community/index.ts';
+import type { Office } from '#community';
 import type { TestService } from './service.ts';
 
 export interface Reply {

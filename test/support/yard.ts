@@ -1,6 +1,6 @@
 // A town with a yard, over HTTP: two keepers, a member, a facility, an outside party and a place.
 import { randomUUID } from 'node:crypto';
-import { communityView } from '../../src/community/index.ts';
+import { communityView } from '#community';
 import { Commons } from '../journeys/people.ts';
 import { call, done, type CallOptions, type Reply } from './town.ts';
 

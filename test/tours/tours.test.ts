@@ -1,9 +1,9 @@
 // Every capability with a tour answers as the API reference says, and shows its events to nobody whom they do not concern.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { PUBLIC } from '../../src/community/index.ts';
-import { maySee, type Viewer } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { recordedOf } from '../../src/runtime/index.ts';
+import { PUBLIC } from '#community';
+import { maySee, type Viewer } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { recordedOf } from '#runtime';
 import { Contract } from '../support/contract.ts';
 import type { ApiDescription } from '../support/openapi.ts';
 import { openYard, type Yard } from '../support/yard.ts';

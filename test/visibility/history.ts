@@ -1,9 +1,9 @@
 // A history in which everything happens that can, told by the people whom it happens to, over HTTP, on a simulated clock.
 import { createHash } from 'node:crypto';
-import { contactCode, CONTACT_KEY } from '../../src/community/index.ts';
-import { SimulatedClock, instantOf, msOfDuration, type Duration } from '../../src/kernel/index.ts';
-import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '../../src/governance/index.ts';
-import type { Service } from '../../src/service.ts';
+import { contactCode, CONTACT_KEY } from '#community';
+import { SimulatedClock, instantOf, msOfDuration, type Duration } from '#kernel';
+import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
+import type { Service } from '#app/service.ts';
 import { call, charterNow, dataOf, done, elect, positionOf, type Reply } from '../support/town.ts';
 import type { Kind, Reader } from './sight.ts';
 

@@ -3,12 +3,12 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { readConfig } from '../../src/config.ts';
-import { createLogger } from '../../src/http/opening/index.ts';
-import type { Recorded } from '../../src/kernel/index.ts';
-import { catalogue } from '../../src/registry.ts';
-import { recordedOf } from '../../src/runtime/index.ts';
-import { startService, type Service } from '../../src/service.ts';
+import { readConfig } from '#app/config.ts';
+import { createLogger } from '#engine/http/opening';
+import type { Recorded } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { recordedOf } from '#runtime';
+import { startService, type Service } from '#app/service.ts';
 import { follow, listen, type Listening } from '../support/sse.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { call, done } from '../support/town.ts';

@@ -6,6 +6,7 @@ import {
   type CharterEvent,
   type ContactEvent,
   type DisclosureEvent,
+  type EvidenceEvent,
   type ImportEvent,
   type InvitationEvent,
   type MembershipEvent,
@@ -14,10 +15,11 @@ import {
   type PersonEvent,
   type RegisterEvent,
   type SignInEvent,
-} from '../../src/community/index.ts';
-import { maySee, type Role, type Viewer } from '../../src/kernel/index.ts';
+} from '#community';
+import { maySee, type Role, type Viewer } from '#kernel';
 import type {
   AccountEvent,
+  AttemptEvent,
   GrandfatheringEvent,
   HoldingsEvent,
   LotEvent,
@@ -25,8 +27,8 @@ import type {
   ReportEvent,
   RequestEvent,
   YieldEvent,
-} from '../../src/custody/index.ts';
-import type { AttemptEvent, EvidenceEvent, SabotageEvent } from '../../src/defence/index.ts';
+} from '#custody';
+import type { SabotageEvent } from '#defence/sabotage';
 import type {
   ClaimEvent,
   ObjectionEvent,
@@ -48,10 +50,10 @@ import type {
   ContributionEvent,
   PresenceEvent,
   SessionEvent,
-} from '../../src/governance/index.ts';
-import type { CalendarAddressEvent } from '../../src/my-page/index.ts';
-import type { NoticeEvent, PostEvent } from '../../src/notices/index.ts';
-import { catalogue } from '../../src/registry.ts';
+} from '#governance';
+import type { CalendarAddressEvent } from '#personal/my-page';
+import type { NoticeEvent, PostEvent } from '#personal/notices';
+import { catalogue } from '#registry.ts';
 import { NOON } from '../support/given.ts';
 import { TOURED } from '../tours/index.ts';
 import { KINDS, sees, SIGHT, type Kind, type Reader } from './sight.ts';

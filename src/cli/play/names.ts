@@ -1,5 +1,5 @@
 // Names: what a play file kept of earlier answers, put in place of `{name}`; for an instant also `{name+90d}`, that much later.
-import { after, type Duration } from '../../kernel/index.ts';
+import { after, type Duration } from '#kernel';
 import { isObject } from './line.ts';
 
 const REFERENCE = /\{\{|\{([a-z0-9][a-z0-9-]*)(?:\+(\d{1,6})([dhms]))?\}/g;

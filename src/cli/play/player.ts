@@ -1,7 +1,7 @@
 // The player: sends a file's lines to a running service, one after the other, and stops at the first unexpected answer.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isUuid, systemClock } from '../../kernel/index.ts';
-import { sealBallot, type Sealing } from '../../governance/index.ts';
+import { isUuid, systemClock } from '#kernel';
+import { sealBallot, type Sealing } from '#governance';
 import { EXIT, Failure } from '../failure.ts';
 import type { Operator } from '../operator.ts';
 import { problemText, type Reply, type ServiceClient } from '../service-client.ts';

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readConfig, type Config } from '../../config.ts';
+import { readConfig, type Config } from '#app/config.ts';
 import { EXIT, Failure } from '../failure.ts';
 
 /** How long the service may take to listen, ms. */

@@ -2,10 +2,10 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ConfigError, readConfig } from '../../config.ts';
-import { lockDirectory, logFileIn } from '../../event-log/index.ts';
-import type { ExampleCast, ExamplePart } from '../../http/index.ts';
-import { startService } from '../../service.ts';
+import { ConfigError, readConfig } from '#app/config.ts';
+import { lockDirectory, logFileIn } from '#event-log';
+import type { ExampleCast, ExamplePart } from '#http';
+import { startService } from '#app/service.ts';
 import { Operator } from '../operator.ts';
 import { parsePlay } from '../play/line.ts';
 import type { Names } from '../play/names.ts';

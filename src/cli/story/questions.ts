@@ -1,5 +1,5 @@
 // Three questions of the past, put to the service as it stands at the end of the year.
-import { outcomeOf, type DecisionRule } from '../../community/index.ts';
+import { outcomeOf, type DecisionRule } from '#community';
 import { Failure } from '../failure.ts';
 import type { Player } from '../play/player.ts';
 import { say } from '../terminal.ts';

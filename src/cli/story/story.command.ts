@@ -2,9 +2,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { openLogReader, logFileIn } from '../../event-log/index.ts';
-import { systemClock } from '../../kernel/index.ts';
-import type { VerifiedView } from '../../runtime/index.ts';
+import { openLogReader, logFileIn } from '#event-log';
+import { systemClock } from '#kernel';
+import type { VerifiedView } from '#runtime';
 import { Failure } from '../failure.ts';
 import { interruption } from '../interruption.ts';
 import { Operator } from '../operator.ts';

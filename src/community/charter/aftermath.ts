@@ -1,5 +1,5 @@
 // Rules of the time between a certificate and its enactment: contest, timelock, veto and disputes. Each is off where the charter does not say it.
-import { msOfDuration, type Duration } from '../../kernel/index.ts';
+import { msOfDuration, type Duration } from '#kernel';
 import { faultOf, type DecisionRule } from './decision-rule.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Barriers: by order of a vote, goods do not leave the community's hands for a time. Those that are raised stand in the charter, on which every
 // movement is decided.
-import type { Event, Instant, Recorded } from '../../kernel/index.ts';
+import type { Event, Instant, Recorded } from '#kernel';
 import type { Unratified } from './emergency.ts';
 
 /** What a barrier keeps in, and from whom. */

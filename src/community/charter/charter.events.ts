@@ -1,6 +1,6 @@
 // What happens to the charter: one quiet stream.
-import { describeEvents, type Event, type Instant } from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+import { describeEvents, type Event, type Instant } from '#kernel';
+import type { Sealed } from '#runtime';
 import { barrierEvents, type BarrierEvent } from './barrier.ts';
 import type { Clause } from './clause.ts';
 import { emergencyEvents, type EmergencyEvent, type Unratified } from './emergency.ts';

@@ -1,15 +1,7 @@
 // The charter: one quiet stream that says which community this is and which protocols are in force. Enactment and every
 // movement of material are guarded on it.
-import {
-  canonicalJson,
-  contentHash,
-  instantOf,
-  msOf,
-  type Fold,
-  type Instant,
-  type Recorded,
-} from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+import { canonicalJson, contentHash, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
+import type { Sealed } from '#runtime';
 import { barrierOf, barriersAfter, raisedAt, type Barrier } from './barrier.ts';
 import type { CharterEvent, FounderInvitation, Touched } from './charter.events.ts';
 import { isAbout, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';

@@ -1,5 +1,5 @@
 // Clauses: what of a protocol the machine holds people to. Versioned data: a part that an older clause does not have is absent.
-import { isUuid, type Duration, type Instant, type Quantity, type Role } from '../../kernel/index.ts';
+import { isUuid, type Duration, type Instant, type Quantity, type Role } from '#kernel';
 import type { Fraction } from './decision-rule.ts';
 
 interface Of<Kind extends string> {

@@ -1,6 +1,6 @@
 // Conflicts: where a new text and the protocols in force undo each other's words. Deny wins, so what one clause means to let through another may
 // keep out; nobody would notice before somebody is refused.
-import type { Role, Instant } from '../../kernel/index.ts';
+import type { Role, Instant } from '#kernel';
 import { isAbout, materialsIn, wordsOf, type Binding, type Clause } from './clause.ts';
 import { evaluate, type Acquired, type Movement } from './evaluation.ts';
 

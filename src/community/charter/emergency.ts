@@ -1,5 +1,5 @@
 // Emergencies: the limits that the charter sets for them, and what they have decided that no ordinary vote has ratified yet.
-import { after, msOfDuration, type Duration, type Event, type Instant } from '../../kernel/index.ts';
+import { after, msOfDuration, type Duration, type Event, type Instant } from '#kernel';
 import type { BarrierScope } from './barrier.ts';
 import type { Clause } from './clause.ts';
 import { faultOf, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';

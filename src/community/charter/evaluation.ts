@@ -10,7 +10,7 @@ import {
   type Instant,
   type Quantity,
   type Role,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import {
   appliesTo,
   isAbout,

@@ -1,8 +1,8 @@
 // Commands by which a community is founded.
 import { IsBoolean, IsInt, IsLocale, IsTimeZone, IsUUID, Matches, Max, Min } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
+import { Personal } from '#runtime';
 import { StatedRules } from '../shared-commands/index.ts';
-import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsText, Nested, Optional } from '#validation';
 
 export class FoundCommunity {
   @Doc('The community’s name.')

@@ -23,20 +23,20 @@ import {
   rowOf,
   Secrets,
   Views,
-} from '../../http/index.ts';
+} from '#http';
 import type { CharterEvent } from './charter.events.ts';
-import { linkingPersons } from '../membership/joining.process.ts';
-import { communityShown } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
+import { linkingPersons } from '../people/joining.process.ts';
+import { communityShown } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
 import { StatedRules } from '../shared-commands/index.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { issued, type IssuedInvitation } from '../people/issued.ts';
 import { communityRejections } from '../rejections.ts';
 import { FOUNDING_RULES } from './rules.ts';
-import { listOf, shown } from '../row-schema.ts';
+import { listOf, shown } from '../directory/row-schema.ts';
 import { firstToken, LinkedAnswer } from '../people/token.controller.ts';
-import { Doc, DocsFrom } from '../../validation/index.ts';
+import { Doc, DocsFrom } from '#validation';
 
 type Founded = Extract<CharterEvent, { type: 'CommunityFounded' }>;
 type Replaced = Extract<CharterEvent, { type: 'FounderInvitationReplaced' }>;

@@ -1,7 +1,7 @@
 // What may be read of a founding: how many founders there are to be, who of them is here, and who has agreed.
-import { invitationsShown, type CommunityTables, type InvitationShown } from '../community.queries.ts';
-import { FIRST_SEAT, SELF } from '../community.view.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import { invitationsShown, type CommunityTables, type InvitationShown } from '../directory/community.queries.ts';
+import { FIRST_SEAT, SELF } from '../directory/community.view.ts';
+import type { Viewer } from '#kernel';
 
 export interface FoundingShown {
   /** How many founders the charter needs. */

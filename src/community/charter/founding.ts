@@ -1,5 +1,5 @@
 // Founding: a community is proposed by its first founder and in force when each founder has accepted the charter.
-import { accept, after, decider, isUuid, refuse, type Act } from '../../kernel/index.ts';
+import { accept, after, decider, isUuid, refuse, type Act } from '#kernel';
 import type { CharterEvent } from './charter.events.ts';
 import { charter, type Charter } from './charter.ts';
 import type { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';

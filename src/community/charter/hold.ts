@@ -1,14 +1,6 @@
 // Holds: during an incident, the lots at its place can only be moved and counted. Holds are kept in the charter because
 // every act on material is guarded on it already.
-import {
-  after,
-  defineRejections,
-  instantOf,
-  type Event,
-  type Instant,
-  type Recorded,
-  type Rejection,
-} from '../../kernel/index.ts';
+import { after, defineRejections, instantOf, type Event, type Instant, type Recorded, type Rejection } from '#kernel';
 import type { Rules } from './rules.ts';
 
 export const LONGEST_HOLD_HOURS = 72;

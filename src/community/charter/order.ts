@@ -1,5 +1,5 @@
 // An order: what a vote has decided about a person or a party, on the charter's stream first, and then carried out where it belongs.
-import type { Instant } from '../../kernel/index.ts';
+import type { Instant } from '#kernel';
 import type { Office } from '../membership/membership.ts';
 import type { PartyId, PartyKind } from '../parties/party.ts';
 import type { PersonId } from '../people/person.ts';

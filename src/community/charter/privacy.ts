@@ -1,5 +1,5 @@
 // Privacy of votes, as the charter rules on it: who can read what a ballot says, and when.
-import { msOfDuration, type Duration } from '../../kernel/index.ts';
+import { msOfDuration, type Duration } from '#kernel';
 import type { Fraction } from './decision-rule.ts';
 
 /** open: named, and readable at once · sealed: named, and unreadable to everybody until the close · secret: who voted is known, what a ballot says is not, before or after the certificate. */

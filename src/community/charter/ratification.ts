@@ -1,6 +1,6 @@
 // What emergency sessions have decided, and guardians ordered, until an ordinary vote ratifies it: kept in the charter, so that nobody decides the same in an
 // emergency twice.
-import type { Instant, Recorded } from '../../kernel/index.ts';
+import type { Instant, Recorded } from '#kernel';
 import type { Barrier } from './barrier.ts';
 import type { CharterEvent } from './charter.events.ts';
 import type { ProtocolInForce } from './charter.ts';

@@ -1,7 +1,7 @@
 // Correcting the name of a party or a material. Members voted on a protocol by the names in it, so renaming something
 // that one names takes two stewards: the first proposes the name, and another sends the same name again.
-import type { Rejection } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import type { Rejection } from '#kernel';
+import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream } from '../membership/membership.ts';
 import { office, officeStream } from '../membership/office.ts';
 import { communityRejections as rejections } from '../rejections.ts';

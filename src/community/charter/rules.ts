@@ -1,5 +1,5 @@
 // The charter's rules: how decisions are made and how long things take. Set at founding, changed by vote.
-import { contentHash, msOfDuration, type Duration } from '../../kernel/index.ts';
+import { contentHash, msOfDuration, type Duration } from '#kernel';
 import { aftermathInOneWay, faultOfAftermath, type AftermathRules } from './aftermath.ts';
 import { emergencyInOneWay, faultOfEffect, faultOfEmergency, type EmergencyRule } from './emergency.ts';
 import { faultOf, inLowestTerms, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';

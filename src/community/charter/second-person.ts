@@ -1,6 +1,6 @@
 // When a change to the books of material needs a second person, and who that can be.
-import { compare, inBaseUnit, isNegative, negated, type Quantity } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { compare, inBaseUnit, isNegative, negated, type Quantity } from '#kernel';
+import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream, type Office } from '../membership/membership.ts';
 import { office, officeStream } from '../membership/office.ts';
 import type { Charter } from './charter.ts';

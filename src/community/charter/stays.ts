@@ -1,5 +1,5 @@
 // Stays: by when a material has to have left whoever holds it, by the clauses in force.
-import { after, type Instant } from '../../kernel/index.ts';
+import { after, type Instant } from '#kernel';
 import { suspensionOf, type Charter } from './charter.ts';
 import { isAbout } from './clause.ts';
 

@@ -1,5 +1,5 @@
 // Admission: applied, then admitted by a steward; founders by the charter that they accepted.
-import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Role } from '../../kernel/index.ts';
+import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Role } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type { Invitation } from '../people/invitation.ts';
 import type { AdmitFounder, AdmitMember, AdmitRegistered, ApplyForMembership } from './membership.commands.ts';

@@ -1,5 +1,5 @@
 // Leaving, and being let in or not: a refused application and its appeal, applying anew, and the end of a membership by the member's own act.
-import { accept, after, decider, instantOf, refuse, type Act } from '../../kernel/index.ts';
+import { accept, after, decider, instantOf, refuse, type Act } from '#kernel';
 import { belongs, holdsRole, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.commands.ts';

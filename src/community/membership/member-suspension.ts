@@ -1,7 +1,7 @@
 // What happens to a membership besides roles: an application is refused, a member is suspended for a time, appeals, is restored, leaves, or is
 // expelled. A suspension is as it is here; the membership knows it as a part of itself.
-import { describeEvents, msOf, type Event, type Instant, type Recorded, type Role } from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+import { describeEvents, msOf, type Event, type Instant, type Recorded, type Role } from '#kernel';
+import type { Sealed } from '#runtime';
 import type { PersonId } from '../people/person.ts';
 
 /** What somebody has done, never what somebody thinks, proposes or votes. */

@@ -1,8 +1,8 @@
 // Commands on memberships.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateIf } from 'class-validator';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 import { ANOTHER } from './membership.ts';
-import { ROLES, type Role } from '../../kernel/index.ts';
+import { ROLES, type Role } from '#kernel';
 import type { Entered } from '../people/relinking.events.ts';
 
 /** Owed after an invited member was linked. */

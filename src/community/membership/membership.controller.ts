@@ -21,13 +21,13 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { memberShown, membersShown, partiesShown, partyShown } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
+} from '#http';
+import { memberShown, membersShown, partiesShown, partyShown } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { InviteRepresentative } from '../people/invitation.commands.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
-import { listing } from '../listing.ts';
+import { listing } from '../directory/listing.ts';
 import { issued } from '../people/issued.ts';
 import { AdmitMember } from './membership.commands.ts';
 import { WAYS_GONE } from './member-suspension.ts';
@@ -41,10 +41,10 @@ import {
 import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../parties/party.ts';
 import { Namesakes } from '../register/namesakes.ts';
 import { communityRejections } from '../rejections.ts';
-import { listOf, shown } from '../row-schema.ts';
+import { listOf, shown } from '../directory/row-schema.ts';
 import { RefuseApplication } from './standing.commands.ts';
-import { ROLES, type Viewer } from '../../kernel/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+import { ROLES, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 

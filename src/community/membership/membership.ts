@@ -8,7 +8,7 @@ import {
   type Instant,
   type Recorded,
   type Role,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import {
   standingEvents,
   suspensionAfter,

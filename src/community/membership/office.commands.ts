@@ -1,6 +1,6 @@
 // Commands on roles and the offices that count who holds them.
 import { IsIn, IsUUID } from 'class-validator';
-import { Doc, IsInstant } from '../../validation/index.ts';
+import { Doc, IsInstant } from '#validation';
 import { OFFICES, type Office } from './membership.ts';
 
 class OfRole {

@@ -1,7 +1,7 @@
 // What follows from a role: it is written into the register of its office, and its term ends.
-import { owes, process, type Process } from '../../runtime/index.ts';
+import { owes, process, type Process } from '#runtime';
 import { OFFICES, type MembershipEvent, type Office } from './membership.ts';
-import type { Role } from '../../kernel/index.ts';
+import type { Role } from '#kernel';
 import type { EndRole, KeepOffice } from './office.commands.ts';
 import { officeKey, type OfficeEvent } from './office.ts';
 

@@ -1,16 +1,8 @@
 // An office: the register of who holds a role, one stream per role. It is kept after the memberships, so it is asked together with them: who
 // is listed and holds the role by the own stream, counts. Whatever takes a role away is guarded on the memberships of as many others as the
 // charter asks for; so no two replicas can take the last two away at once.
-import {
-  accept,
-  decider,
-  describeEvents,
-  type Act,
-  type Decision,
-  type Event,
-  type Recorded,
-} from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { accept, decider, describeEvents, type Act, type Decision, type Event, type Recorded } from '#kernel';
+import type { Load } from '#runtime';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, membership, memberStream, OFFICES, type Membership, type Office } from './membership.ts';
 import type { KeepOffice } from './office.commands.ts';

@@ -1,5 +1,5 @@
 // Holding a role: it ends with its term, or when it is laid down, unless the community cannot do without. Who is needed holds over.
-import { accept, decider, refuse, type Act } from '../../kernel/index.ts';
+import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, isMember, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../rejections.ts';

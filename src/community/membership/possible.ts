@@ -1,6 +1,6 @@
 // What somebody can do about a member as things stand: which forms make sense for them. Whether it is done, the decisions alone say.
-import type { Viewer, Instant } from '../../kernel/index.ts';
-import type { CommunityTables } from '../community.queries.ts';
+import type { Viewer, Instant } from '#kernel';
+import type { CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState, Office } from './membership.ts';
 import type { MotionShown, RelinkingShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
 import { BY_VOTE_ONLY } from './suspending.ts';

@@ -17,15 +17,15 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { rolesShown } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
-import { listing } from '../listing.ts';
+} from '#http';
+import { rolesShown } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
+import { listing } from '../directory/listing.ts';
 import { OFFICES, type Office } from './membership.ts';
 import { LayDownRole } from './office.commands.ts';
-import { shown } from '../row-schema.ts';
-import type { Viewer } from '../../kernel/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+import { shown } from '../directory/row-schema.ts';
+import type { Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
 
 class RoleFilter extends Paging {
   @Doc('Only holders of this role.')

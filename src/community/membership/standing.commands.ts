@@ -1,7 +1,7 @@
 // Commands on the standing of members. Those without a route are owed by processes.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, IsInstant, IsText, Optional } from '../../validation/index.ts';
+import { Personal } from '#runtime';
+import { Doc, IsInstant, IsText, Optional } from '#validation';
 import {
   APPEAL_FINDINGS,
   MISCONDUCT,

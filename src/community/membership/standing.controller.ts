@@ -16,9 +16,9 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
+} from '#http';
 import { Disclosures } from '../people/disclosures.service.ts';
-import { communityView } from '../community.view.ts';
+import { communityView } from '../directory/community.view.ts';
 import { APPEAL_FINDINGS, MISCONDUCT } from './member-suspension.ts';
 import {
   AppealDecision,
@@ -39,7 +39,7 @@ import {
   type MotionShown,
   type SuspensionShown,
 } from './standing.queries.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 
 const person = { type: 'string', format: 'uuid' };
 const persons = { type: 'array', items: person };

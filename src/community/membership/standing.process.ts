@@ -1,5 +1,5 @@
 // What a suspension is owed: judges where it is appealed, and an end to each of its times.
-import { owes, process, type Process } from '../../runtime/index.ts';
+import { owes, process, type Process } from '#runtime';
 import type { MembershipEvent } from './membership.ts';
 import { identityReplacing, registeredAdmission } from '../people/relinking.ts';
 import { membersStriking, missingStriking } from './striking.ts';

@@ -1,11 +1,11 @@
 // What may be read of suspensions and relinkings, and whom they wait for.
-import { maySee, type Instant, type Viewer } from '../../kernel/index.ts';
-import type { Page } from '../../runtime/index.ts';
-import type { CommunityTables, Open, Paging } from '../community.queries.ts';
-import type { MovedRow } from '../community.view.ts';
+import { maySee, type Instant, type Viewer } from '#kernel';
+import type { Page } from '#runtime';
+import type { CommunityTables, Open, Paging } from '../directory/community.queries.ts';
+import type { MovedRow } from '../directory/community.view.ts';
 import type { AppealFinding, Gone, Misconduct } from './member-suspension.ts';
-import type { Somebody } from '../viewer.ts';
-import { eachShown } from '../visible-page.ts';
+import type { Somebody } from '../directory/viewer.ts';
+import { eachShown } from '../directory/visible-page.ts';
 
 export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
 export type SuspensionStage = (typeof SUSPENSION_STATES)[number];

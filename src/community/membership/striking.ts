@@ -1,6 +1,6 @@
 // Striking off: who has died or moved away does not leave by an own act. Two stewards say so, and two weeks go by in which the person or any steward can stop it.
-import { accept, after, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '../../kernel/index.ts';
-import { owes, process } from '../../runtime/index.ts';
+import { accept, after, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
+import { owes, process } from '#runtime';
 import {
   belongs,
   holdsRole,

@@ -13,9 +13,9 @@ import {
   type Decision,
   type Instant,
   type Rejection,
-} from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
-import { lotOf } from '../sortition.ts';
+} from '#kernel';
+import type { Load } from '#runtime';
+import { lotOf } from './sortition.ts';
 import {
   suspensionLeft,
   type Appeal,

@@ -1,6 +1,6 @@
 // Routes that correct mistakes about parties.
 import { Controller, Post, Put } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { RenameParty, RetireParty } from './party.commands.ts';
 
 @Controller('parties')

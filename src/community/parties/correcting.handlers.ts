@@ -1,6 +1,6 @@
 // Corrects a party's name. RetireParty is handled by custody, which knows whether a party was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
-import { DeciderHandler } from '../../http/index.ts';
+import { DeciderHandler } from '#http';
 import { loadRenaming } from '../charter/renaming.ts';
 import { membership, memberStream } from '../membership/membership.ts';
 import { partyRenaming } from './correcting.ts';

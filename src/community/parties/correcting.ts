@@ -1,6 +1,6 @@
 // Mistakes about parties: a name that is wrong, and a party that should never have been entered.
-import { accept, decider, refuse, type Act, type Decision } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { isNamedByProtocol, renamingStep, type RenamingContext } from '../charter/renaming.ts';
 import { holdsRole, isMember, membership, memberStream, type Membership } from '../membership/membership.ts';

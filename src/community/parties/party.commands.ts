@@ -1,7 +1,7 @@
 // Commands on parties and their representatives.
 import { IsIn, IsUUID } from 'class-validator';
 import { PARTY_KINDS, type PartyKind } from './party.ts';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '#validation';
 
 export class RegisterParty {
   @Doc('What kind of organisation or place the party is.')

@@ -1,8 +1,8 @@
 // How the events of parties change the community's view.
-import { instantOf } from '../../kernel/index.ts';
-import type { Projection, RowsOf } from '../../runtime/index.ts';
+import { instantOf } from '#kernel';
+import type { Projection, RowsOf } from '#runtime';
 import { formerNamesAfter } from '../charter/renaming.ts';
-import type { communityTables } from '../community.rows.ts';
+import type { communityTables } from '../directory/community.rows.ts';
 import { formerlyAfter, type Former, type PartyEvent } from './party.ts';
 
 type Rows = RowsOf<typeof communityTables>;

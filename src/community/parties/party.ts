@@ -1,5 +1,5 @@
 // A party: whoever can hold material besides the community and its members, and who may act for it.
-import { describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '../../kernel/index.ts';
+import { describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { PersonId } from '../people/person.ts';
 
 export type PartyId = string;

@@ -1,5 +1,5 @@
 // Parties outside the membership: registering them, who may act for them, and who belongs together.
-import { accept, decider, refuse, type Act, type Role } from '../../kernel/index.ts';
+import { accept, decider, refuse, type Act, type Role } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type { Invitation } from '../people/invitation.ts';
 import { holdsRole, isMember, type Membership } from '../membership/membership.ts';

@@ -1,6 +1,6 @@
 // Acts: everything that a person did or that was done under a person's identity, in log order.
-import { instantOf, isUuid } from '../../kernel/index.ts';
-import { facts, view } from '../../runtime/index.ts';
+import { instantOf, isUuid } from '#kernel';
+import { facts, view } from '#runtime';
 import type { PersonEvent } from './person.ts';
 
 export const actsView = view<PersonEvent>()({

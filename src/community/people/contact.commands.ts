@@ -1,7 +1,7 @@
 // Commands on the own contact.
 import { ArrayUnique, IsArray, IsEmail, IsIn, Matches, MaxLength } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Personal } from '#runtime';
+import { Doc, Optional, WithoutSpaces } from '#validation';
 import { NOTICE_LANGUAGES, OPTIONAL_NOTICES, type NoticeLanguage, type OptionalNotice } from './contact.ts';
 
 export class EnterContact {

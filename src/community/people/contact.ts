@@ -14,8 +14,8 @@ import {
   type Event,
   type Instant,
   type Recorded,
-} from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+} from '#kernel';
+import type { Sealed } from '#runtime';
 import type { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
 import type { PersonId } from './person.ts';
 

@@ -1,22 +1,11 @@
 // The route by which people find who has read what is theirs, and auditors who has read what.
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
-import {
-  answer,
-  Answers,
-  Describes,
-  ForLinkedPersons,
-  Listing,
-  Paging,
-  Reading,
-  rowOf,
-  Viewing,
-  Views,
-} from '../../http/index.ts';
+import { answer, Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, rowOf, Viewing, Views } from '#http';
 import { Disclosures } from './disclosures.service.ts';
-import { Doc, Optional } from '../../validation/index.ts';
-import { listing } from '../listing.ts';
-import type { Somebody } from '../viewer.ts';
+import { Doc, Optional } from '#validation';
+import { listing } from '../directory/listing.ts';
+import type { Somebody } from '../directory/viewer.ts';
 import { MATTERS, type DisclosedMatter } from './disclosure.ts';
 import { disclosuresShown, disclosuresView } from './disclosure.view.ts';
 

@@ -1,14 +1,6 @@
 // Disclosures: who has read what is not open to every member. One reader's are on record once a day for each matter and person whose it is, however
 // often it is read.
-import {
-  accept,
-  decider,
-  describeEvents,
-  type Decision,
-  type Event,
-  type Instant,
-  type Recorded,
-} from '../../kernel/index.ts';
+import { accept, decider, describeEvents, type Decision, type Event, type Instant, type Recorded } from '#kernel';
 import type { RecordDisclosure } from './disclosure.commands.ts';
 import type { PersonId } from './person.ts';
 

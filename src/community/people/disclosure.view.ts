@@ -1,8 +1,8 @@
 // Who has read what, as each person finds it.
-import { instantOf, maySee } from '../../kernel/index.ts';
-import { temporal, view, type Page, type Read, type ReaderOf } from '../../runtime/index.ts';
-import { paging, type PageOf } from '../visible-page.ts';
-import type { Somebody } from '../viewer.ts';
+import { instantOf, maySee } from '#kernel';
+import { temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
+import { paging, type PageOf } from '../directory/visible-page.ts';
+import type { Somebody } from '../directory/viewer.ts';
 import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './disclosure.ts';
 import type { PersonId } from './person.ts';
 

@@ -1,9 +1,9 @@
 // Disclosures: that somebody reads what is not open to every member is put on record before it is told.
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { edgeRejections, ServiceClock, type LogDisclosures } from '../../http/index.ts';
-import { instantOf, Rejection, SYSTEM_ACTOR, type Viewer } from '../../kernel/index.ts';
-import { CommandExecutor } from '../../runtime/index.ts';
+import { edgeRejections, ServiceClock, type LogDisclosures } from '#http';
+import { instantOf, Rejection, SYSTEM_ACTOR, type Viewer } from '#kernel';
+import { CommandExecutor } from '#runtime';
 import type { DisclosedMatter } from './disclosure.ts';
 
 /** So much of what is on record is remembered, at most: for the rest the log is asked. */

@@ -1,5 +1,5 @@
 // The events of erasing a person. They are in the membership's stream, so that nobody is admitted and erased at once.
-import { describeEvents, type Audience, type Event } from '../../kernel/index.ts';
+import { describeEvents, type Audience, type Event } from '#kernel';
 
 interface Step {
   readonly person: string;

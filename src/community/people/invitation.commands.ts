@@ -1,9 +1,9 @@
 // Commands on invitations.
 import { ArrayNotEmpty, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'class-validator';
-import { derivedId } from '../../kernel/index.ts';
-import { Personal } from '../../runtime/index.ts';
+import { derivedId } from '#kernel';
+import { Personal } from '#runtime';
 import { SCOPES, type Scope } from '../parties/party.ts';
-import { Doc, IsInstant, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Optional, WithoutSpaces } from '#validation';
 
 export class InviteMember {
   @Doc('Set this for a poster: anyone with the code can apply for a year, unless it is revoked.')

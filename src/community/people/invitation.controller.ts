@@ -26,11 +26,11 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { isSameCode, personIdOf, type Viewer } from '../../kernel/index.ts';
-import { linkingPersons } from '../membership/joining.process.ts';
-import { invitationRead, invitationsShown, type InvitationRead } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
+} from '#http';
+import { isSameCode, personIdOf, type Viewer } from '#kernel';
+import { linkingPersons } from './joining.process.ts';
+import { invitationRead, invitationsShown, type InvitationRead } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
 import {
   acceptanceOf,
   AcceptInvitation,
@@ -39,13 +39,13 @@ import {
   RevokeInvitation,
 } from './invitation.commands.ts';
 import { ANSWERS_AN_HOUR, invitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
-import { listing } from '../listing.ts';
+import { listing } from '../directory/listing.ts';
 import { issued, type IssuedInvitation } from './issued.ts';
 import { PURPOSES } from './person.ts';
 import { communityRejections } from '../rejections.ts';
-import { shown } from '../row-schema.ts';
+import { shown } from '../directory/row-schema.ts';
 import { firstToken, LinkedAnswer } from './token.controller.ts';
-import { Doc } from '../../validation/index.ts';
+import { Doc } from '#validation';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 

@@ -1,7 +1,7 @@
 // An invitation: single-use, expiring, proven by a code that only its holder and the service know.
 import { createHmac, hash } from 'node:crypto';
-import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import type { Sealed } from '#runtime';
 import type { Scope } from '../parties/party.ts';
 import type { PersonId } from './person.ts';
 

@@ -1,5 +1,5 @@
 // Inviting and accepting: how a person comes to be known to the community.
-import { accept, after, decider, instantOf, isUuid, msOf, refuse, type Act, type Instant } from '../../kernel/index.ts';
+import { accept, after, decider, instantOf, isUuid, msOf, refuse, type Act, type Instant } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type {
   AcceptInvitation,

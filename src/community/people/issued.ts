@@ -1,6 +1,6 @@
 // An issued invitation as its issuer is told of it, and never anybody else.
-import type { Instant } from '../../kernel/index.ts';
-import type { Secrets } from '../../runtime/index.ts';
+import type { Instant } from '#kernel';
+import type { Secrets } from '#runtime';
 import { invitationCode, INVITATION_KEY } from './invitation.ts';
 
 export interface IssuedInvitation {

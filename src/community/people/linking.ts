@@ -1,5 +1,5 @@
 // Linking a person to the community, and minting tokens for linked persons.
-import { accept, after, decider, OPERATOR, refuse, type Act } from '../../kernel/index.ts';
+import { accept, after, decider, OPERATOR, refuse, type Act } from '#kernel';
 import type { Charter } from '../charter/charter.ts';
 import { wantsNotice, type Contact } from './contact.ts';
 import type { Invitation } from './invitation.ts';

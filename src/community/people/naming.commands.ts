@@ -1,7 +1,7 @@
 // The command that corrects a person's name.
 import { IsUUID } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Personal } from '#runtime';
+import { Doc, IsText } from '#validation';
 
 export class CorrectName {
   @IsUUID()

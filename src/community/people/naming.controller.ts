@@ -12,10 +12,10 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
-import { nameOf } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
+} from '#http';
+import type { Viewer } from '#kernel';
+import { nameOf } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
 import { CorrectName } from './naming.commands.ts';
 
 @Controller('persons')

@@ -1,6 +1,6 @@
 // Corrects a person's name.
 import { CommandHandler } from '@nestjs/cqrs';
-import { DeciderHandler } from '../../http/index.ts';
+import { DeciderHandler } from '#http';
 import { membership, memberStream } from '../membership/membership.ts';
 import { enteredAs } from '../register/entered.ts';
 import { CorrectName } from './naming.commands.ts';

@@ -1,5 +1,5 @@
 // People correct their own names. Members who came by a register and have no account cannot, so a steward does it.
-import { accept, decider, refuse, type Act } from '../../kernel/index.ts';
+import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import type { CorrectName } from './naming.commands.ts';

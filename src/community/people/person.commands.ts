@@ -1,6 +1,6 @@
 // Commands on persons.
 import { IsUUID } from 'class-validator';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 /** Owed after an invitation was accepted, and after the founding for the first founder. */
 export class LinkPerson {

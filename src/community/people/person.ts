@@ -1,6 +1,6 @@
 // A person of this community: the identity behind an opaque id, how it was linked, and the tokens minted for it.
-import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+import type { Sealed } from '#runtime';
 import type { PersonErased } from './erasure.events.ts';
 import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';
 

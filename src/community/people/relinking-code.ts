@@ -1,5 +1,5 @@
 // The way back that a steward gives to who has lost every device: an address with a code, which is told again to that steward alone.
-import type { LogReader } from '../../event-log/index.ts';
+import type { LogReader } from '#event-log';
 import { invitationCode } from './invitation.ts';
 import { personStream, type PersonId } from './person.ts';
 import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';

@@ -1,6 +1,6 @@
 // Commands by which a person who has lost the own identity is known by another one.
 import { IsBoolean, IsString, IsUUID, Length } from 'class-validator';
-import { Doc, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, Optional, WithoutSpaces } from '#validation';
 
 class OnPerson {
   @IsUUID()

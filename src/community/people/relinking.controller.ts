@@ -19,16 +19,16 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
+} from '#http';
 import { Disclosures } from './disclosures.service.ts';
-import { personIdOf, type Viewer } from '../../kernel/index.ts';
-import { communityView } from '../community.view.ts';
+import { personIdOf, type Viewer } from '#kernel';
+import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from './invitation.controller.ts';
 import { issued } from './issued.ts';
-import { listing } from '../listing.ts';
+import { listing } from '../directory/listing.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from './relinking.commands.ts';
 import type { RelinkingEvent } from './relinking.events.ts';
-import { shown } from '../row-schema.ts';
+import { shown } from '../directory/row-schema.ts';
 import { relinkingsShown } from '../membership/standing.queries.ts';
 import { firstToken, LinkedAnswer } from './token.controller.ts';
 import { RELINKING_COLUMNS } from './relinking.schemas.ts';

@@ -1,5 +1,5 @@
 // What happens while a person comes to be known by another identity: events of the person's stream, and one of the identity's.
-import { describeEvents, type Event, type Instant } from '../../kernel/index.ts';
+import { describeEvents, type Event, type Instant } from '#kernel';
 import type { PersonId } from './person.ts';
 
 export type RelinkingEvent =

@@ -1,7 +1,7 @@
 // Relinking: a person who has lost the own identity is known by another one. Two stewards say so, the person and everybody who could object is told, and a
 // week goes by in which it can be stopped. Whatever the person is and has stays as it is: the PersonId does.
-import { accept, after, decider, isUuid, refuse, SYSTEM_ACTOR, type Act, type Decision } from '../../kernel/index.ts';
-import { owes, process } from '../../runtime/index.ts';
+import { accept, after, decider, isUuid, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
+import { owes, process } from '#runtime';
 import { codeHash } from './invitation.ts';
 import { typedLetterCode } from './letter-code.ts';
 import type { AdmitRegistered } from '../membership/membership.commands.ts';

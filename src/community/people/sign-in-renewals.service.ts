@@ -1,9 +1,9 @@
 // Renews a browser's sign-in in the log, when the guard finds that it is due.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable, Logger } from '@nestjs/common';
-import type { Renewals } from '../../http/index.ts';
-import { derivedId, SYSTEM_ACTOR } from '../../kernel/index.ts';
-import { CommandExecutor } from '../../runtime/index.ts';
+import type { Renewals } from '#http';
+import { derivedId, SYSTEM_ACTOR } from '#kernel';
+import { CommandExecutor } from '#runtime';
 
 /** How long a reader waits for the log, in ms. */
 const PATIENCE = 1_000;

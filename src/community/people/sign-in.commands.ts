@@ -1,6 +1,6 @@
 // Commands on the browsers that somebody is signed in with.
 import { IsISO8601, IsUUID, Matches } from 'class-validator';
-import { Doc, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
 
 export class SignIn {
   @Doc('Your id.')

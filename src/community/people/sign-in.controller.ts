@@ -14,11 +14,11 @@ import {
   objectOf,
   Rejects,
   Viewing,
-} from '../../http/index.ts';
+} from '#http';
 import { Standing } from './standing.service.ts';
 import { SignIn, SignOut } from './sign-in.commands.ts';
 import type { Device, SignInEvent } from './sign-in.ts';
-import type { Somebody } from '../viewer.ts';
+import type { Somebody } from '../directory/viewer.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 

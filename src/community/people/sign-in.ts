@@ -16,7 +16,7 @@ import {
   type Event,
   type Instant,
   type Recorded,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import type { Charter } from '../charter/charter.ts';
 import { isLinked, type Person, type PersonId } from './person.ts';
 import type { RenewSignIn, SignIn, SignInByLink, SignOut } from './sign-in.commands.ts';

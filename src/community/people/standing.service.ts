@@ -1,9 +1,9 @@
 // Tells the guard what the log says about a person now. A token only says who they are.
-import type { EventLog } from '../../event-log/index.ts';
-import { edgeRejections, type CallerStanding, type Identity } from '../../http/index.ts';
-import { instantOf, OPERATOR, type Clock, type Viewer } from '../../kernel/index.ts';
-import type { StreamCache } from '../../runtime/index.ts';
-import { viewerOf, type LoadNow } from '../viewer.ts';
+import type { EventLog } from '#event-log';
+import { edgeRejections, type CallerStanding, type Identity } from '#http';
+import { instantOf, OPERATOR, type Clock, type Viewer } from '#kernel';
+import type { StreamCache } from '#runtime';
+import { viewerOf, type LoadNow } from '../directory/viewer.ts';
 import { isLinked, person, personBehind, personStream } from './person.ts';
 import { signIns, signInStream, type Device } from './sign-in.ts';
 

@@ -12,12 +12,12 @@ import {
   LocalIssuer,
   Rejects,
   type MintedToken,
-} from '../../http/index.ts';
-import { derivedId } from '../../kernel/index.ts';
+} from '#http';
+import { derivedId } from '#kernel';
 import { MintToken } from './person.commands.ts';
 import type { PersonEvent } from './person.ts';
 import { communityRejections } from '../rejections.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 type Minted = Extract<PersonEvent, { type: 'TokenMinted' }>;
 

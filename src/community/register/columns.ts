@@ -1,5 +1,5 @@
 // Which column of a register is which: by the heads that towns' programs and spreadsheets write, in the languages of the letters.
-import { wordsOf } from '../../runtime/index.ts';
+import { wordsOf } from '#runtime';
 
 export const REGISTER_MEANINGS = ['number', 'name', 'firstName', 'lastName', 'member'] as const;
 export type Column = (typeof REGISTER_MEANINGS)[number];

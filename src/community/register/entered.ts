@@ -1,7 +1,7 @@
 // Members who came by a register have no stream of their own yet, so decisions about them ask the view.
-import type { Load } from '../../runtime/index.ts';
-import { admissionsOf } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
+import type { Load } from '#runtime';
+import { admissionsOf } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
 import { membership, memberStream } from '../membership/membership.ts';
 import type { Entered } from '../people/relinking.events.ts';
 import { register, REGISTER_STREAM } from './register.ts';

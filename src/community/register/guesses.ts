@@ -1,6 +1,6 @@
 // Guesses what the columns of a register hold. A known heading is trusted; anything less is a doubt that the steward settles.
-import { isUuid } from '../../kernel/index.ts';
-import { wordsOf } from '../../runtime/index.ts';
+import { isUuid } from '#kernel';
+import { wordsOf } from '#runtime';
 import { ANOTHER } from '../membership/membership.ts';
 import { FILTER, warningWords, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
 import { columnOf, columnsIn, missingAmong, REGISTER_MEANINGS, type Column } from './columns.ts';

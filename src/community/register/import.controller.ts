@@ -1,23 +1,13 @@
 // Bringing in a register, for routes and pages alike: read whole, held against the members of now, tried or staged and proposed.
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import {
-  Commands,
-  Inquiries,
-  inTurns,
-  LogReader,
-  notFound,
-  Secrets,
-  ServiceClock,
-  Views,
-  type Acting,
-} from '../../http/index.ts';
+import { Commands, Inquiries, inTurns, LogReader, notFound, Secrets, ServiceClock, Views, type Acting } from '#http';
 import { Disclosures } from '../people/disclosures.service.ts';
-import { defined, derivedId, Rejection, type Viewer } from '../../kernel/index.ts';
-import type { CommunityTables } from '../community.queries.ts';
-import { communityView, SELF } from '../community.view.ts';
+import { defined, derivedId, Rejection, type Viewer } from '#kernel';
+import type { CommunityTables } from '../directory/community.queries.ts';
+import { communityView, SELF } from '../directory/community.view.ts';
 import { communityRejections } from '../rejections.ts';
-import type { Somebody } from '../viewer.ts';
+import type { Somebody } from '../directory/viewer.ts';
 import { effectOf, importUnderWay, type Changed } from './import.queries.ts';
 import { registerLayouts } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';

@@ -1,9 +1,9 @@
 // What may be read of the import of a register: what it would change, and what votes would need then.
-import type { Instant } from '../../kernel/index.ts';
+import type { Instant } from '#kernel';
 import { quorumOf } from '../charter/decision-rule.ts';
 import type { Rules } from '../charter/rules.ts';
-import { SELF } from '../community.view.ts';
-import type { CommunityTables } from '../community.queries.ts';
+import { SELF } from '../directory/community.view.ts';
+import type { CommunityTables } from '../directory/community.queries.ts';
 import { neededOf } from './register.ts';
 
 /** How many are new on a register, go by another name, or are on it no longer. */

@@ -1,5 +1,5 @@
 // How registers with certain headings are read, as stewards have said, and how many lines each import skipped for it.
-import { temporal, view } from '../../runtime/index.ts';
+import { temporal, view } from '#runtime';
 import type { ImportEvent } from './register.ts';
 
 export const registerLayouts = view<ImportEvent>()({

@@ -1,5 +1,5 @@
 // Names as registers and people write them: Dr. Tomás Luis Vega is who joined as Tomas Vega, and Juergen is Jürgen.
-import { wordsOf } from '../../runtime/index.ts';
+import { wordsOf } from '#runtime';
 
 const TITLES = new Set([
   'dr',

@@ -1,9 +1,9 @@
 // Namesakes: a register does not know who was invited, nor by which other number somebody was on the one before. Whoever has the same name there may be the same person,
 // and would have a second vote; so whoever brings the register says who is who, and so does whoever admits an applicant afterwards.
-import { hmacOf, isUuid } from '../../kernel/index.ts';
-import { inTurns, type Snapshot } from '../../runtime/index.ts';
-import type { CommunityTables, Open } from '../community.queries.ts';
-import type { communityView } from '../community.view.ts';
+import { hmacOf, isUuid } from '#kernel';
+import { inTurns, type Snapshot } from '#runtime';
+import type { CommunityTables, Open } from '../directory/community.queries.ts';
+import type { communityView } from '../directory/community.view.ts';
 import type { MembershipState } from '../membership/membership.ts';
 import { nameForms } from './names.ts';
 import type { RegisterRow, RowFault } from './register-file.ts';

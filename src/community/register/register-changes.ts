@@ -1,6 +1,6 @@
 // What a register would change: who is new on it, who is called otherwise, whose number is new, and who is on it no longer.
 import { ANOTHER } from '../membership/membership.ts';
-import type { CommunityTables, Open } from '../community.queries.ts';
+import type { CommunityTables, Open } from '../directory/community.queries.ts';
 import { isRegistered, memberNumbered, memberOnLine } from './namesakes.ts';
 import { isRenamed } from './names.ts';
 import type { RegisterRow } from './register-file.ts';

@@ -1,6 +1,6 @@
 // The people in a register's table. What is wrong with it is told line by line.
 import { createHmac, type Hmac } from 'node:crypto';
-import { isUuid } from '../../kernel/index.ts';
+import { isUuid } from '#kernel';
 import { ANOTHER } from '../membership/membership.ts';
 import { cellText, isSpoiled, plainNumber } from './card-number.ts';
 import { nameIn, type Column } from './columns.ts';

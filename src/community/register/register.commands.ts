@@ -1,6 +1,6 @@
 // Commands on a register of inhabitants that is taken in. Those without a route are made by the one that takes the file, or owed.
 import { IsUUID } from 'class-validator';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '#validation';
 import type { Layout } from '../sheets/index.ts';
 import type { Registered } from './register.ts';
 

@@ -21,12 +21,12 @@ import {
   TriesFile,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
-import { memberShown } from '../community.queries.ts';
-import { communityView } from '../community.view.ts';
+} from '#http';
+import { Doc, Optional } from '#validation';
+import { memberShown } from '../directory/community.queries.ts';
+import { communityView } from '../directory/community.view.ts';
 import { communityRejections } from '../rejections.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import { assertSteward, RegisterImports } from './import.controller.ts';
 import { storedForms } from './card-number.ts';
 import { importUnderWay } from './import.queries.ts';

@@ -1,7 +1,7 @@
 // Handlers for commands on imports.
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
+import { handles, type CommandBinding, type Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { communityView } from '../community.view.ts';
+import { communityView } from '../directory/community.view.ts';
 import { holdsRole, membership, memberStream, type Membership } from '../membership/membership.ts';
 import { office, officeStream } from '../membership/office.ts';
 import {

@@ -1,5 +1,5 @@
 // What a confirmed import is owed: its members, one part after the other.
-import { owes, process } from '../../runtime/index.ts';
+import { owes, process } from '#runtime';
 import type { EnterMembers } from './register.commands.ts';
 import type { RegisterEvent } from './register.ts';
 

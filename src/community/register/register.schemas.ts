@@ -1,5 +1,5 @@
 // What answers about registers look like.
-import { objectOf } from '../../http/index.ts';
+import { objectOf } from '#http';
 import type { ReadColumn } from '../sheets/index.ts';
 import { READ_COLUMNS } from '../sheets/table.schemas.ts';
 import type { Changed, Effect, ImportShown, Outlook } from './import.queries.ts';

@@ -15,8 +15,8 @@ import {
   type Instant,
   type Recorded,
   type Rejection,
-} from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+} from '#kernel';
+import type { Sealed } from '#runtime';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import type { PersonId } from '../people/person.ts';

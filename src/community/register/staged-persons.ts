@@ -1,5 +1,5 @@
 // Who is on a register that was brought in, part by part: for the stewards who decide whether it is the right one.
-import type { Inquiry } from '../../runtime/index.ts';
+import type { Inquiry } from '#runtime';
 import { importStream, partStream, staging, type Registered } from './register.ts';
 
 export interface PartAsked {

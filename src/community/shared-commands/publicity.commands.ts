@@ -1,6 +1,6 @@
 // The rule on what may be public, as a founding or a proposal states it.
 import { IsBoolean } from 'class-validator';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 /** Given whole: what is left out is not public. */
 export class StatedPublicity {

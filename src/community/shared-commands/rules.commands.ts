@@ -11,7 +11,7 @@ import {
   Max,
   Min,
 } from 'class-validator';
-import { Doc, Nested, Optional } from '../../validation/index.ts';
+import { Doc, Nested, Optional } from '#validation';
 import { VETO_GROUNDS, type VetoGround } from '../charter/aftermath.ts';
 import { MOST_IN_A_FRACTION, TIE_RULES, type TieRule } from '../charter/decision-rule.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';

@@ -1,6 +1,6 @@
 // The column step of every import: what each column is read as, which lines count, and what has to be asked first.
 // An answer goes before what is remembered for the layout, and that goes before a guess. A doubtful guess is never used.
-import { keyedHash } from '../../kernel/index.ts';
+import { keyedHash } from '#kernel';
 import type { SurveyedColumn, ValueGroup } from './survey.ts';
 
 /** Meanings that every kind of table has: the column decides which lines count, or is left out. */

@@ -1,5 +1,5 @@
 // A large file makes views fall behind for a while. That is no reason to fail the request that brought it.
-import { Rejection } from '../../kernel/index.ts';
+import { Rejection } from '#kernel';
 
 /** Each try waits five seconds. */
 const TRIES = 12;

@@ -1,7 +1,7 @@
 // What people and programs can say about the table in any upload.
 import { Transform } from 'class-transformer';
 import { IsString, Length, Matches } from 'class-validator';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 /** A parameter that is given once arrives as a single text. */
 export const AsList = (): PropertyDecorator => Transform(({ value }: { value: unknown }) => [value].flat());

@@ -1,5 +1,5 @@
 // How answers describe the columns of an upload.
-import { objectOf } from '../../http/index.ts';
+import { objectOf } from '#http';
 import { COLUMN_QUESTIONS, type ReadColumn, type ReadValue } from './column-step.ts';
 
 const VALUE = objectOf<ReadValue>({

@@ -1,6 +1,6 @@
 // Reads an upload into memory, up to a limit.
 import type { Readable } from 'node:stream';
-import type { Details, Rejection } from '../../kernel/index.ts';
+import type { Details, Rejection } from '#kernel';
 
 export interface UploadLimit {
   readonly bytes: number;

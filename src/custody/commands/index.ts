@@ -9,6 +9,6 @@ export {
 } from '../lots/lot.commands.ts';
 export { IsWasteCode, RegisterMaterial } from '../lots/material.commands.ts';
 export { DeclineRequest, RequestMaterial, WithdrawRequest } from '../lots/request.commands.ts';
-export { GiveUpOwnership } from '../lots/trust.commands.ts';
+export { GiveUpOwnership } from '../trust/trust.commands.ts';
 export { RegisterPlace } from '../movements/place.commands.ts';
 export { FileReport } from '../limits/report.commands.ts';

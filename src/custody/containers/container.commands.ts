@@ -1,6 +1,6 @@
 // Commands on containers.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
-import { Doc, IsText, Optional } from '../../validation/index.ts';
+import { Doc, IsText, Optional } from '#validation';
 import { PASSES, type Passes } from '../lots/lot.events.ts';
 import { MOST_LOTS } from '../movements/movement.ts';
 

@@ -1,6 +1,6 @@
 // Routes of containers.
 import { Controller, Get, Post } from '@nestjs/common';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -18,8 +18,8 @@ import {
   Viewing,
   Views,
   withProperties,
-} from '../../http/index.ts';
-import { Names, namesOf } from '../../community/services/index.ts';
+} from '#http';
+import { Names, namesOf } from '#community/services';
 import {
   AcceptContainer,
   DeclineContainer,

@@ -1,8 +1,8 @@
 // What the acts on a container are decided with: always every lot inside.
 import { CommandHandler } from '@nestjs/cqrs';
-import { DeciderHandler } from '../../http/index.ts';
-import { defined, type Act } from '../../kernel/index.ts';
-import { handles, type Load } from '../../runtime/index.ts';
+import { DeciderHandler } from '#http';
+import { defined, type Act } from '#kernel';
+import { handles, type Load } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';

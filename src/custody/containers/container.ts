@@ -1,6 +1,6 @@
 // A container: lots of one holder that are moved and handed over together. Its acts are on its stream, and touch the lots.
-import type { PartyId } from '../../community/index.ts';
-import { describeEvents, type Event, type Fold } from '../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { describeEvents, type Event, type Fold } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import type { LotPacked } from '../movements/movement.events.ts';

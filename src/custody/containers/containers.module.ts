@@ -1,6 +1,6 @@
 // The wiring for packing lots.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { ContainerController } from './container.controller.ts';
 import { AcceptContainerHandler, containerBindings } from './container.handlers.ts';
 import { containersRegistry } from './containers.registry.ts';

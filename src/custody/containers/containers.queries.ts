@@ -1,7 +1,7 @@
 // Who may see a container: members, its holder, and the party that it is offered to.
-import { paging, visiblePage, type PageOf } from '../../community/index.ts';
-import { maySee, type Viewer } from '../../kernel/index.ts';
-import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+import { paging, visiblePage, type PageOf } from '#community';
+import { maySee, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
 import type { containersView } from './containers.view.ts';
 

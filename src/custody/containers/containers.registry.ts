@@ -1,5 +1,5 @@
 // What worker threads need for packing lots.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { containerEvents } from './container.ts';
 import { containersView } from './containers.view.ts';
 

@@ -1,5 +1,5 @@
 // Containers, and which lots are inside them. The lots themselves are in `material-custody`.
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import type { ContainerEvent } from './container.ts';
 

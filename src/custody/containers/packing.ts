@@ -1,5 +1,5 @@
 // Packing, unpacking and moving a container, by whoever acts for its holder.
-import { accept, decider, type Act } from '../../kernel/index.ts';
+import { accept, decider, type Act } from '#kernel';
 import { placeFor, type Destination } from '../heaps/destination.ts';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import type { LotId } from '../lots/lot.events.ts';

@@ -1,5 +1,5 @@
 // Why an act on a container is refused.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const containerRejections = defineRejections({
   NoSuchContainer: [404, 'this container could not be found', 'Check the link, or look for it in the list.'],

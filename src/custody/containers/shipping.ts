@@ -1,5 +1,5 @@
 // Handing a container over. Each lot is judged as if it travelled alone, and the first one refused stops them all.
-import { accept, decider, refuse, Rejection, type Act, type Decision } from '../../kernel/index.ts';
+import { accept, decider, refuse, Rejection, type Act, type Decision } from '#kernel';
 import { denied } from '../enforcement/denial.ts';
 import { UNRECKONED } from '../limits/account.ts';
 import { isOutside } from '../lots/holder.ts';

@@ -10,7 +10,7 @@ import {
   subtract,
   type Instant,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import type { AccountEvent } from '../limits/account.events.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';

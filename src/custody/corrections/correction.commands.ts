@@ -1,6 +1,6 @@
 // Commands on corrections.
 import { IsInt, IsUUID, Min } from 'class-validator';
-import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 
 export class CorrectEntry {

@@ -1,6 +1,6 @@
 // Corrections on record. The quantities themselves change by the bookings that follow `CorrectionMade` in the same append.
-import type { PartyId } from '../../community/index.ts';
-import { describeEvents, type Event, type Fold, type Quantity } from '../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { describeEvents, type Event, type Fold, type Quantity } from '#kernel';
 import type { AccountEvent } from '../limits/account.events.ts';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';

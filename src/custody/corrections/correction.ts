@@ -1,5 +1,5 @@
 // Correcting an entry. Its author does so alone while it is a small matter and nothing rests on it. Otherwise a second person confirms.
-import { holdsRole, isLargeDifference, isMember, isOnlyOfficer, type PartyId } from '../../community/index.ts';
+import { holdsRole, isLargeDifference, isMember, isOnlyOfficer, type PartyId } from '#community';
 import {
   accept,
   compare,
@@ -12,7 +12,7 @@ import {
   subtract,
   type Act,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { denial, deniedByLimits, type Denied } from '../enforcement/denial.ts';
 import type { AccountEvent } from '../limits/account.events.ts';
 import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';

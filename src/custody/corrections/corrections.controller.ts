@@ -17,9 +17,9 @@ import {
   Rejects,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { defined, type Viewer } from '../../kernel/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+} from '#http';
+import { defined, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
 import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import {
   CORRECTION_STATES,

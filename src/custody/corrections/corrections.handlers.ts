@@ -1,7 +1,7 @@
 // What corrections are decided with.
-import { charter, CHARTER_STREAM, loadSeconds, viewerOf } from '../../community/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
+import { charter, CHARTER_STREAM, loadSeconds, viewerOf } from '#community';
+import type { Act } from '#kernel';
+import { handles, type CommandBinding, type Load } from '#runtime';
 import { accountFold, accountStream } from '../limits/account.events.ts';
 import { loadHolder } from '../lots/holder.ts';
 import { loadIntake } from '../lots/intake.ts';

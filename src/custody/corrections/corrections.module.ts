@@ -1,6 +1,6 @@
 // The wiring for correcting entries.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { CorrectionsController } from './corrections.controller.ts';
 import { correctionBindings } from './corrections.handlers.ts';
 import { correctionsRegistry } from './corrections.registry.ts';

@@ -1,7 +1,7 @@
 // Reading entries and corrections. Members see them all; others see what concerns a party that they act for.
-import { paging, secondsTo, visiblePage, type CommunityTables, type PageOf } from '../../community/index.ts';
-import { maySee, type Quantity, type Viewer } from '../../kernel/index.ts';
-import type { Page, ReaderOf } from '../../runtime/index.ts';
+import { paging, secondsTo, visiblePage, type CommunityTables, type PageOf } from '#community';
+import { maySee, type Quantity, type Viewer } from '#kernel';
+import type { Page, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
 import type { EntryCause, GroundForASecond } from './correction.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';

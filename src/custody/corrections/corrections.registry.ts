@@ -1,5 +1,5 @@
 // What worker threads need for correcting entries.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { correctionEvents } from './correction.events.ts';
 import { correctionsView } from './corrections.view.ts';
 import { revisingYields } from './shares.ts';

@@ -1,6 +1,6 @@
 // Entries and corrections as the API describes them.
-import { rowOf } from '../../http/index.ts';
-import { UNITS } from '../../kernel/index.ts';
+import { rowOf } from '#http';
+import { UNITS } from '#kernel';
 import { ENTRY_CAUSES, GROUNDS_FOR_A_SECOND } from './correction.events.ts';
 import { CORRECTION_STATES } from './corrections.queries.ts';
 import { correctionsView } from './corrections.view.ts';

@@ -1,6 +1,6 @@
 // The entries that can be corrected, their corrections, and who has yet to read of one.
-import { add, instantOf, quantityOf, type Recorded } from '../../kernel/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { add, instantOf, quantityOf, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import { quantitiesAfter, type QuantityEvent } from '../movements/quantities.ts';
 import { causeOf, sizeOf } from './consequences.ts';

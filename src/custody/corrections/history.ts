@@ -1,16 +1,7 @@
 // A lot's history, as far as corrections need it: its entries, and the acts that came to rest on them.
-import type { PartyId } from '../../community/index.ts';
-import {
-  add,
-  instantOf,
-  negated,
-  subtract,
-  type Fold,
-  type Instant,
-  type Quantity,
-  type Recorded,
-} from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import type { PartyId } from '#community';
+import { add, instantOf, negated, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import type { Load } from '#runtime';
 import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferId } from '../lots/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import type { Booking, Cause } from '../movements/movement.events.ts';

@@ -1,5 +1,5 @@
 // Why a correction is refused.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const correctionRejections = defineRejections({
   NoEntryToCorrect: [

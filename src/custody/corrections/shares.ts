@@ -1,7 +1,7 @@
 // Shares follow every corrected booking, a run's included: what a clause shares out changes on the day the wrong amount was counted.
-import type { Charter } from '../../community/index.ts';
-import { accept, decider, instantOf, massOf, type Act, type Quantity } from '../../kernel/index.ts';
-import { owes, process } from '../../runtime/index.ts';
+import type { Charter } from '#community';
+import { accept, decider, instantOf, massOf, type Act, type Quantity } from '#kernel';
+import { owes, process } from '#runtime';
 import { dayOf, sharingsOf, type Sharing, type YieldsRevised } from '../limits/yield.ts';
 import type { QuantityBooked } from '../movements/movement.events.ts';
 import type { Trail } from './history.ts';

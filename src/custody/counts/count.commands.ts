@@ -1,6 +1,6 @@
 // Commands on counts of stock.
 import { ArrayUnique, IsUUID } from 'class-validator';
-import { Doc, IsInstant, ListOf, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { MOST_LOTS } from '../movements/movement.ts';
 

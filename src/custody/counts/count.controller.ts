@@ -1,6 +1,6 @@
 // Routes for counting stock.
 import { Controller, Get, Post } from '@nestjs/common';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -19,7 +19,7 @@ import {
   Viewing,
   Views,
   withProperties,
-} from '../../http/index.ts';
+} from '#http';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import { OUTCOMES } from './count.events.ts';
 import { countById, countsSeen } from './counts.queries.ts';

@@ -1,5 +1,5 @@
 // Counting stock: what somebody saw at a place, what the books had at that time, and what became of each difference.
-import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, touches } from '../lots/lot.events.ts';
 import type { OnLot } from '../movements/movement.events.ts';
 

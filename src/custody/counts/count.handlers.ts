@@ -1,7 +1,7 @@
 // What counts are decided with.
-import { loadSeconds } from '../../community/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import { handles, type Load } from '../../runtime/index.ts';
+import { loadSeconds } from '#community';
+import type { Act } from '#kernel';
+import { handles, type Load } from '#runtime';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { occurred } from '../movements/movement.ts';

@@ -1,6 +1,6 @@
 // A count is compared lot by lot with the books as of the counting. A difference is booked at that time too, so a later count
 // finds it in the books, and an earlier count that is entered late is superseded: no difference is booked twice.
-import { isLargeDifference, isOnlyOfficer } from '../../community/index.ts';
+import { isLargeDifference, isOnlyOfficer } from '#community';
 import {
   accept,
   add,
@@ -13,7 +13,7 @@ import {
   subtract,
   type Act,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { asLoose } from '../containers/container.ts';
 import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
 import { deniedIntake, type IntakeContext } from '../lots/intake.ts';

@@ -1,6 +1,6 @@
 // The wiring for counting stock.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { StockCountController } from './count.controller.ts';
 import { countBindings } from './count.handlers.ts';
 import { countsRegistry } from './counts.registry.ts';

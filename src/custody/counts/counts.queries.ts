@@ -1,8 +1,8 @@
 // Which lots there are to count, and who may read a count: members, and the person who counted.
-import { paging, type PageOf } from '../../community/index.ts';
-import { maySee, quantityOf, type Viewer } from '../../kernel/index.ts';
-import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
-import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import { paging, type PageOf } from '#community';
+import { maySee, quantityOf, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
+import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import type { LastCount } from '../movements/late-entry.ts';
 import type { stockCounts } from './counts.view.ts';
 

@@ -1,5 +1,5 @@
 // What worker threads need for counting stock.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { countEvents } from './count.events.ts';
 import { stockCounts } from './counts.view.ts';
 

@@ -1,6 +1,6 @@
 // Counts of stock, each with a line for every lot that was counted.
-import { add, convert, subtract, type Unit } from '../../kernel/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { add, convert, subtract, type Unit } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { QuantityBooked } from '../movements/movement.events.ts';
 import type { Comparison, CountEvent } from './count.events.ts';
 

@@ -1,5 +1,5 @@
 // A lot's recent changes by the time they happened, so that a count can be compared with the books as of the counting.
-import { instantOf, subtract, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { instantOf, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import type { Comparison, CountEvent } from './count.events.ts';

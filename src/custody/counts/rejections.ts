@@ -1,5 +1,5 @@
 // Why a count is refused.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const countRejections = defineRejections({
   NothingCounted: [

@@ -23,9 +23,9 @@ import {
   type Membership,
   type Movement,
   type Takings,
-} from '../../community/index.ts';
-import type { AttemptEvent, DecidingBarrier } from '../../defence/index.ts';
-import { massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '../../kernel/index.ts';
+} from '#community';
+import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
+import { massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '#kernel';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { Passes } from '../lots/lot.events.ts';
 import type { HeldLot } from '../lots/lot.ts';

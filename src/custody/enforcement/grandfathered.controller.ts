@@ -1,23 +1,12 @@
 // The route of grandfathered holdings.
 import { Controller, Get } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
-import type { Viewer } from '../../kernel/index.ts';
-import {
-  Answers,
-  Describes,
-  ForLinkedPersons,
-  Listing,
-  Paging,
-  Reading,
-  Viewing,
-  Views,
-  answer,
-  rowOf,
-} from '../../http/index.ts';
+import type { Viewer } from '#kernel';
+import { Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, Viewing, Views, answer, rowOf } from '#http';
 import { grandfathered, grandfatheredHoldings } from './grandfathered.view.ts';
 import { HELD_AS } from './grandfathering.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 class GrandfatheredListing extends Paging {
   @Doc('Only holdings affected by the protocol with this code.')

@@ -1,7 +1,7 @@
 // Grandfathered: what parties had when a protocol came into force that they could not have acquired under it.
-import { paging, visiblePage, type PageOf } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
-import { facts, view, type Page, type Read, type ReaderOf } from '../../runtime/index.ts';
+import { paging, visiblePage, type PageOf } from '#community';
+import type { Viewer } from '#kernel';
+import { facts, view, type Page, type Read, type ReaderOf } from '#runtime';
 import type { GrandfatheringEvent } from './grandfathering.ts';
 
 const tables = {

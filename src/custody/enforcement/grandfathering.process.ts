@@ -1,6 +1,6 @@
 // What is owed when a protocol comes into force: a list of what stands against it, and the lapse of what was offered and asked for.
-import type { CharterEvent } from '../../community/index.ts';
-import { owes, process } from '../../runtime/index.ts';
+import type { CharterEvent } from '#community';
+import { owes, process } from '#runtime';
 import type { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './grandfathering.commands.ts';
 import { isReviewed, type GrandfatheringEvent } from './grandfathering.ts';
 import type { LotEvent, Because } from '../lots/lot.events.ts';

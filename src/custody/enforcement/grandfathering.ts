@@ -12,7 +12,7 @@ import {
   type CharterInForce,
   type Clause,
   type ClauseKind,
-} from '../../community/index.ts';
+} from '#community';
 import {
   accept,
   add,
@@ -30,13 +30,13 @@ import {
   type Quantity,
   type Recorded,
   type Unit,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { takingsUnder } from '../limits/account.ts';
 import type { ReviewEnactment } from './grandfathering.commands.ts';
 import type { LotId, Passes, RequestId, TransferId, Because } from '../lots/lot.events.ts';
 import { dayOf, sharingsOf } from '../limits/yield.ts';
 import { reportsAsked } from '../limits/report.ts';
-import type { CustodyTables, LotRow, RequestRow } from '../material-custody.queries.ts';
+import type { CustodyTables, LotRow, RequestRow } from '../lots/material-custody.queries.ts';
 
 /** As rows show it, where something lapsed for such a reason. */
 export const BECAUSE = {

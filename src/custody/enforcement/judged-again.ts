@@ -1,7 +1,7 @@
 // A refusal on record, put to the protocols once more.
-import type { AttemptEvent } from '../../defence/index.ts';
-import { defined, instantOf, type Act, type Recorded } from '../../kernel/index.ts';
-import type { Load, WholeLog } from '../../runtime/index.ts';
+import type { AttemptEvent } from './attempt.events.ts';
+import { defined, instantOf, type Act, type Recorded } from '#kernel';
+import type { Load, WholeLog } from '#runtime';
 import { loadReckoning } from '../limits/account.ts';
 import { isOutside, isUnrepresented, loadHolder } from '../lots/holder.ts';
 import type { Lot } from '../lots/lot.ts';

@@ -1,17 +1,9 @@
 // What a party from outside could ask for: materials that nothing in force keeps from it, by what they are. How much it may have, and what it owes, only a request
 // tells.
-import {
-  evaluate,
-  stops,
-  type Barrier,
-  type BarrierScope,
-  type Binding,
-  type Clause,
-  type Transit,
-} from '../../community/index.ts';
-import type { GovernanceTables, mandatesView, SuspendedClause } from '../../governance/index.ts';
-import type { Instant } from '../../kernel/index.ts';
-import type { ReaderOf } from '../../runtime/index.ts';
+import { evaluate, stops, type Barrier, type BarrierScope, type Binding, type Clause, type Transit } from '#community';
+import type { GovernanceTables, mandatesView, SuspendedClause } from '#governance';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
 
 /** Protocols and barriers that are looked at: there are never that many. */
 const MOST = 500;

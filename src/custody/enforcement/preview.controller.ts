@@ -2,8 +2,8 @@
 import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';
-import type { Conflict, Somebody } from '../../community/index.ts';
-import { proposalFor, membersOnly, protocolStatus } from '../../governance/index.ts';
+import type { Conflict, Somebody } from '#community';
+import { proposalFor, membersOnly, protocolStatus } from '#governance';
 import {
   Answers,
   Describes,
@@ -21,10 +21,10 @@ import {
   notFound,
   objectOf,
   timedAnswer,
-} from '../../http/index.ts';
-import { instantOf, msOf } from '../../kernel/index.ts';
+} from '#http';
+import { instantOf, msOf } from '#kernel';
 import { preview, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 const DAY = 86_400_000;
 

@@ -24,17 +24,9 @@ import {
   type Party,
   type PartyEvent,
   type Taking,
-} from '../../community/index.ts';
-import type { AttemptEvent } from '../../defence/index.ts';
-import {
-  instantOf,
-  massOf,
-  type Event,
-  type Fold,
-  type Instant,
-  type Quantity,
-  type Recorded,
-} from '../../kernel/index.ts';
+} from '#community';
+import type { AttemptEvent } from './attempt.events.ts';
+import { instantOf, massOf, type Event, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import { takingsUnder } from '../limits/account.ts';
 import type { Asked } from './denial.ts';
 import { holderOf } from '../lots/holder.ts';

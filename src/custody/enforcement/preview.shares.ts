@@ -1,6 +1,6 @@
 // Shares as a preview counts them: as if the proposed clauses had come into force when the time that it looks at began.
-import { clauseKey, isAbout, type Allocation, type Allotted, type Binding } from '../../community/index.ts';
-import { add, instantOf, massOf, msOf, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { clauseKey, isAbout, type Allocation, type Allotted, type Binding } from '#community';
+import { add, instantOf, massOf, msOf, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Drawn } from '../limits/account.events.ts';
 import type { LotEvent, LotId } from '../lots/lot.events.ts';
 import { allotment, dayOf } from '../limits/yield.ts';

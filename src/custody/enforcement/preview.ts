@@ -1,15 +1,15 @@
 // Preview: what a proposal's clauses would have refused of what moved of late. Read from the log alone, each movement judged as things
 // stood at its own place.
-import { evaluate, wordsOf, type Binding, type Clause, type Conflict, type Held } from '../../community/index.ts';
+import { evaluate, wordsOf, type Binding, type Clause, type Conflict, type Held } from '#community';
 import {
   isElection,
   proposal as proposalFold,
   proposalRejections,
   proposalStream,
   type ProposedText,
-} from '../../governance/index.ts';
-import { defineRejections, instantOf, msOf, type Instant } from '../../kernel/index.ts';
-import type { Inquiry } from '../../runtime/index.ts';
+} from '#governance';
+import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
+import type { Inquiry } from '#runtime';
 import { movement, type Asked } from './denial.ts';
 import { Ground, isOf, TYPES, type Told } from './preview.replay.ts';
 import { PreviewedShares } from './preview.shares.ts';

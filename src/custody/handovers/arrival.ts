@@ -10,7 +10,7 @@ import {
   subtract,
   times,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import type { Arrival, LotId, TransferId } from '../lots/lot.events.ts';
 import { measured, type Movement } from '../movements/movement.ts';
 import { handoverRejections as rejections } from './rejections.ts';

@@ -1,6 +1,6 @@
 // The giver's answer to a difference.
 import { IsBoolean } from 'class-validator';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '#validation';
 import { OnOffer } from '../lots/lot.commands.ts';
 
 export class ExplainDifference extends OnOffer {

@@ -1,6 +1,6 @@
 // The route by which a giver answers for a difference.
 import { Controller, Post } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { ExplainDifference } from './difference.commands.ts';
 
 @Controller('lots')

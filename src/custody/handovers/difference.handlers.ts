@@ -1,5 +1,5 @@
 // What an answer to a difference is decided with.
-import { handles } from '../../runtime/index.ts';
+import { handles } from '#runtime';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { loadStanding } from '../lots/transfer.context.ts';

@@ -1,6 +1,6 @@
 // A difference beyond the tolerance waits for the giver's answer. The answer goes on record, and changes no quantity.
-import type { Membership, PartyId } from '../../community/index.ts';
-import { accept, decider, describeEvents, refuse, type Act, type Event } from '../../kernel/index.ts';
+import type { Membership, PartyId } from '#community';
+import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
 import { custodyRejections } from '../rejections.ts';

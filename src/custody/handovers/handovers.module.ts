@@ -1,6 +1,6 @@
 // The wiring for handing over loads.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { DifferenceController } from './difference.controller.ts';
 import { differenceBinding } from './difference.handlers.ts';
 import { handoversRegistry } from './handovers.registry.ts';

@@ -1,5 +1,5 @@
 // What worker threads need for handing over loads.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { differenceEvents } from './difference.ts';
 import { photosEvents } from './photos.ts';
 

@@ -1,6 +1,6 @@
 // Photos of a load that has been accepted.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, Matches } from 'class-validator';
-import { Doc } from '../../validation/index.ts';
+import { Doc } from '#validation';
 import { OnOffer } from '../lots/lot.commands.ts';
 import { MOST_PHOTOS } from './rejections.ts';
 

@@ -1,6 +1,6 @@
 // The route by which a receiver adds photos of a load.
 import { Controller, Post } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { AddArrivalPhotos } from './photos.commands.ts';
 
 @Controller('lots')

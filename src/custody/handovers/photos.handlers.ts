@@ -1,7 +1,7 @@
 // What later photos of a load are decided with.
 import { CommandHandler } from '@nestjs/cqrs';
-import { evidence, evidenceStream } from '../../defence/index.ts';
-import { DeciderHandler } from '../../http/index.ts';
+import { evidence, evidenceStream } from '#community';
+import { DeciderHandler } from '#http';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { loadStanding } from '../lots/transfer.context.ts';

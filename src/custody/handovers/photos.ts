@@ -1,7 +1,6 @@
 // The receiver of a load can add photos after accepting it, for instance once the phone has a signal again.
-import type { Membership, PartyId } from '../../community/index.ts';
-import { evidenceRejections } from '../../defence/index.ts';
-import { accept, decider, describeEvents, refuse, type Act, type Event } from '../../kernel/index.ts';
+import { evidenceRejections, type Membership, type PartyId } from '#community';
+import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import { membersAnd, type LotEvent, type LotId, type TransferId } from '../lots/lot.events.ts';
 import { custodyRejections } from '../rejections.ts';

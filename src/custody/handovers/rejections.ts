@@ -1,5 +1,5 @@
 // What is refused when loads are requested, weighed on arrival and answered for.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 /** Of one load. */
 export const MOST_PHOTOS = 10;

@@ -1,6 +1,6 @@
 // Where a holder may put material. It enters or leaves the community only by a handover, which protocols can judge.
-import { charter, CHARTER_STREAM } from '../../community/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { charter, CHARTER_STREAM } from '#community';
+import type { Load } from '#runtime';
 import { isOutside, loadHolder, type Holder } from '../lots/holder.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
 import { heapRejections } from './rejections.ts';

@@ -1,5 +1,5 @@
 // Finding and recovering: a lot gains material that was not on the books, or that had been taken from it.
-import type { PartyId } from '../../community/index.ts';
+import type { PartyId } from '#community';
 import {
   accept,
   compare,
@@ -11,7 +11,7 @@ import {
   type Act,
   type Fold,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { denial } from '../enforcement/denial.ts';
 import { canHold, isOutside } from '../lots/holder.ts';
 import { deniedIntake, type IntakeContext } from '../lots/intake.ts';

@@ -1,5 +1,5 @@
 // Splitting, merging and moving: the holder rearranges material, and there is as much of it as before.
-import { accept, decider, type Act } from '../../kernel/index.ts';
+import { accept, decider, type Act } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import { assertInHand, type MovementContext } from '../movements/in-hand.ts';

@@ -1,6 +1,6 @@
 // Commands on lots that stay in the same hands.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
-import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { MOST_LOTS } from '../movements/movement.ts';
 import { OPERATIONS, type Operation } from './operations.ts';

@@ -1,6 +1,6 @@
 // Routes for splitting, merging, moving and writing off lots.
 import { Controller, Post } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { MergeLots, MoveLot, RecordFind, RecoverTaken, SplitLot, WriteOff } from './heaps.commands.ts';
 
 const MOVABLE = [

@@ -1,6 +1,6 @@
 // What acts on heaps are decided with.
-import type { Act } from '../../kernel/index.ts';
-import { handles, type CommandBinding } from '../../runtime/index.ts';
+import type { Act } from '#kernel';
+import { handles, type CommandBinding } from '#runtime';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';

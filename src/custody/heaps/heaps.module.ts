@@ -1,6 +1,6 @@
 // The wiring for splitting, merging and writing off lots.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { HeapsController } from './heaps.controller.ts';
 import { heapBindings } from './heaps.handlers.ts';
 import { heapsRegistry } from './heaps.registry.ts';

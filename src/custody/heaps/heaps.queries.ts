@@ -1,9 +1,9 @@
 // Reading about heaps: thefts, places, and which lots could be merged.
-import { paging, visiblePage, type PageOf } from '../../community/index.ts';
-import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '../../kernel/index.ts';
-import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+import { paging, visiblePage, type PageOf } from '#community';
+import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
-import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import { theftKey, type heapsView } from './heaps.view.ts';
 
 type Tables = typeof heapsView.tables;

@@ -1,14 +1,6 @@
 // Which lots hold several loads, and what was taken without right.
-import {
-  instantOf,
-  isNegative,
-  isPositive,
-  negated,
-  subtract,
-  type Quantity,
-  type Recorded,
-} from '../../kernel/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { instantOf, isNegative, isPositive, negated, subtract, type Quantity, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { MovementEvent, QuantityBooked } from '../movements/movement.events.ts';
 
 const tables = {

@@ -1,5 +1,5 @@
 // Why a lot cannot be moved, written off or recovered.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const heapRejections = defineRejections({
   NotYoursToUse: [

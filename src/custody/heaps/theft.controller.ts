@@ -12,8 +12,8 @@ import {
   rowOf,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { UNITS, type Viewer } from '../../kernel/index.ts';
+} from '#http';
+import { UNITS, type Viewer } from '#kernel';
 import { thefts } from './heaps.queries.ts';
 import { heapsView } from './heaps.view.ts';
 

@@ -1,5 +1,5 @@
 // Writing off: material is used up, disposed of, lost, or taken without right.
-import { accept, decider, defined, negated } from '../../kernel/index.ts';
+import { accept, decider, defined, negated } from '#kernel';
 import { actsFor } from '../lots/holder.ts';
 import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
 import { measured } from '../movements/movement.ts';

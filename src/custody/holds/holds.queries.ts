@@ -1,8 +1,8 @@
 // Reading holds, and the lots that they cover.
-import { isHolding, needsVoteUntil } from '../../community/index.ts';
-import type { Instant } from '../../kernel/index.ts';
-import type { ReaderOf } from '../../runtime/index.ts';
-import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import { isHolding, needsVoteUntil } from '#community';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import type { holdsView } from './holds.view.ts';
 import { liesAt } from './on-hold.ts';
 

@@ -1,7 +1,7 @@
 // Holds, and the lots that were moved to safety under them.
-import type { HoldEvent } from '../../community/index.ts';
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import type { HoldEvent } from '#community';
+import { instantOf } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lots/lot.ts';
 
 const tables = {

@@ -1,6 +1,6 @@
 // Which lots a hold covers, and the refusal that they meet. Every step of a movement, every offer and every handover asks here.
-import { holdRejections, isHolding, type Charter, type Hold, type HoldSite } from '../../community/index.ts';
-import { defined, type Instant, type Rejection } from '../../kernel/index.ts';
+import { holdRejections, isHolding, type Charter, type Hold, type HoldSite } from '#community';
+import { defined, type Instant, type Rejection } from '#kernel';
 import type { HeldLot } from '../lots/lot.ts';
 
 interface Whereabouts {

@@ -1,5 +1,5 @@
 // Loads that are more likely a slip than a fact: over 40 tonnes net, or over a hundred times what the material usually brings.
-import { compare, convert, dimensionOf, inBaseUnit, times, type Quantity, type Unit } from '../../kernel/index.ts';
+import { compare, convert, dimensionOf, inBaseUnit, times, type Quantity, type Unit } from '#kernel';
 import { loadsKey, type YardTables } from './yard.view.ts';
 
 const HEAVIEST: Quantity = { amount: '40', unit: 'TNE' };

@@ -1,6 +1,6 @@
 // Commands of the yard.
 import { IsBoolean, IsIn, IsUUID, Matches, ValidateIf } from 'class-validator';
-import { Doc, IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { CUSTODY_MODELS, METHODS, type CustodyModel, type Method } from '../lots/lot.events.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';

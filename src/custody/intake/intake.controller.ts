@@ -1,7 +1,7 @@
 // Routes of the yard: loads, tares and open matters.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { paging } from '../../community/index.ts';
+import { paging } from '#community';
 import {
   Acting,
   answer,
@@ -17,9 +17,9 @@ import {
   Rejects,
   rowOf,
   Views,
-} from '../../http/index.ts';
-import { UNITS } from '../../kernel/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+} from '#http';
+import { UNITS } from '#kernel';
+import { Doc, Optional } from '#validation';
 import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
 import { ENTRY_KINDS } from './intake.events.ts';
 import { yardView } from './yard.view.ts';

@@ -1,6 +1,6 @@
 // What the yard records besides lots: how a load was weighed, what vehicles weigh empty, and where the books and the yard disagree.
-import type { PartyId } from '../../community/index.ts';
-import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
 
 export type LoadTakenIn = Event<

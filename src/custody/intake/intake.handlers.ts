@@ -1,6 +1,6 @@
 // The streams that the yard's commands read and write.
-import { material, materialStream } from '../../community/index.ts';
-import { handles, type CommandBinding } from '../../runtime/index.ts';
+import { material, materialStream } from '#community';
+import { handles, type CommandBinding } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';

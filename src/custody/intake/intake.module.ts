@@ -1,6 +1,6 @@
 // The wiring for taking loads in.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { IntakeController } from './intake.controller.ts';
 import { intakeBindings } from './intake.handlers.ts';
 import { intakeRegistry } from './intake.registry.ts';

@@ -1,5 +1,5 @@
 // What worker threads need for taking loads in.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { intakeEvents } from './intake.events.ts';
 import { yardView } from './yard.view.ts';
 

@@ -1,14 +1,5 @@
 // Taking in a load. It always becomes a lot of its own first, so that it can be traced and corrected after it has gone into a heap.
-import {
-  accept,
-  decider,
-  defined,
-  dimensionOf,
-  isPositive,
-  refuse,
-  subtract,
-  type Quantity,
-} from '../../kernel/index.ts';
+import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '#kernel';
 import { placeFor, type Destination } from '../heaps/destination.ts';
 import { registration, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, Lot } from '../lots/lot.ts';

@@ -1,6 +1,6 @@
 // An open matter: material has moved, but its entry was refused. It changes no quantity, and stays until somebody says what was done.
-import { communityRejections } from '../../community/index.ts';
-import { accept, decider, defined, quantity, refuse, type Act } from '../../kernel/index.ts';
+import { communityRejections } from '#community';
+import { accept, decider, defined, quantity, refuse, type Act } from '#kernel';
 import type { Material } from '../lots/material.ts';
 import { occurred } from '../movements/movement.ts';
 import type { OpenMatter, ResolveMatter } from './intake.commands.ts';

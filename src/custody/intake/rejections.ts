@@ -1,5 +1,5 @@
 // What the yard refuses.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const intakeRejections = defineRejections({
   ImprobableLoad: [

@@ -1,5 +1,5 @@
 // The list of empty weights. A load records the weight itself, so changing the list changes no load.
-import { accept, decider, massOf, refuse, type Act } from '../../kernel/index.ts';
+import { accept, decider, massOf, refuse, type Act } from '#kernel';
 import { measured } from '../movements/movement.ts';
 import type { RecordTare, RemoveTare } from './intake.commands.ts';
 import type { TareEvent } from './intake.events.ts';

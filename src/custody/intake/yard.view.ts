@@ -1,6 +1,6 @@
 // The yard: the latest loads of each material, what each keeper chose last, tares and open matters.
-import { inBaseUnit, instantOf, type Unit } from '../../kernel/index.ts';
-import { temporal, view, type ReaderOf } from '../../runtime/index.ts';
+import { inBaseUnit, instantOf, type Unit } from '#kernel';
+import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { IntakeEvent } from './intake.events.ts';
 

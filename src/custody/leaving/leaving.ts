@@ -1,23 +1,7 @@
 // May this leave? Puts a handover to an outsider through the real decisions, and records nothing.
-import {
-  appliesTo,
-  barriersRaised,
-  bindingsOf,
-  keepsIn,
-  materialsWithin,
-  type Charter,
-  type Clause,
-} from '../../community/index.ts';
-import {
-  defined,
-  SYSTEM_ACTOR,
-  type Act,
-  type Event,
-  type Fold,
-  type Instant,
-  type Rejection,
-} from '../../kernel/index.ts';
-import type { Inquiry, Load, WholeLog } from '../../runtime/index.ts';
+import { appliesTo, barriersRaised, bindingsOf, keepsIn, materialsWithin, type Charter, type Clause } from '#community';
+import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, type Rejection } from '#kernel';
+import type { Inquiry, Load, WholeLog } from '#runtime';
 import { containerRejections } from '../containers/rejections.ts';
 import { drawsOnAccount } from '../containers/shipping.ts';
 import { denial, denied, leaving } from '../enforcement/denial.ts';

@@ -1,5 +1,5 @@
 // Checks custody from events alone. After every event, the entries must agree with the lots as commands see them.
-import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '../../kernel/index.ts';
+import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '#kernel';
 import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
 import { accountKey, differenceOf, posted, postingsOf, type Account, type Holding } from './equation.ts';

@@ -1,5 +1,5 @@
 // Entries: what each event means for each lot that it concerns. The trace, the accounts and the exports are all read from them.
-import { inBaseUnit, negated, type Quantity, type Unit } from '../../kernel/index.ts';
+import { inBaseUnit, negated, type Quantity, type Unit } from '#kernel';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import { CAUSES } from '../movements/movement.events.ts';
 

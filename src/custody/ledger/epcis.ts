@@ -1,5 +1,5 @@
 // A history as a GS1 EPCIS 2.0 document. A lot is a class of objects, identified by the address on its label.
-import { defined, derivedId, msOf, type Instant, type Viewer } from '../../kernel/index.ts';
+import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
 import { TURN } from './flows.ts';
 import { allPages, entries, seesEntry, type EntryFilter } from './ledger.queries.ts';

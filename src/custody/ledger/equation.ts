@@ -1,5 +1,5 @@
 // What must hold for every material, owner and dimension: all that came in is either still held or has gone out.
-import { add, negated, subtract, type Quantity } from '../../kernel/index.ts';
+import { add, negated, subtract, type Quantity } from '#kernel';
 import { amountIn, type Entry } from './entries.ts';
 
 export const INCOMING = ['intake', 'found', 'received', 'made'] as const;

@@ -1,5 +1,5 @@
 // What went into and out of each lot and run, as corrected since, and as far as one viewer may see it.
-import { add, isNegative, negated, type Quantity, type Viewer } from '../../kernel/index.ts';
+import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
 import { seesBooksOf, seesEntry } from './ledger.queries.ts';
 import { withSourceCorrected, type EntryRow, type LedgerTables } from './ledger.view.ts';

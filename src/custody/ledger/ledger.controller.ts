@@ -3,8 +3,8 @@ import { Controller, Get } from '@nestjs/common';
 import { PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
 import { IsInt, IsUUID, Matches, Min } from 'class-validator';
-import { communityShown, communityView } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import { communityShown, communityView } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Answers,
   Describes,
@@ -23,9 +23,9 @@ import {
   timedAnswer,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { Names } from '../../community/services/index.ts';
-import { Doc, DocsFrom, Optional } from '../../validation/index.ts';
+} from '#http';
+import { Names } from '#community/services';
+import { Doc, DocsFrom, Optional } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { epcisDocument } from './epcis.ts';
 import { entries, ledgerAccounts, type EntryFilter } from './ledger.queries.ts';

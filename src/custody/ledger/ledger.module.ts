@@ -1,6 +1,6 @@
 // The wiring for tracing and adding up.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { LedgerController } from './ledger.controller.ts';
 import { ledgerRegistry } from './ledger.registry.ts';
 

@@ -1,8 +1,8 @@
 // Reading entries and accounts. Members see them all, and others see those that name them.
-import { eachShown, paging, visiblePage, type PageOf } from '../../community/index.ts';
-import { defined, maySee, type Audience, type Instant, type Viewer } from '../../kernel/index.ts';
-import type { Page } from '../../runtime/index.ts';
-import { among } from '../material-custody.queries.ts';
+import { eachShown, paging, visiblePage, type PageOf } from '#community';
+import { defined, maySee, type Audience, type Instant, type Viewer } from '#kernel';
+import type { Page } from '#runtime';
+import { among } from '../lots/material-custody.queries.ts';
 import { differenceOf, type Account } from './equation.ts';
 import { withSourceCorrected, type EntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';

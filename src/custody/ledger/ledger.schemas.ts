@@ -1,7 +1,7 @@
 // What the ledger's routes answer.
-import { objectOf, rowOf } from '../../http/index.ts';
-import { namesOf } from '../../community/services/index.ts';
-import { UNITS } from '../../kernel/index.ts';
+import { objectOf, rowOf } from '#http';
+import { namesOf } from '#community/services';
+import { UNITS } from '#kernel';
 import { ENTRY_KINDS } from './entries.ts';
 import { ledgerView } from './ledger.view.ts';
 import { END_KINDS, STEP_KINDS, type Trace, type TraceEnd, type TraceSide, type TraceStep } from './trace.ts';

@@ -1,6 +1,6 @@
 // The ledger: every entry of every lot, and each owner's account of each material.
-import { inBaseUnit, instantOf, negated, type Recorded } from '../../kernel/index.ts';
-import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '../../runtime/index.ts';
+import { inBaseUnit, instantOf, negated, type Recorded } from '#kernel';
+import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
 import type { SourceCorrected } from '../names/source.ts';
 import type { Figures, OfRun, RunEvent } from '../runs/recording/run.ts';

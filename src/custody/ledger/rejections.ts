@@ -1,5 +1,5 @@
 // Answers that would be too large to work out.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const ledgerRejections = defineRejections({
   TraceTooLarge: [

@@ -1,5 +1,5 @@
 // When something happened, and when it was recorded. The two differ for a late entry and for a correction.
-import { instantOf, msOf, type Instant, type Recorded } from '../../kernel/index.ts';
+import { instantOf, msOf, type Instant, type Recorded } from '#kernel';
 
 export interface Timing {
   readonly kind: 'late' | 'correction';

@@ -2,7 +2,7 @@
 //
 // A lot counts as evenly mixed: what leaves it comes from all that is in it at that moment, in proportion. A run passes material on in
 // proportion to mass. Both directions are one calculation, which goes through the flows forwards or backwards in the order of the log.
-import { add, compare, inProportion, isPositive, subtract, type Quantity, type Viewer } from '../../kernel/index.ts';
+import { add, compare, inProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
 import { Flows, TURN, type Flow, type RunFlow } from './flows.ts';
 import type { EntryRow, LedgerTables } from './ledger.view.ts';

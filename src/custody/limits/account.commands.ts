@@ -1,5 +1,5 @@
 // What the service does with accounts, before and after something is taken over; no route takes these.
-import type { Quantity } from '../../kernel/index.ts';
+import type { Quantity } from '#kernel';
 import type { OfferEnds } from '../lots/lot.ts';
 
 class OnTaking {

@@ -1,5 +1,5 @@
 // What happens on a party's account, and how it stands: what it has taken of what it may take so much of, and what is overdue from it.
-import { attemptsCounted, clauseKey, type Closure, type PartyId, type Taking } from '../../community/index.ts';
+import { attemptsCounted, clauseKey, type Closure, type PartyId, type Taking } from '#community';
 import {
   add,
   defineRejections,
@@ -12,7 +12,7 @@ import {
   type Instant,
   type Quantity,
   type Recorded,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 
 export const accountStream = (of: PartyId): string => `account-${of}`;

@@ -1,7 +1,7 @@
 // What is owed to accounts. A reservation owes its end: it is settled as soon as the lot is taken over, or when that has not come in time.
-import type { AttemptEvent } from '../../defence/index.ts';
-import { instantOf } from '../../kernel/index.ts';
-import { owes, process } from '../../runtime/index.ts';
+import type { AttemptEvent } from '../enforcement/attempt.events.ts';
+import { instantOf } from '#kernel';
+import { owes, process } from '#runtime';
 import type { NoteAttempt, SettleTaking } from './account.commands.ts';
 import type { AccountEvent } from './account.events.ts';
 import type { LotEvent } from '../lots/lot.events.ts';

@@ -16,7 +16,7 @@ import {
   type Quota,
   type Taking,
   type Takings,
-} from '../../community/index.ts';
+} from '#community';
 import {
   accept,
   after,
@@ -29,8 +29,8 @@ import {
   type Decision,
   type Instant,
   type Quantity,
-} from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+} from '#kernel';
+import type { Load } from '#runtime';
 import type { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
 import {
   accountFold,

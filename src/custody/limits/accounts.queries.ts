@@ -10,7 +10,7 @@ import {
   type CommunityTables,
   type Fraction,
   type PageOf,
-} from '../../community/index.ts';
+} from '#community';
 import {
   compare,
   maySee,
@@ -22,8 +22,8 @@ import {
   type Instant,
   type Quantity,
   type Viewer,
-} from '../../kernel/index.ts';
-import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+} from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
 import type { accounts } from './accounts.view.ts';
 import { takenUntil } from './account.ts';
 import type { Duty } from './report.ts';

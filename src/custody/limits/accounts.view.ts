@@ -1,8 +1,8 @@
 // Accounts: what parties have taken, or have reserved to take, of what clauses limit, and what that leaves of their quotas; what they have to
 // report and what they have reported.
-import { clauseKey } from '../../community/index.ts';
-import { instantOf, type Instant } from '../../kernel/index.ts';
-import { facts, temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { clauseKey } from '#community';
+import { instantOf, type Instant } from '#kernel';
+import { facts, temporal, view, type RowsOf } from '#runtime';
 import { correctedMass, type AccountEvent } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
 import { yields, type YieldEvent, type Yields } from './yield.ts';

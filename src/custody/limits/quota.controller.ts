@@ -1,7 +1,7 @@
 // Routes of quotas and shares: what parties and purposes may have, and what is left of it.
 import { Controller, Get } from '@nestjs/common';
-import { communityView, type Binding } from '../../community/index.ts';
-import { protocolStatus } from '../../governance/index.ts';
+import { communityView, type Binding } from '#community';
+import { protocolStatus } from '#governance';
 import {
   Answers,
   Describes,
@@ -14,8 +14,8 @@ import {
   Viewing,
   Views,
   timedAnswer,
-} from '../../http/index.ts';
-import { instantOf, type Viewer } from '../../kernel/index.ts';
+} from '#http';
+import { instantOf, type Viewer } from '#kernel';
 import { quotasShown, sharesShown, type QuotaShown, type ShareShown } from './accounts.queries.ts';
 import { accounts } from './accounts.view.ts';
 

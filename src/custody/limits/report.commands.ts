@@ -1,6 +1,6 @@
 // Commands on reports that clauses ask for.
 import { IsUUID, Matches } from 'class-validator';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
 const CODE = { message: '$property must be lower-case letters, digits and hyphens, at most 64' };

@@ -1,7 +1,7 @@
 // Routes of reports that clauses ask for.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -17,13 +17,13 @@ import {
   rowOf,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+} from '#http';
+import { Doc, Optional } from '#validation';
 import { dutiesShown, reportsShown } from './accounts.queries.ts';
 import { accounts } from './accounts.view.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { FileReport } from './report.commands.ts';
-import { DUTY_COLUMNS } from '../columns.schemas.ts';
+import { DUTY_COLUMNS } from '../lots/columns.schemas.ts';
 
 class ReportListing extends Paging {
   @Doc('Only reports from the party with this id.')

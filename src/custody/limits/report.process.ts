@@ -1,5 +1,5 @@
 // What is owed about reports: that they are asked for, fall due, and are judged when they have not come.
-import { owes, process } from '../../runtime/index.ts';
+import { owes, process } from '#runtime';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { DueReport, JudgeReport, OweReport } from './report.commands.ts';

@@ -10,7 +10,7 @@ import {
   type Membership,
   type PartyId,
   type Reporting,
-} from '../../community/index.ts';
+} from '#community';
 import {
   accept,
   after,
@@ -25,7 +25,7 @@ import {
   type Event,
   type Instant,
   type Recorded,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';
 import { custodyRejections } from '../rejections.ts';
 import type { DueReport, FileReport, JudgeReport, OweReport } from './report.commands.ts';

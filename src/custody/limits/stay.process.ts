@@ -1,5 +1,5 @@
 // What is owed about stays: a judgement when their time is over, and a note on the holder's account of what is overdue and what is not any more.
-import { owes, process } from '../../runtime/index.ts';
+import { owes, process } from '#runtime';
 import type { AccountEvent } from './account.events.ts';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';

@@ -1,14 +1,6 @@
 // Stays: a lot that has been with somebody for as long as the clauses in force allow is judged, and is overdue from then on until it is handed over.
-import { bindingsOf, evaluate, leaveBy, type Charter } from '../../community/index.ts';
-import {
-  accept,
-  decider,
-  defineRejections,
-  refuse,
-  SYSTEM_ACTOR,
-  type Act,
-  type Decision,
-} from '../../kernel/index.ts';
+import { bindingsOf, evaluate, leaveBy, type Charter } from '#community';
+import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type Lot } from '../lots/lot.ts';
 import type { JudgeStay } from './stay.commands.ts';

@@ -1,5 +1,5 @@
 // What the service does about yields; no route takes it.
-import type { Quantity } from '../../kernel/index.ts';
+import type { Quantity } from '#kernel';
 
 export class EnterYield {
   readonly protocol!: string;

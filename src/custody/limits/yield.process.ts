@@ -1,6 +1,6 @@
 // What comes in is entered into the register of each clause that shares it out; what was there when the clause came into force, too.
-import { instantOf, massOf } from '../../kernel/index.ts';
-import { owes, process } from '../../runtime/index.ts';
+import { instantOf, massOf } from '#kernel';
+import { owes, process } from '#runtime';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';

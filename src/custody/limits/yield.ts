@@ -1,6 +1,6 @@
 // Yields: what has come in of the materials that a clause shares out, day by day. One register per clause, kept after the intakes: what is not
 // entered yet cannot be shared out yet.
-import { clauseKey, isAbout, type Allocation, type Allotted, type Charter } from '../../community/index.ts';
+import { clauseKey, isAbout, type Allocation, type Allotted, type Charter } from '#community';
 import {
   accept,
   add,
@@ -16,7 +16,7 @@ import {
   type Instant,
   type Quantity,
   type Recorded,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { accountRejections, type Drawn } from './account.events.ts';
 import type { ClauseInForce } from '../lots/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';

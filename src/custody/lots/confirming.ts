@@ -1,6 +1,6 @@
 // Where a clause asks for a second person, somebody other than the giver and the receiver confirms the offer.
-import { isMember } from '../../community/index.ts';
-import { accept, decider, refuse, type Decision } from '../../kernel/index.ts';
+import { isMember } from '#community';
+import { accept, decider, refuse, type Decision } from '#kernel';
 import { custodyRejections as rejections } from '../rejections.ts';
 import { completeEntry, type EntryContext } from '../sales/entry.ts';
 import { isInNameOf } from './holder.ts';

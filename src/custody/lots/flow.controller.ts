@@ -1,22 +1,12 @@
 // The route that says where the stock came from and who holds it.
 import { Controller, Get } from '@nestjs/common';
-import { communityShown, communityView } from '../../community/index.ts';
-import { membersOnly } from '../../governance/index.ts';
-import {
-  answer,
-  Answers,
-  Describes,
-  ForLinkedPersons,
-  objectOf,
-  Reading,
-  Rejects,
-  Viewing,
-  Views,
-} from '../../http/index.ts';
-import { Names, namesOf } from '../../community/services/index.ts';
-import { UNITS, type Viewer } from '../../kernel/index.ts';
-import { materialCustody } from '../material-custody.view.ts';
-import { flows } from '../stock.queries.ts';
+import { communityShown, communityView } from '#community';
+import { membersOnly } from '#governance';
+import { answer, Answers, Describes, ForLinkedPersons, objectOf, Reading, Rejects, Viewing, Views } from '#http';
+import { Names, namesOf } from '#community/services';
+import { UNITS, type Viewer } from '#kernel';
+import { materialCustody } from './material-custody.view.ts';
+import { flows } from './stock.queries.ts';
 
 const NAMED = ['holder'] as const;
 

@@ -19,9 +19,9 @@ import {
   type PartyId,
   type PartyKind,
   type Scope,
-} from '../../community/index.ts';
-import type { Act, Instant, Rejection } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+} from '#community';
+import type { Act, Instant, Rejection } from '#kernel';
+import type { Load } from '#runtime';
 import { facilityFold, facilityStream, turnedAway, type Facility } from '../runs/facilities/facility.ts';
 
 /** A party as the log knows it while a command is decided. */

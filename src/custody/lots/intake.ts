@@ -11,19 +11,9 @@ import {
   memberStream,
   type Charter,
   type Membership,
-} from '../../community/index.ts';
-import {
-  accept,
-  decider,
-  defined,
-  dimensionOf,
-  isPositive,
-  quantity,
-  refuse,
-  Rejection,
-  type Act,
-} from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+} from '#community';
+import { accept, decider, defined, dimensionOf, isPositive, quantity, refuse, Rejection, type Act } from '#kernel';
+import type { Load } from '#runtime';
 import { loadReckoning, type Reckoning } from '../limits/account.ts';
 import { denial, denied, type Denied } from '../enforcement/denial.ts';
 import { actsFor, canHold, isInNameOf, isOutside, loadHolder, turnedAwayBy, type Holder } from './holder.ts';

@@ -1,5 +1,5 @@
 // An offer with a deadline owes its own lapse.
-import { owes, process } from '../../runtime/index.ts';
+import { owes, process } from '#runtime';
 import type { LapseOffer } from './lot.commands.ts';
 import type { LotEvent } from './lot.events.ts';
 

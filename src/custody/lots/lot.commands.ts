@@ -1,10 +1,10 @@
 // Commands on lots: intake, offers, and what becomes of offers.
 import 'reflect-metadata';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
-import { AMOUNT, UNITS, type Unit } from '../../kernel/index.ts';
+import { AMOUNT, UNITS, type Unit } from '#kernel';
 import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type Passes } from './lot.events.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
-import { Doc, IsInstant, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 
 /** Never read as a PartyId: nobody’s share is used up by what others get. */
 export const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;

@@ -2,8 +2,8 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { OmitType } from '@nestjs/mapped-types';
 import { IsUUID, Matches } from 'class-validator';
-import { communityView } from '../../community/index.ts';
-import { protocolStatus } from '../../governance/index.ts';
+import { communityView } from '#community';
+import { protocolStatus } from '#governance';
 import {
   Acting,
   answer,
@@ -28,9 +28,9 @@ import {
   Views,
   withProperties,
   withTotal,
-} from '../../http/index.ts';
-import { Names, namesOf } from '../../community/services/index.ts';
-import { UNITS, type Viewer } from '../../kernel/index.ts';
+} from '#http';
+import { Names, namesOf } from '#community/services';
+import { UNITS, type Viewer } from '#kernel';
 import {
   AcceptOffer,
   ConfirmTransfer,
@@ -39,15 +39,15 @@ import {
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import { lotById, lotCount, lots, lotsFound, overdueLots, summing } from '../lots.queries.ts';
+import { lotById, lotCount, lots, lotsFound, overdueLots, summing } from './lots.queries.ts';
 import { holdOfLot, holdsView } from '../holds/index.ts';
-import { materialCustody } from '../material-custody.view.ts';
+import { materialCustody } from './material-custody.view.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
-import { mayWith } from '../may.queries.ts';
+import { mayWith } from './may.queries.ts';
 import { LOT_MAY } from './may.schemas.ts';
-import { GiveUpOwnership } from './trust.commands.ts';
-import { Doc, DocsFrom, IsText, Optional } from '../../validation/index.ts';
-import { LOT_COLUMNS } from '../columns.schemas.ts';
+import { GiveUpOwnership } from '../trust/trust.commands.ts';
+import { Doc, DocsFrom, IsText, Optional } from '#validation';
+import { LOT_COLUMNS } from './columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
 

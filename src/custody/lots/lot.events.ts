@@ -1,6 +1,6 @@
 // How a lot comes onto the books and passes from hand to hand.
-import type { Denial, PartyId } from '../../community/index.ts';
-import { describeEvents, type Audience, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import type { Denial, PartyId } from '#community';
+import { describeEvents, type Audience, type Event, type Instant, type Quantity } from '#kernel';
 
 export type LotId = string;
 export type TransferId = string;

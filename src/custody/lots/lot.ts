@@ -1,6 +1,6 @@
 // A lot as its events leave it: how much there is, who owns it, who holds it, where, and what is offered.
-import type { Denial, PartyId } from '../../community/index.ts';
-import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '../../kernel/index.ts';
+import type { Denial, PartyId } from '#community';
+import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
 import { differencesAfter, type CountDifference, type LastCount } from '../movements/late-entry.ts';
 import type { MovementEvent } from '../movements/movement.events.ts';

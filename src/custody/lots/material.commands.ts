@@ -1,6 +1,6 @@
 // Commands of the catalogue of materials.
 import { Matches, ValidateBy } from 'class-validator';
-import { Doc, IsText, Optional, WithoutSpaces } from '../../validation/index.ts';
+import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
 import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
 
 /** Lower-case letters, digits and hyphens: two spellings can never be two materials. */

@@ -17,9 +17,9 @@ import {
   answer,
   notFound,
   rowOf,
-} from '../../http/index.ts';
-import { materials } from '../material-custody.queries.ts';
-import { materialCustody } from '../material-custody.view.ts';
+} from '#http';
+import { materials } from './material-custody.queries.ts';
+import { materialCustody } from './material-custody.view.ts';
 import { RegisterMaterial } from './material.commands.ts';
 
 const { tables: shapes } = materialCustody;

@@ -1,15 +1,9 @@
 // What is put into the catalogue of materials, and by whom.
-import { holdsRole, material, type Material, type MaterialEvent, type Membership } from '../../community/index.ts';
-import { accept, decider, defineRejections, refuse, type Act } from '../../kernel/index.ts';
+import { holdsRole, material, type Material, type MaterialEvent, type Membership } from '#community';
+import { accept, decider, defineRejections, refuse, type Act } from '#kernel';
 import type { RegisterMaterial } from './material.commands.ts';
 
-export {
-  materialEvents,
-  materialStream,
-  type Material,
-  type MaterialCode,
-  type MaterialEvent,
-} from '../../community/index.ts';
+export { materialEvents, materialStream, type Material, type MaterialCode, type MaterialEvent } from '#community';
 
 export const materialRejections = defineRejections({
   MaterialAlreadyRegistered: [

@@ -1,6 +1,6 @@
 // What an answer says about the things that the caller may do with a lot.
-import { objectOf } from '../../http/index.ts';
-import type { LotMay } from '../may.queries.ts';
+import { objectOf } from '#http';
+import type { LotMay } from './may.queries.ts';
 
 const party = { type: 'string', format: 'uuid', description: 'Id of the party the caller would act for.' };
 const refused = objectOf({

@@ -1,6 +1,6 @@
 // The receiving end of a transfer: what protocols are asked about it, and how the lot then changes hands.
-import { isKnown, leaveBy } from '../../community/index.ts';
-import { accept, acceptAfter, compare, defined, owes, refuse, type Decision } from '../../kernel/index.ts';
+import { isKnown, leaveBy } from '#community';
+import { accept, acceptAfter, compare, defined, owes, refuse, type Decision } from '#kernel';
 import { denied, leaving, type Asked } from '../enforcement/denial.ts';
 import { refusalByHold } from '../holds/on-hold.ts';
 import type { ReserveTaking } from '../limits/account.commands.ts';

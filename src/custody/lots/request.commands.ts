@@ -1,6 +1,6 @@
 // Commands on requests for material.
 import { IsUUID, Matches, ValidateIf } from 'class-validator';
-import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from './lot.commands.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
 

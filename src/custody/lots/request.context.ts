@@ -1,7 +1,7 @@
 // What requests are decided with.
-import { material, materialStream, type Charter, type Membership } from '../../community/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { material, materialStream, type Charter, type Membership } from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
 import { loadReckoning, UNRECKONED, type Reckoning } from '../limits/account.ts';
 import type { Holder } from './holder.ts';
 import { lotStream } from './lot.events.ts';

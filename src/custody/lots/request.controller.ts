@@ -1,7 +1,7 @@
 // Routes of requests: asking for a lot, or for an amount of a material.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -19,13 +19,13 @@ import {
   Viewing,
   Views,
   withTotal,
-} from '../../http/index.ts';
-import { Names, namesOf } from '../../community/services/index.ts';
-import { requestById, requestCount, requests, REQUEST_STATES, type RequestState } from '../material-custody.queries.ts';
-import { materialCustody } from '../material-custody.view.ts';
+} from '#http';
+import { Names, namesOf } from '#community/services';
+import { requestById, requestCount, requests, REQUEST_STATES, type RequestState } from './material-custody.queries.ts';
+import { materialCustody } from './material-custody.view.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
-import { Doc, Optional } from '../../validation/index.ts';
-import { REQUEST_COLUMNS } from '../columns.schemas.ts';
+import { Doc, Optional } from '#validation';
+import { REQUEST_COLUMNS } from './columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
 const NAMED = ['party', 'holder', 'requestedBy'] as const;

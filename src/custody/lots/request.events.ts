@@ -1,14 +1,6 @@
 // A party's request for a lot, or for an amount of a material: events, and the fold that knows whether it still waits.
-import type { PartyId } from '../../community/index.ts';
-import {
-  defined,
-  describeEvents,
-  type Audience,
-  type Event,
-  type Fold,
-  type Quantity,
-  type Recorded,
-} from '../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { defined, describeEvents, type Audience, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
 import type { LotId, RequestId, Because } from './lot.events.ts';
 
 export const requestStream = (request: RequestId): string => `request-${request}`;

@@ -1,16 +1,7 @@
 // Requests: a registered party asks for a lot, or for an amount of a material. What a protocol forbids it to have, it may not even ask for.
-import { communityRejections, holdsRole } from '../../community/index.ts';
-import type { AttemptEvent } from '../../defence/index.ts';
-import {
-  accept,
-  decider,
-  defined,
-  refuse,
-  SYSTEM_ACTOR,
-  type Decision,
-  type Quantity,
-  type Rejection,
-} from '../../kernel/index.ts';
+import { communityRejections, holdsRole } from '#community';
+import type { AttemptEvent } from '../enforcement/attempt.events.ts';
+import { accept, decider, defined, refuse, SYSTEM_ACTOR, type Decision, type Quantity, type Rejection } from '#kernel';
 import { handoverRejections } from '../handovers/rejections.ts';
 import { attemptByRequest, countsAttempts, denial, denied, isKeptOut, leaving } from '../enforcement/denial.ts';
 import { actsFor, canHold, isInNameOf, isOutside, type Holder } from './holder.ts';

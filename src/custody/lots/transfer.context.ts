@@ -2,14 +2,15 @@
 import {
   charter,
   CHARTER_STREAM,
-  memberStream,
+  evidence,
+  evidenceStream,
   membership,
+  memberStream,
   type Charter,
   type Membership,
-} from '../../community/index.ts';
-import { evidence, evidenceStream } from '../../defence/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+} from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
 import { loadReckoning, type Reckoning } from '../limits/account.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
 import { loadHolder, type Holder } from './holder.ts';

@@ -1,7 +1,7 @@
 // Routes of transfers: offers and what became of them.
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Answers,
   Describes,
@@ -15,8 +15,8 @@ import {
   Viewing,
   Views,
   withTotal,
-} from '../../http/index.ts';
-import { Names, namesOf } from '../../community/services/index.ts';
+} from '#http';
+import { Names, namesOf } from '#community/services';
 import {
   openDifferences,
   transferById,
@@ -24,10 +24,10 @@ import {
   transfers,
   TRANSFER_STATES,
   type TransferState,
-} from '../material-custody.queries.ts';
-import { materialCustody } from '../material-custody.view.ts';
-import { Doc, Optional } from '../../validation/index.ts';
-import { TRANSFER_COLUMNS } from '../columns.schemas.ts';
+} from './material-custody.queries.ts';
+import { materialCustody } from './material-custody.view.ts';
+import { Doc, Optional } from '#validation';
+import { TRANSFER_COLUMNS } from './columns.schemas.ts';
 
 const { tables: shapes } = materialCustody;
 const NAMED = ['from', 'to', 'owner', 'offeredBy', 'settledBy', 'explainedBy'] as const;

@@ -1,6 +1,5 @@
 // Transfers: a lot is offered, and taken over, declined, taken back or left to lapse. Custody of right passes by nothing else.
-import { holdsRole } from '../../community/index.ts';
-import { evidenceRejections } from '../../defence/index.ts';
+import { evidenceRejections, holdsRole } from '#community';
 import {
   accept,
   decider,
@@ -13,7 +12,7 @@ import {
   type Decision,
   type Fold,
   type Rejection,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { bookArrival } from '../handovers/arrival.ts';
 import { refusalByHold } from '../holds/on-hold.ts';
 import { attemptByAcceptance, denial, denied, deniedOffer, isKeptOut, type Asked } from '../enforcement/denial.ts';

@@ -1,14 +1,7 @@
 // Who may work on a lot, and when: what every movement is decided with.
-import {
-  charter,
-  CHARTER_STREAM,
-  memberStream,
-  membership,
-  type Charter,
-  type Membership,
-} from '../../community/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { charter, CHARTER_STREAM, memberStream, membership, type Charter, type Membership } from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
 import { actsFor, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { lotFold, type HeldLot, type Lot } from '../lots/lot.ts';

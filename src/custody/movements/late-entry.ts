@@ -11,7 +11,7 @@ import {
   type Instant,
   type Quantity,
   type Recorded,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import type { Booking, ExplainedDifference, QuantityBooked } from './movement.events.ts';
 
 /** What a count booked on a lot. */

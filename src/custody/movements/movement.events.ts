@@ -1,6 +1,6 @@
 // What happens to material while it stays in the same hands. Every event balances by itself, so the books add up at each position of the log.
-import type { Denial, PartyId } from '../../community/index.ts';
-import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import type { Denial, PartyId } from '#community';
+import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { lotStream, membersAnd, touches, type CustodyModel, type LotId } from '../lots/lot.events.ts';
 
 /** The stream of one act over several lots. */

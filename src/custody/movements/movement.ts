@@ -1,6 +1,6 @@
 // A movement: the steps of one act over any number of lots, appended together or not at all. Each step sees the lots as the steps before
 // left them, and throws the rejection if it cannot be taken. No step changes who owns or holds anything.
-import { leaveBy, type Charter } from '../../community/index.ts';
+import { leaveBy, type Charter } from '#community';
 import {
   add,
   compare,
@@ -17,7 +17,7 @@ import {
   type Act,
   type Instant,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { holdsOn, refusalByHold } from '../holds/on-hold.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';

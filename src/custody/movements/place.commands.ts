@@ -1,6 +1,6 @@
 // Commands on places.
 import { IsUUID } from 'class-validator';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '#validation';
 
 export class RegisterPlace {
   @Doc('What people call the place.')

@@ -1,7 +1,7 @@
 // Routes of places.
 import { Controller, Get, Post } from '@nestjs/common';
-import { paging, visiblePage } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import { paging, visiblePage } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -17,9 +17,9 @@ import {
   rowOf,
   Viewing,
   Views,
-} from '../../http/index.ts';
+} from '#http';
 import { membersAnd } from '../lots/lot.events.ts';
-import { materialCustody } from '../material-custody.view.ts';
+import { materialCustody } from '../lots/material-custody.view.ts';
 import { RegisterPlace } from './place.commands.ts';
 
 const placeRow = rowOf(materialCustody.tables.place, {

@@ -1,14 +1,7 @@
 // Who may add a place, and what that is decided with.
-import {
-  charter,
-  CHARTER_STREAM,
-  holdsRole,
-  memberStream,
-  membership,
-  type Membership,
-} from '../../community/index.ts';
-import { accept, decider, refuse, type Act } from '../../kernel/index.ts';
-import { handles } from '../../runtime/index.ts';
+import { charter, CHARTER_STREAM, holdsRole, memberStream, membership, type Membership } from '#community';
+import { accept, decider, refuse, type Act } from '#kernel';
+import { handles } from '#runtime';
 import { actsFor, canHold, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
 import { custodyRejections } from '../rejections.ts';
 import { RegisterPlace } from './place.commands.ts';

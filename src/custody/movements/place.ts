@@ -1,6 +1,6 @@
 // Places: where material lies. Events name a place by its id, and repeat its name as their `location`.
-import type { PartyId } from '../../community/index.ts';
-import { describeEvents, type Event, type Fold } from '../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { describeEvents, type Event, type Fold } from '#kernel';
 import { membersAnd } from '../lots/lot.events.ts';
 import { movementRejections } from './rejections.ts';
 

@@ -1,5 +1,5 @@
 // How much is in which lot after a movement, for readers of the log that keep no more of a lot than that.
-import type { Quantity } from '../../kernel/index.ts';
+import type { Quantity } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import type { LotMerged, LotSplit, QuantityBooked } from './movement.events.ts';
 

@@ -1,5 +1,5 @@
 // What no movement may do, whichever act it is part of.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const movementRejections = defineRejections({
   LotIsEmpty: [409, 'nothing is left of this lot', 'Open its page to see what became of it, and choose another lot.'],

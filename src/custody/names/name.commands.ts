@@ -1,6 +1,6 @@
 // Commands that correct what something is called.
 import { IsUUID, Matches } from 'class-validator';
-import { Doc, IsText } from '../../validation/index.ts';
+import { Doc, IsText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
 export class RenameMaterial {

@@ -1,6 +1,6 @@
 // Routes that correct what something is called.
 import { Controller, Put } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
 
 @Controller()

@@ -1,11 +1,11 @@
 // What corrections of names and sources are decided with.
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadRenaming, materialStream } from '../../community/index.ts';
-import { DeciderHandler } from '../../http/index.ts';
+import { loadRenaming, materialStream } from '#community';
+import { DeciderHandler } from '#http';
 import { ledgerView } from '../ledger/ledger.view.ts';
 import { loadHolder } from '../lots/holder.ts';
 import { loadStanding } from '../lots/transfer.context.ts';
-import { materialCustody } from '../material-custody.view.ts';
+import { materialCustody } from '../lots/material-custody.view.ts';
 import { placeStream } from '../movements/place.ts';
 import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
 import { correctingSource, loadInLedger, MOST_RELABELLED, renamingMaterial, renamingPlace } from './renaming.ts';

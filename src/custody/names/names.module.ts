@@ -1,6 +1,6 @@
 // The wiring for correcting names and sources.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { CustodyNamesController } from './name.controller.ts';
 import { CorrectSourceHandler, RenameMaterialHandler, RenamePlaceHandler } from './name.handlers.ts';
 import { namesRegistry } from './names.registry.ts';

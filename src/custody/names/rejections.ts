@@ -1,5 +1,5 @@
 // What is refused when a name or a source is corrected.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const nameRejections = defineRejections({
   NameTaken: [409, 'another one already has this name', 'Choose a name that tells them apart.'],

@@ -9,8 +9,8 @@ import {
   type MaterialEvent,
   type Membership,
   type RenamingContext,
-} from '../../community/index.ts';
-import { accept, add, decider, refuse, Rejection, type Act, type Decision, type Quantity } from '../../kernel/index.ts';
+} from '#community';
+import { accept, add, decider, refuse, Rejection, type Act, type Decision, type Quantity } from '#kernel';
 import { amountIn } from '../ledger/entries.ts';
 import type { EntryRow, LedgerTables } from '../ledger/ledger.view.ts';
 import { actsFor, type Holder } from '../lots/holder.ts';

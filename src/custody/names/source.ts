@@ -1,5 +1,5 @@
 // A load's source, as it was entered and corrected.
-import { describeEvents, type Event, type Quantity } from '../../kernel/index.ts';
+import { describeEvents, type Event, type Quantity } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
 
 export const sourceStream = (lot: LotId): string => `source-${lot}`;

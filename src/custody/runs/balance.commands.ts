@@ -1,7 +1,7 @@
 // The lines of a batch, as runs and recipes state them.
 import { IsIn, Matches } from 'class-validator';
-import { AMOUNT, dimensionOf, UNITS, type Unit } from '../../kernel/index.ts';
-import { Doc, IsText, Nested, Optional } from '../../validation/index.ts';
+import { AMOUNT, dimensionOf, UNITS, type Unit } from '#kernel';
+import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 

@@ -12,7 +12,7 @@ import {
   subtract,
   times,
   type Quantity,
-} from '../../kernel/index.ts';
+} from '#kernel';
 import { runRejections } from './rejections.ts';
 
 export interface Line {

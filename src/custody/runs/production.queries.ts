@@ -1,7 +1,7 @@
 // Facilities and runs, for members and for the parties that they concern.
-import { paging, visiblePage, type CommunityTables, type PageOf } from '../../community/index.ts';
-import { maySee, type Instant, type Quantity, type Viewer } from '../../kernel/index.ts';
-import type { Page } from '../../runtime/index.ts';
+import { paging, visiblePage, type CommunityTables, type PageOf } from '#community';
+import { maySee, type Instant, type Quantity, type Viewer } from '#kernel';
+import type { Page } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
 import { unexplainedIn, type Recipe } from './balance.ts';
 import { facilityFold, type Facility } from './facilities/facility.ts';

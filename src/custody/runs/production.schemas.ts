@@ -1,6 +1,6 @@
 // The answers about facilities, runs and yields.
-import { objectOf } from '../../http/index.ts';
-import { UNITS, type Quantity } from '../../kernel/index.ts';
+import { objectOf } from '#http';
+import { UNITS, type Quantity } from '#kernel';
 import type { Line, Loss, Recipe } from './balance.ts';
 import { FACILITY_STATES, FACILITY_TYPES, type Description } from './facilities/facility.ts';
 import type { FacilityShown, RunShown } from './production.queries.ts';

@@ -1,6 +1,6 @@
 // Production: facilities, their runs, and what is given to districts and purposes.
-import { instantOf, type Recorded } from '../../kernel/index.ts';
-import { facts, temporal, view, type ReaderOf, type RowsOf } from '../../runtime/index.ts';
+import { instantOf, type Recorded } from '#kernel';
+import { facts, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { facilityFold, type Facility, type FacilityEvent } from './facilities/facility.ts';
 import { figuresOf, type RunEvent } from './recording/run.ts';

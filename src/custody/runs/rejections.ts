@@ -1,5 +1,5 @@
 // What facilities and their runs refuse.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const runRejections = defineRejections({
   NoSuchFacility: [

@@ -1,6 +1,6 @@
 // The wiring for facilities, runs and yields.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { FacilityController } from './facilities/facility.controller.ts';
 import { facilityBinding } from './facilities/facility.handlers.ts';
 import { RunController } from './recording/run.controller.ts';

@@ -1,5 +1,5 @@
 // What worker threads need for facilities, runs and yields.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { facilityEvents } from './facilities/facility.ts';
 import { production } from './production.view.ts';
 import { runEvents } from './recording/run.ts';

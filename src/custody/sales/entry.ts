@@ -1,15 +1,8 @@
 // Handovers with outside parties that nobody represents: sales, gifts, and material that comes back. A keeper enters both
 // ends. They become an ordinary offer and acceptance, marked as entered, so that every clause, quota and view applies.
-import {
-  holdsRole,
-  inForceAs,
-  memberStream,
-  membership,
-  type Charter,
-  type Membership,
-} from '../../community/index.ts';
-import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '../../kernel/index.ts';
-import type { Load } from '../../runtime/index.ts';
+import { holdsRole, inForceAs, memberStream, membership, type Charter, type Membership } from '#community';
+import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
+import type { Load } from '#runtime';
 import { denial, denied, deniedOffer, type Asked, type Denied } from '../enforcement/denial.ts';
 import { placeFor, type Destination } from '../heaps/destination.ts';
 import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';

@@ -1,5 +1,5 @@
 // What is refused when a keeper records a handover for somebody without an account.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const saleRejections = defineRejections({
   OnlyKeepersRecord: [

@@ -1,6 +1,6 @@
 // Handovers that a keeper records for somebody without an account.
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { Doc, IsInstant, Nested, Optional } from '../../validation/index.ts';
+import { Doc, IsInstant, Nested, Optional } from '#validation';
 import { OnOffer, PURPOSE, StatedQuantity } from '../lots/lot.commands.ts';
 import { PASSES, type Passes } from '../lots/lot.events.ts';
 

@@ -1,6 +1,6 @@
 // Routes by which a keeper records handovers for somebody without an account.
 import { Controller, Post } from '@nestjs/common';
-import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '../../http/index.ts';
+import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 
 @Controller('lots')

@@ -1,6 +1,6 @@
 // The streams that a recorded handover reads and writes.
 import { CommandHandler } from '@nestjs/cqrs';
-import { DeciderHandler } from '../../http/index.ts';
+import { DeciderHandler } from '#http';
 import { loadDestination } from '../heaps/destination.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { loadOffer } from '../lots/transfer.context.ts';

@@ -1,6 +1,6 @@
 // The wiring for handovers with people who have no account.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { SaleController } from './sale.controller.ts';
 import { RecordAcceptanceHandler, RecordHandoverHandler } from './sale.handlers.ts';
 

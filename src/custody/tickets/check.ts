@@ -1,10 +1,10 @@
 // Checks a whole file against the books: which tickets are new, and what has to be asked or corrected first.
-import { NO_MEMORY, type Layout, type OpenedTable } from '../../community/sheets/index.ts';
-import { defined, dimensionOf, instantOf, type Quantity } from '../../kernel/index.ts';
+import { NO_MEMORY, type Layout, type OpenedTable } from '#community/sheets';
+import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
 import { improbable, usualLoad } from '../intake/improbable.ts';
 import type { YardTables } from '../intake/yard.view.ts';
-import type { CustodyTables } from '../material-custody.queries.ts';
+import type { CustodyTables } from '../lots/material-custody.queries.ts';
 import { withHeaps } from './heaps.ts';
 import { LEFT_OUT, Matching, materialText, splitAnswer } from './matching.ts';
 import { clockIn } from './reading/dates.ts';

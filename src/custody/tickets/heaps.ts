@@ -1,8 +1,8 @@
 // The heaps that a file's loads go into.
-import { communityRejections } from '../../community/index.ts';
-import { compare, dimensionOf, quantityOf, type Unit } from '../../kernel/index.ts';
-import { anyLot } from '../lots.queries.ts';
-import type { CustodyTables, LotRow } from '../material-custody.queries.ts';
+import { communityRejections } from '#community';
+import { compare, dimensionOf, quantityOf, type Unit } from '#kernel';
+import { anyLot } from '../lots/lots.queries.ts';
+import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections } from '../rejections.ts';
 import { splitAnswer } from './matching.ts';

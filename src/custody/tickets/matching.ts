@@ -1,5 +1,5 @@
 // Matches the names in a file: by the keeper's answer, else as remembered, else by the catalogue. A new source keeps its name.
-import { communityRejections } from '../../community/index.ts';
+import { communityRejections } from '#community';
 import type { Entry } from './reading/entries.ts';
 import { nameKey } from './reading/vocabulary.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';

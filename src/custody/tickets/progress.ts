@@ -1,5 +1,5 @@
 // How far the recording of a file has got, read from the log: after a large file, the views may be far behind.
-import { pastOf, type LogReader } from '../../event-log/index.ts';
+import { pastOf, type LogReader } from '#event-log';
 import { byReason, type Skipped, type WrongSum } from './reading/findings.ts';
 import { fileStream, ticketFileEvents, type AcceptedFile, type TicketsRecorded } from './ticket-file.events.ts';
 

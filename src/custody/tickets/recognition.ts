@@ -1,5 +1,5 @@
 // Recognises the tickets of a file among the loads on record. A number proves nothing by itself: two weighbridges can both issue it.
-import { derivedId, inBaseUnit, msOf, quantityOf, type Quantity } from '../../kernel/index.ts';
+import { derivedId, inBaseUnit, msOf, quantityOf, type Quantity } from '#kernel';
 import { materialText, type Matching } from './matching.ts';
 import type { clockIn } from './reading/dates.ts';
 import type { LoadFacts } from './reading/findings.ts';

@@ -1,6 +1,6 @@
 // Why a file of tickets is refused.
-import type { UploadLimit } from '../../community/sheets/index.ts';
-import { defineRejections } from '../../kernel/index.ts';
+import type { UploadLimit } from '#community/sheets';
+import { defineRejections } from '#kernel';
 
 export const ticketRejections = defineRejections({
   MayNotTakeInFile: [403, 'only keepers can take in a file', 'Give the file to a keeper.'],

@@ -1,7 +1,7 @@
 // What a keeper sends along with a file, and the commands that the upload turns into.
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { AsList, TableAnswers } from '../../community/commands/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
+import { AsList, TableAnswers } from '#community/commands';
+import { Doc, Optional } from '#validation';
 import { DATE_ORDERS, DECIMAL_MARKS, FILE_UNITS, LOOKALIKES, NUMBERS, TONS, WEIGHTS } from './reading/findings.ts';
 import type { AcceptedFile, Intake } from './ticket-file.events.ts';
 

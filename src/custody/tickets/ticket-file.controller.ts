@@ -1,8 +1,8 @@
 // Routes of ticket files.
 import { Controller, Get, Post } from '@nestjs/common';
-import { paging } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
-import { bytesOf } from '../../community/sheets/index.ts';
+import { paging } from '#community';
+import type { Viewer } from '#kernel';
+import { bytesOf } from '#community/sheets';
 import {
   Acting,
   answer,
@@ -20,7 +20,7 @@ import {
   TriesFile,
   Viewing,
   Views,
-} from '../../http/index.ts';
+} from '#http';
 import { byReason, MOST_LISTED } from './reading/findings.ts';
 import { TICKET_MEANINGS } from './reading/guesses.ts';
 import { TICKET_UPLOAD, ticketRejections } from './rejections.ts';

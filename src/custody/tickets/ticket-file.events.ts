@@ -1,7 +1,7 @@
 // A file of tickets is staged in parts, accepted as a whole, and then recorded part by part.
-import type { PartyId } from '../../community/index.ts';
-import type { Layout } from '../../community/sheets/index.ts';
-import { describeEvents, type Event, type Instant, type Quantity } from '../../kernel/index.ts';
+import type { PartyId } from '#community';
+import type { Layout } from '#community/sheets';
+import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, type LotId, type Method } from '../lots/lot.events.ts';
 import type { Skipped, WrongSum } from './reading/findings.ts';
 

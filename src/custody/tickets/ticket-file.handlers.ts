@@ -1,6 +1,6 @@
 // The streams that commands on ticket files read and write.
-import type { Act } from '../../kernel/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
+import type { Act } from '#kernel';
+import { handles, type CommandBinding, type Load } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
 import { loadIntake, type IntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';

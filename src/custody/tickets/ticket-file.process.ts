@@ -1,6 +1,6 @@
 // The keeper's request records a file's parts in the keeper's name. If it stops, the service records the rest.
-import { instantOf, SYSTEM_ACTOR, type Recorded } from '../../kernel/index.ts';
-import { owes, process, type Owed } from '../../runtime/index.ts';
+import { instantOf, SYSTEM_ACTOR, type Recorded } from '#kernel';
+import { owes, process, type Owed } from '#runtime';
 import type { RecordTickets } from './ticket-file.commands.ts';
 import type { TicketFileEvent } from './ticket-file.events.ts';
 

@@ -1,8 +1,8 @@
 // What the routes of ticket files answer.
-import { READ_COLUMNS } from '../../community/routes/index.ts';
-import type { ReadColumn } from '../../community/sheets/index.ts';
-import { objectOf, rowOf } from '../../http/index.ts';
-import { UNITS, type Quantity } from '../../kernel/index.ts';
+import { READ_COLUMNS } from '#community/routes';
+import type { ReadColumn } from '#community/sheets';
+import { objectOf, rowOf } from '#http';
+import { UNITS, type Quantity } from '#kernel';
 import { METHODS } from '../lots/lot.events.ts';
 import { SKIP_REASONS, type Skipped, type WrongSum } from './reading/findings.ts';
 import type { Intake } from './ticket-file.events.ts';

@@ -1,5 +1,5 @@
 // Decisions on a file of tickets. Every part is judged by the keeper's rights and the protocols in force when it is recorded.
-import { accept, decider, refuse, Rejection, type Act } from '../../kernel/index.ts';
+import { accept, decider, refuse, Rejection, type Act } from '#kernel';
 import { placeFor } from '../heaps/destination.ts';
 import type { Holder } from '../lots/holder.ts';
 import { registration, type IntakeContext } from '../lots/intake.ts';

@@ -1,6 +1,6 @@
 // Files that were taken in, their tickets, and what the names in files stand for.
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view, type ReaderOf } from '../../runtime/index.ts';
+import { instantOf } from '#kernel';
+import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { byReason, type Skipped } from './reading/findings.ts';
 import { nameKey, numberKey } from './reading/vocabulary.ts';

@@ -1,6 +1,6 @@
 // The wiring for taking in files of tickets.
 import { Module } from '@nestjs/common';
-import { featureModule } from '../../http/index.ts';
+import { featureModule } from '#http';
 import { TicketFileController } from './ticket-file.controller.ts';
 import { ticketFileBindings } from './ticket-file.handlers.ts';
 import { ticketsRegistry } from './tickets.registry.ts';

@@ -1,5 +1,5 @@
 // What worker threads need for taking in files of tickets.
-import type { Registered } from '../../runtime/index.ts';
+import type { Registered } from '#runtime';
 import { ticketFileEvents } from './ticket-file.events.ts';
 import { resumingTicketFiles } from './ticket-file.process.ts';
 import { ticketFilesView } from './ticket-files.view.ts';

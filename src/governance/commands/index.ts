@@ -1,7 +1,7 @@
 // Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
-export { VetoProposal } from '../aftermath/aftermath.commands.ts';
-export { CorrectDispute, GiveOpinion, OpenDispute } from '../aftermath/dispute.commands.ts';
-export { SuspendClause } from '../aftermath/suspension.commands.ts';
+export { VetoProposal } from '../enactment/enactment.commands.ts';
+export { CorrectDispute, GiveOpinion, OpenDispute } from '../disputes/dispute.commands.ts';
+export { SuspendClause } from '../suspensions/suspension.commands.ts';
 export { GiveDelegation, RevokeDelegation } from '../delegation/delegation.commands.ts';
 export {
   AcceptAmendment,
@@ -17,7 +17,7 @@ export {
   MakeComment,
   WithdrawComment,
 } from '../deliberation/comment.commands.ts';
-export { CallShowOfHands, CountHands, NameTellers } from '../meeting/meeting.commands.ts';
+export { CallShowOfHands, CountHands, NameTellers } from '../show-of-hands/meeting.commands.ts';
 export { CastProvisionalBallot, FindOnClaim } from '../polling/claim.commands.ts';
 export { FindOnObjection, LayOpenRoll, ObjectToRoll } from '../polling/objection.commands.ts';
 export {
@@ -29,8 +29,8 @@ export {
   StrikeMark,
 } from '../polling/polling.commands.ts';
 export { BringTrusteeKey, ReleaseTrusteeKey } from '../privacy/privacy.commands.ts';
-export { CLAUSES, CODE } from '../proposal/clause.commands.ts';
-export { StatedOrigin } from '../proposal/measure.commands.ts';
+export { CLAUSES, CODE } from '../proposals/clause.commands.ts';
+export { StatedOrigin } from '../proposals/measure.commands.ts';
 export {
   AdmitProposal,
   CloseEarly,
@@ -45,8 +45,8 @@ export {
   TakeOverProposal,
   WithdrawProposal,
   WithdrawSponsorship,
-} from '../proposal/proposal.commands.ts';
-export { OrderBarrier } from '../session/mandate.commands.ts';
+} from '../proposals/proposal.commands.ts';
+export { OrderBarrier } from '../sessions/mandate.commands.ts';
 export {
   CallOffSession,
   CheckIn,
@@ -59,5 +59,5 @@ export {
   OpenSession,
   PutToVote,
   ReviseAgenda,
-} from '../session/session.commands.ts';
+} from '../sessions/session.commands.ts';
 export { CastBallot, WithdrawBallot } from '../voting/ballot.commands.ts';

@@ -1,5 +1,5 @@
 // What each delegate carries in a proposal's present vote, from the log alone.
-import { cursorRejections, type Inquiry, type Page } from '../../runtime/index.ts';
+import { cursorRejections, type Inquiry, type Page } from '#runtime';
 import { ballotsOf, castOn } from '../voting/counting.ts';
 import { votesGiven } from './loads.ts';
 

@@ -1,6 +1,6 @@
 // Commands on one's own delegations.
 import { IsBoolean, IsUUID, Matches } from 'class-validator';
-import { Doc, Optional } from '../../validation/index.ts';
+import { Doc, Optional } from '#validation';
 
 const SCOPE =
   /^(?:all|topic\.[a-z0-9][a-z0-9-]{0,63}|proposal\.[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$/;

@@ -1,6 +1,6 @@
 // Routes of delegations: one's own, the named ones, delegates and what they carry, and how one's own vote is carried.
 import { Controller, Delete, Get, Put } from '@nestjs/common';
-import { communityView, listing, type Somebody } from '../../community/index.ts';
+import { communityView, listing, type Somebody } from '#community';
 import {
   Acting,
   Answers,
@@ -24,11 +24,11 @@ import {
   timeOfPosition,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { msOf, type Viewer } from '../../kernel/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { membersOnly, proposalFor } from '../proposal/queries.ts';
+} from '#http';
+import { msOf, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { membersOnly, proposalFor } from '../proposals/queries.ts';
 import { recountRejections } from '../voting/recount.ts';
 import { delegates, type Load } from './delegates.ts';
 import { GiveDelegation, IsScope, RevokeDelegation } from './delegation.commands.ts';

@@ -1,9 +1,9 @@
 // Handlers for commands on delegations.
-import { charter, CHARTER_STREAM, membership, memberStream } from '../../community/index.ts';
-import { handles, type CommandBinding } from '../../runtime/index.ts';
+import { charter, CHARTER_STREAM, membership, memberStream } from '#community';
+import { handles, type CommandBinding } from '#runtime';
 import { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
 import { delegation, delegationStream, proposalIn } from './delegation.ts';
-import { proposal, proposalStream } from '../proposal/proposal.ts';
+import { proposal, proposalStream } from '../proposals/proposal.ts';
 
 export const delegationBindings: readonly CommandBinding[] = [
   handles(delegation, [GiveDelegation, RevokeDelegation], {

@@ -1,10 +1,10 @@
 // What may be read of delegations: the own ones, those that are named, and how a proposal's votes are carried.
-import { admissionsOf, eachShown, hasSuffrage, type CommunityTables } from '../../community/index.ts';
-import { after, type Instant } from '../../kernel/index.ts';
-import type { Page, ReaderOf } from '../../runtime/index.ts';
-import { ballotKey } from '../proposal/ballots-on-record.ts';
-import type { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { isOnItsRoll, presentVote, type ProposalRow } from '../proposal/queries.ts';
+import { admissionsOf, eachShown, hasSuffrage, type CommunityTables } from '#community';
+import { after, type Instant } from '#kernel';
+import type { Page, ReaderOf } from '#runtime';
+import { ballotKey } from '../proposals/ballots-on-record.ts';
+import type { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { isOnItsRoll, presentVote, type ProposalRow } from '../proposals/queries.ts';
 import { votesOnScreen } from '../voting/on-roll.ts';
 import { chainOf } from './carrying.ts';
 import { scopesOf } from './delegation.ts';

@@ -9,11 +9,11 @@ import {
   type Decision,
   type Event,
   type Recorded,
-} from '../../kernel/index.ts';
-import { isInForce, isMember, type Charter, type DelegationRule, type Membership } from '../../community/index.ts';
+} from '#kernel';
+import { isInForce, isMember, type Charter, type DelegationRule, type Membership } from '#community';
 import type { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
-import type { Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import type { Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 
 export const delegationStream = (person: string): string => `delegation-${person}`;
 

@@ -1,6 +1,6 @@
 // Delegations on record, and how many each delegate was given directly.
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { instantOf } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { DelegationEvent } from './delegation.ts';
 
 const tables = {

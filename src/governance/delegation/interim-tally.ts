@@ -1,7 +1,7 @@
 // How an open vote stands with the votes that delegates carry, from views alone: what its certificate would count if the polls closed now.
-import { admissionsOf, type CommunityTables } from '../../community/index.ts';
-import { ballotKey } from '../proposal/ballots-on-record.ts';
-import { isOnItsRoll, presentVote, type GovernanceTables, type ProposalRow } from '../proposal/queries.ts';
+import { admissionsOf, type CommunityTables } from '#community';
+import { ballotKey } from '../proposals/ballots-on-record.ts';
+import { isOnItsRoll, presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import { votesOnScreen } from '../voting/on-roll.ts';
 import { carriedBy } from './carrying.ts';
 import { scopesOf } from './delegation.ts';

@@ -1,8 +1,8 @@
 // The votes that delegates carry in one vote, from the log alone: who, how many, and what a certificate says of it.
 import { createHash } from 'node:crypto';
-import type { MembershipEvent } from '../../community/index.ts';
-import { msOf } from '../../kernel/index.ts';
-import type { WholeLog } from '../../runtime/index.ts';
+import type { MembershipEvent } from '#community';
+import { msOf } from '#kernel';
+import type { WholeLog } from '#runtime';
 import { rollAt } from '../voting/roll.ts';
 import { carriedBy } from './carrying.ts';
 import { scopesOf, type DelegationEvent } from './delegation.ts';

@@ -1,13 +1,13 @@
 // Accepting an amendment: it becomes the next revision of the proposal's text, and credits its author.
-import { accept, decider, refuse, type Act, type Decision } from '../../kernel/index.ts';
-import { isMember } from '../../community/index.ts';
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { isMember } from '#community';
 import type { AcceptAmendment } from './amendment.commands.ts';
 import { openAmendment, type Amendment } from './amendment.ts';
-import type { DeliberationContext } from '../proposal/deliberation.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposal, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
-import { faultInRevision, revisionOf } from '../proposal/revising.ts';
+import type { DeliberationContext } from '../proposals/deliberation.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { faultInRevision, revisionOf } from '../proposals/revising.ts';
 
 export const accepting = decider<ProposalEvent, Proposal>()({
   ...proposal,

@@ -1,7 +1,7 @@
 // Routes of admission besides a steward's own: what is found inadmissible, and sponsors; and of what was admitted and has no proposer any more.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { listing } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import { listing } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -18,14 +18,14 @@ import {
   Views,
   answer,
   rowOf,
-} from '../../http/index.ts';
+} from '#http';
 import {
   FindInadmissible,
   SponsorProposal,
   TakeOverProposal,
   WithdrawSponsorship,
-} from '../proposal/proposal.commands.ts';
-import { membersOnly } from '../proposal/queries.ts';
+} from '../proposals/proposal.commands.ts';
+import { membersOnly } from '../proposals/queries.ts';
 import { sponsorsView } from './sponsors.view.ts';
 
 const sponsorRow = rowOf(sponsorsView.tables.sponsor, {

@@ -1,8 +1,8 @@
 // Commands on amendments. Why one is rejected is personal: sealed before it is decided on.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, IsText } from '../../validation/index.ts';
-import { StatedText } from '../proposal/proposal.commands.ts';
+import { Personal } from '#runtime';
+import { Doc, IsText } from '#validation';
+import { StatedText } from '../proposals/proposal.commands.ts';
 
 /** The text as it would be. */
 export class ProposeAmendment extends StatedText {

@@ -18,12 +18,12 @@ import {
   answer,
   notFound,
   rowOf,
-} from '../../http/index.ts';
+} from '#http';
 import { AcceptAmendment, ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
 import { AMENDMENT_STATES, amendmentOf, amendmentsOf } from './amendments.queries.ts';
 import { amendmentsView } from './amendments.view.ts';
-import { TEXT_FAULTS } from '../proposal/text-faults.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
+import { TEXT_FAULTS } from '../proposals/text-faults.ts';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
 import { differenceAnswer, measure, requires } from './texts.controller.ts';
 import { textsView } from './texts.view.ts';
 

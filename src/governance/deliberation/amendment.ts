@@ -10,16 +10,16 @@ import {
   type Decision,
   type Event,
   type Recorded,
-} from '../../kernel/index.ts';
-import { isMember } from '../../community/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+} from '#kernel';
+import { isMember } from '#community';
+import type { Sealed } from '#runtime';
 import { entered, type Contributions } from './contributions.ts';
 import type { ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
-import { textOf, type DeliberationContext } from '../proposal/deliberation.ts';
-import type { ProposedText } from '../proposal/measure.ts';
-import type { PresentProposal, Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
-import { faultInRevision } from '../proposal/revising.ts';
+import { textOf, type DeliberationContext } from '../proposals/deliberation.ts';
+import type { ProposedText } from '../proposals/measure.ts';
+import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { faultInRevision } from '../proposals/revising.ts';
 
 export const amendmentStream = (amendment: string): string => `amendment-${amendment}`;
 

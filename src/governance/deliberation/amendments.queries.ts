@@ -1,8 +1,8 @@
 // What is asked of amendments. They are against texts that came before the public, and everybody's to read.
-import { eachShown, paging, type PageOf } from '../../community/index.ts';
-import type { Page, Read, ReaderOf, Secrets } from '../../runtime/index.ts';
+import { eachShown, paging, type PageOf } from '#community';
+import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { AmendmentState, amendmentsView } from './amendments.view.ts';
-import type { protocolStatus } from '../proposal/protocol-status.view.ts';
+import type { protocolStatus } from '../proposals/protocol-status.view.ts';
 import { difference, type Comparable, type Difference } from './text-diff.ts';
 import { textKey } from './texts.view.ts';
 import type { TextTables } from './texts.queries.ts';

@@ -1,9 +1,9 @@
 // Amendments, and what became of them.
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view } from '../../runtime/index.ts';
+import { instantOf } from '#kernel';
+import { temporal, view } from '#runtime';
 import type { AmendmentEvent } from './amendment.ts';
 import { withoutNames } from './generated-titles.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 
 /** As rows keep it; that one has lapsed shows by the proposal. */
 export type AmendmentState = 'open' | 'withdrawn' | 'rejected' | 'accepted';

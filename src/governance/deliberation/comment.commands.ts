@@ -1,7 +1,7 @@
 // Commands on comments. What people say is personal: sealed before it is decided on. What stewards give as reasons they say in office.
 import { IsBoolean, IsUUID } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, IsText, Optional } from '../../validation/index.ts';
+import { Personal } from '#runtime';
+import { Doc, IsText, Optional } from '#validation';
 
 const MOST = 5_000;
 

@@ -1,6 +1,6 @@
 // Routes of comments on proposals.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -21,8 +21,8 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { Disclosures } from '../../community/services/index.ts';
+} from '#http';
+import { Disclosures } from '#community/services';
 import {
   AppealHiding,
   DecideAppeal,

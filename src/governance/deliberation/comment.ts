@@ -11,9 +11,9 @@ import {
   type Event,
   type Recorded,
   type Rejection,
-} from '../../kernel/index.ts';
-import { communityRejections, holdsRole, isMember, type Membership } from '../../community/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+} from '#kernel';
+import { communityRejections, holdsRole, isMember, type Membership } from '#community';
+import type { Sealed } from '#runtime';
 import { entered, type Contributions } from './contributions.ts';
 import type {
   AppealHiding,
@@ -23,8 +23,8 @@ import type {
   MakeComment,
   WithdrawComment,
 } from './comment.commands.ts';
-import { isConcerned, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import { isConcerned, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 
 export const commentStream = (comment: string): string => `comment-${comment}`;
 

@@ -1,8 +1,8 @@
 // What is asked of comments. Whether a text may be read is judged by how the comment stands now, also where it is read as of the past:
 // what was hidden since, or withdrawn, is not to be had by asking for yesterday.
-import { eachShown, paging, visiblePage, type PageOf } from '../../community/index.ts';
-import { maySee, type Audience, type Viewer } from '../../kernel/index.ts';
-import type { Page, Read, ReaderOf, Secrets } from '../../runtime/index.ts';
+import { eachShown, paging, visiblePage, type PageOf } from '#community';
+import { maySee, type Audience, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import { HIDDEN, type CommentState } from './comment.ts';
 import { commentsView } from './comments.view.ts';
 

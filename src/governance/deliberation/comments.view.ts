@@ -1,6 +1,6 @@
 // Comments on proposals, with every text that they have had. Texts are sealed here as in the log.
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
+import { instantOf } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
 import type { CommentEvent, CommentState } from './comment.ts';
 
 const tables = {

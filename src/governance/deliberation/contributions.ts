@@ -13,9 +13,9 @@ import {
   type Event,
   type Recorded,
   type Rejection,
-} from '../../kernel/index.ts';
-import { owes } from '../../runtime/index.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+} from '#kernel';
+import { owes } from '#runtime';
+import { proposalRejections } from '../proposals/rejections.ts';
 import type { EnterContribution } from './contributions.commands.ts';
 
 export const contributionsStream = (proposal: string, person: string): string => `contributions-${proposal}-${person}`;

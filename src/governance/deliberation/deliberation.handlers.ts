@@ -1,8 +1,8 @@
 // How what is done about a text before its freeze meets its deciders.
-import { charter, CHARTER_STREAM, isMember, membership, memberStream } from '../../community/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
-import { admissibility, sponsoredAdmission } from '../proposal/admissibility.ts';
+import { charter, CHARTER_STREAM, isMember, membership, memberStream } from '#community';
+import type { Act } from '#kernel';
+import { handles, type CommandBinding, type Load } from '#runtime';
+import { admissibility, sponsoredAdmission } from '../proposals/admissibility.ts';
 import { accepting } from './accepting.ts';
 import { AcceptAmendment, ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
 import { amending, amendment, amendmentStream } from './amendment.ts';
@@ -17,16 +17,16 @@ import {
 import { comment, commenting, commentStream } from './comment.ts';
 import { EnterContribution } from './contributions.commands.ts';
 import { contributions, contributionsStream, entering } from './contributions.ts';
-import { namedIn, NAMING_NOTHING } from '../proposal/proposal.handlers.ts';
+import { namedIn, NAMING_NOTHING } from '../proposals/proposal.handlers.ts';
 import {
   AdmitSponsored,
   FindInadmissible,
   SponsorProposal,
   TakeOverProposal,
   WithdrawSponsorship,
-} from '../proposal/proposal.commands.ts';
-import { proposal, proposalStream } from '../proposal/proposal.ts';
-import { representativesIn } from '../proposal/representatives.ts';
+} from '../proposals/proposal.commands.ts';
+import { proposal, proposalStream } from '../proposals/proposal.ts';
+import { representativesIn } from '../proposals/representatives.ts';
 import { sponsoring, sponsors, sponsorsStream } from './sponsoring.ts';
 import { takingOver } from './taking-over.ts';
 

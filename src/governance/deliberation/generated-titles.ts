@@ -1,7 +1,7 @@
 // Titles that the pages generate for proposals about a person: "Ada is no longer a steward". Proposals are public and members' names are
 // not, so views hold these titles without the name, and it is put in from the measure's id for a reader who may know it.
-import { NOTICE_LANGUAGES, type NoticeLanguage, type Office, type OrderOnPerson } from '../../community/index.ts';
-import { isElection, type Measure } from '../proposal/measure.ts';
+import { NOTICE_LANGUAGES, type NoticeLanguage, type Office, type OrderOnPerson } from '#community';
+import { isElection, type Measure } from '../proposals/measure.ts';
 
 interface Wording {
   readonly unnamed: string;

@@ -1,8 +1,8 @@
 // What a proposal's row does not keep: who moved it on, when, and why it ended. Its stream carries phases only, so it is short.
-import type { LogReader } from '../../event-log/index.ts';
-import { instantOf, type Instant } from '../../kernel/index.ts';
-import { proposalEvents, type ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposalStream } from '../proposal/proposal.ts';
+import type { LogReader } from '#event-log';
+import { instantOf, type Instant } from '#kernel';
+import { proposalEvents, type ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposalStream } from '../proposals/proposal.ts';
 
 export interface Move {
   readonly type: ProposalEvent['type'];

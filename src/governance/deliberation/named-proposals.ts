@@ -1,6 +1,6 @@
 // Governance's tables for one reader. Every query that is given these finds the names in generated titles.
-import { eachShown, type NoticeLanguage } from '../../community/index.ts';
-import type { GovernanceTables, ProposalRow } from '../proposal/queries.ts';
+import { eachShown, type NoticeLanguage } from '#community';
+import type { GovernanceTables, ProposalRow } from '../proposals/queries.ts';
 import { retitled, type NameOf } from './generated-titles.ts';
 
 export function withNames(tables: GovernanceTables, nameOf: NameOf, language?: NoticeLanguage): GovernanceTables {

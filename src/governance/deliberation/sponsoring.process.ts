@@ -1,9 +1,9 @@
 // What a proposal with enough sponsors is owed: its admission, once.
-import { owes, process } from '../../runtime/index.ts';
-import type { AdmitSponsored } from '../proposal/proposal.commands.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import { owes, process } from '#runtime';
+import type { AdmitSponsored } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { SponsorEvent } from './sponsoring.ts';
-import { proposalIdOf } from '../proposal/proposal-id.ts';
+import { proposalIdOf } from '../proposals/proposal-id.ts';
 
 export const admittingSponsored = process<SponsorEvent | ProposalEvent>()({
   name: 'admitting-sponsored',

@@ -10,19 +10,12 @@ import {
   type Decision,
   type Event,
   type Recorded,
-} from '../../kernel/index.ts';
-import {
-  communityRejections,
-  isInForce,
-  isMember,
-  sponsorsAsked,
-  type Charter,
-  type Membership,
-} from '../../community/index.ts';
-import type { SponsorProposal, WithdrawSponsorship } from '../proposal/proposal.commands.ts';
-import type { PresentProposal, Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
-import type { ProposalState } from '../proposal/machine.ts';
+} from '#kernel';
+import { communityRejections, isInForce, isMember, sponsorsAsked, type Charter, type Membership } from '#community';
+import type { SponsorProposal, WithdrawSponsorship } from '../proposals/proposal.commands.ts';
+import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import type { ProposalState } from '../proposals/machine.ts';
 
 export const sponsorsStream = (proposal: string): string => `sponsors-${proposal}`;
 

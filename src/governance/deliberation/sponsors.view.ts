@@ -1,6 +1,6 @@
 // Who sponsors which text of a proposal.
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view } from '../../runtime/index.ts';
+import { instantOf } from '#kernel';
+import { temporal, view } from '#runtime';
 import type { SponsorEvent } from './sponsoring.ts';
 
 const sponsorKey = (proposal: string, sponsor: string): string => `${proposal}/${sponsor}`;

@@ -1,20 +1,11 @@
 // Taking over: what was admitted is everybody's. Where its proposer is no member any more, another member looks after it: for a week those who sponsored it, then whoever is first.
-import {
-  accept,
-  after,
-  decider,
-  defineRejections,
-  instantOf,
-  refuse,
-  type Act,
-  type Decision,
-} from '../../kernel/index.ts';
-import { belongs, isMember, type Membership } from '../../community/index.ts';
-import { concerns } from '../proposal/measure.ts';
-import type { TakeOverProposal } from '../proposal/proposal.commands.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposal, TENDED, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import { accept, after, decider, defineRejections, instantOf, refuse, type Act, type Decision } from '#kernel';
+import { belongs, isMember, type Membership } from '#community';
+import { concerns } from '../proposals/measure.ts';
+import type { TakeOverProposal } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposal, TENDED, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import type { Sponsors } from './sponsoring.ts';
 
 /** How long sponsors come first, from the end of the proposer's membership. */

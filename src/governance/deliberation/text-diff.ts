@@ -1,6 +1,6 @@
 // How two texts differ, line by line: the title, with topic, requirements and privacy where they are said, the prose, and what the machine does as canonical JSON with a value a line.
 import { diffWordsWithSpace, formatPatch, structuredPatch, type StructuredPatch } from 'diff';
-import { canonicalJson } from '../../kernel/index.ts';
+import { canonicalJson } from '#kernel';
 
 export interface Comparable {
   readonly title: string;

@@ -2,8 +2,8 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
-import type { ProtocolOrigin } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import type { ProtocolOrigin } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -23,15 +23,15 @@ import {
   notFound,
   objectOf,
   rowOf,
-} from '../../http/index.ts';
-import { CLAUSES } from '../proposal/clause.commands.ts';
-import { TEXT_FAULTS } from '../proposal/text-faults.ts';
-import { SINGLE_MEASURES } from '../proposal/measure.commands.ts';
-import { ChooseOne, ReviseProposal } from '../proposal/proposal.commands.ts';
+} from '#http';
+import { CLAUSES } from '../proposals/clause.commands.ts';
+import { TEXT_FAULTS } from '../proposals/text-faults.ts';
+import { SINGLE_MEASURES } from '../proposals/measure.commands.ts';
+import { ChooseOne, ReviseProposal } from '../proposals/proposal.commands.ts';
 import type { TextDiff } from './text-diff.ts';
 import { protocolDiff, protocolHistory, revisionDiff, revisionFor, revisionsFor } from './texts.queries.ts';
 import { ENDINGS, textsView } from './texts.view.ts';
-import { Doc } from '../../validation/index.ts';
+import { Doc } from '#validation';
 
 /** Two revisions of a text. */
 class Compared {

@@ -1,7 +1,7 @@
 // What is asked of texts: the revisions that somebody may read, the history of a protocol, and how two of either differ.
-import { paging, visiblePage, type PageOf } from '../../community/index.ts';
-import { maySee, type Audience, type Viewer } from '../../kernel/index.ts';
-import type { Page, Read, ReaderOf } from '../../runtime/index.ts';
+import { paging, visiblePage, type PageOf } from '#community';
+import { maySee, type Audience, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
 import { textDiff, type Comparable, type TextDiff } from './text-diff.ts';
 import { protocolTextKey, textKey, textsView } from './texts.view.ts';
 

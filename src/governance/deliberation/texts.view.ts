@@ -1,9 +1,9 @@
 // Texts: every revision of every proposal, and every text that was ever in force under a protocol's code.
-import { contentHash, instantOf } from '../../kernel/index.ts';
-import type { CharterEvent } from '../../community/index.ts';
-import { temporal, view, type RowsOf } from '../../runtime/index.ts';
-import { textIn, type ProposedText } from '../proposal/measure.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import { contentHash, instantOf } from '#kernel';
+import type { CharterEvent } from '#community';
+import { temporal, view, type RowsOf } from '#runtime';
+import { textIn, type ProposedText } from '../proposals/measure.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { withoutNames } from './generated-titles.ts';
 
 /** How a protocol's text went out of force. */

@@ -1,10 +1,10 @@
 // How what is owed at the end of a membership meets its deciders.
-import { handles, type CommandBinding } from '../../runtime/index.ts';
-import { disputesView, hearingsOf } from '../aftermath/dispute.view.ts';
+import { handles, type CommandBinding } from '#runtime';
+import { disputesView, hearingsOf } from '../disputes/dispute.view.ts';
 import { delegationStream } from '../delegation/delegation.ts';
 import { delegationsView } from '../delegation/delegation.view.ts';
-import { proposalStream } from '../proposal/proposal.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
+import { proposalStream } from '../proposals/proposal.ts';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
 import { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import {
   abandoning,

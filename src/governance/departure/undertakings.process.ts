@@ -1,15 +1,15 @@
 // What is owed when a membership ends, or the office of an arbiter: a list of what the person had begun, and the end of each of it.
-import type { MembershipEvent, OfficeEvent } from '../../community/index.ts';
-import { owes, process, type Process } from '../../runtime/index.ts';
-import type { ReplaceArbiter } from '../aftermath/dispute.commands.ts';
-import { BENCHES, type DisputeEvent } from '../aftermath/dispute.events.ts';
-import { replacementOf } from '../aftermath/ruling.ts';
+import type { MembershipEvent, OfficeEvent } from '#community';
+import { owes, process, type Process } from '#runtime';
+import type { ReplaceArbiter } from '../disputes/dispute.commands.ts';
+import { BENCHES, type DisputeEvent } from '../disputes/dispute.events.ts';
+import { replacementOf } from '../disputes/ruling.ts';
 import type { DelegationEvent } from '../delegation/delegation.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import { delegationOwed, type UndertakingsEvent } from './undertakings.ts';
-import { proposalIdOf } from '../proposal/proposal-id.ts';
-import { undertakingKeyOf, type UndertakingEvent } from '../proposal/undertaking.events.ts';
+import { proposalIdOf } from '../proposals/proposal-id.ts';
+import { undertakingKeyOf, type UndertakingEvent } from '../proposals/undertaking.events.ts';
 
 const keyOf = (person: string, endedAt: number): string => `${person} ${endedAt}`;
 

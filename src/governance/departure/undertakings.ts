@@ -11,8 +11,8 @@ import {
   type Event,
   type Fold,
   type Recorded,
-} from '../../kernel/index.ts';
-import type { ReaderOf } from '../../runtime/index.ts';
+} from '#kernel';
+import type { ReaderOf } from '#runtime';
 import {
   delegation,
   delegationRejections,
@@ -21,13 +21,13 @@ import {
   type DelegationScope,
 } from '../delegation/delegation.ts';
 import type { delegationsView } from '../delegation/delegation.view.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposal, type Proposal } from '../proposal/proposal.ts';
-import type { GovernanceTables } from '../proposal/queries.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
-import { undertakingSettled } from '../proposal/undertaking.events.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposal, type Proposal } from '../proposals/proposal.ts';
+import type { GovernanceTables } from '../proposals/queries.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { undertakingSettled } from '../proposals/undertaking.events.ts';
 import type { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
-import type { ProposalState } from '../proposal/machine.ts';
+import type { ProposalState } from '../proposals/machine.ts';
 
 export const undertakingsStream = (person: string): string => `undertakings-${person}`;
 

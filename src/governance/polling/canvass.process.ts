@@ -1,6 +1,6 @@
 // What a canvass is owed: an end when its time is over.
-import { owes, process } from '../../runtime/index.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import { owes, process } from '#runtime';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { CloseCanvass } from './polling.commands.ts';
 
 export const canvassEnding = process<ProposalEvent>()({

@@ -1,18 +1,9 @@
 // The end of a canvass: when every mark has its paper, or when its time is over.
-import {
-  accept,
-  after,
-  decider,
-  defineRejections,
-  refuse,
-  SYSTEM_ACTOR,
-  type Act,
-  type Decision,
-} from '../../kernel/index.ts';
-import { holdsRole, type Membership } from '../../community/index.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { isConcerned, proposal, type Proposal } from '../proposal/proposal.ts';
-import { inPhase, proposalRejections } from '../proposal/rejections.ts';
+import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
+import { holdsRole, type Membership } from '#community';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { isConcerned, proposal, type Proposal } from '../proposals/proposal.ts';
+import { inPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { CloseCanvass } from './polling.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
 import { isOfficer, pendingCorrections, type Polling } from './polling.ts';

@@ -1,8 +1,8 @@
 // Commands on provisional ballots, and on the claims that they rest on.
 import { IsIn, IsUUID } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, IsText } from '../../validation/index.ts';
-import { OnProposal } from '../proposal/proposal.commands.ts';
+import { Personal } from '#runtime';
+import { Doc, IsText } from '#validation';
+import { OnProposal } from '../proposals/proposal.commands.ts';
 import { CLAIM_FINDINGS, type ClaimFinding } from './claim.ts';
 import { IsChoice } from './polling.commands.ts';
 

@@ -1,6 +1,6 @@
 // Routes of provisional ballots and of the claims that they rest on.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { communityRejections, eachShown, listing, type Somebody } from '../../community/index.ts';
+import { communityRejections, eachShown, listing, type Somebody } from '#community';
 import {
   Acting,
   answer,
@@ -20,11 +20,11 @@ import {
   Secrets,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { Disclosures } from '../../community/services/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { presentVote, proposalFor, type ProposalRow } from '../proposal/queries.ts';
-import { ballotKey } from '../proposal/ballots-on-record.ts';
+} from '#http';
+import { Disclosures } from '#community/services';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { presentVote, proposalFor, type ProposalRow } from '../proposals/queries.ts';
+import { ballotKey } from '../proposals/ballots-on-record.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { CLAIM_FINDINGS } from './claim.ts';
 import { claimStateIn } from './polling.queries.ts';

@@ -9,17 +9,17 @@ import {
   type Decision,
   type Event,
   type Recorded,
-} from '../../kernel/index.ts';
-import { communityRejections, holdsRole, type Membership } from '../../community/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
-import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposal/person-buckets.ts';
-import { isConcerned, VOTING_STATES, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+} from '#kernel';
+import { communityRejections, holdsRole, type Membership } from '#community';
+import type { Sealed } from '#runtime';
+import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
+import { isConcerned, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import type { FindOnClaim } from './claim.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
 import { otherWhoAgrees } from './second-opinion.ts';
 import type { Provisional } from './provisional.ts';
-import type { ProposalState } from '../proposal/machine.ts';
+import type { ProposalState } from '../proposals/machine.ts';
 
 export const claimsStream = (proposal: string): string => `claims-${proposal}`;
 

@@ -10,10 +10,10 @@ import {
   type Event,
   type Fold,
   type Recorded,
-} from '../../kernel/index.ts';
-import type { Membership } from '../../community/index.ts';
+} from '#kernel';
+import type { Membership } from '#community';
 import { ballotRejections, notInVote, withdrawalOf, type Ballot, type BallotEvent } from '../voting/ballot.ts';
-import { VOTING_STATES, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
+import { VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
 import type { MarkVoter, StrikeMark } from './polling.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
 import { officerAt, type Polling } from './polling.ts';

@@ -1,8 +1,8 @@
 // Commands on a roll that lies open, and on objections to it.
 import { IsIn, IsUUID } from 'class-validator';
-import { Personal } from '../../runtime/index.ts';
-import { Doc, IsText } from '../../validation/index.ts';
-import { OnProposal } from '../proposal/proposal.commands.ts';
+import { Personal } from '#runtime';
+import { Doc, IsText } from '#validation';
+import { OnProposal } from '../proposals/proposal.commands.ts';
 import { OBJECTION_FINDINGS, OBJECTIONS, type ObjectionFinding, type Objects } from './objections.ts';
 
 export class LayOpenRoll extends OnProposal {}

@@ -1,6 +1,6 @@
 // Routes of a roll that lies open before it is fixed, and of objections to it.
 import { Controller, Get, Post } from '@nestjs/common';
-import { communityShown, communityView, eachShown, listing, nameOf, type Admission } from '../../community/index.ts';
+import { communityShown, communityView, eachShown, listing, nameOf, type Admission } from '#community';
 import {
   Acting,
   Answers,
@@ -20,10 +20,10 @@ import {
   notFound,
   objectOf,
   rowOf,
-} from '../../http/index.ts';
-import { msOf, type Viewer } from '../../kernel/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { membersOnly, proposalFor } from '../proposal/queries.ts';
+} from '#http';
+import { msOf, type Viewer } from '#kernel';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { membersOnly, proposalFor } from '../proposals/queries.ts';
 import { hasVote } from '../voting/on-roll.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objections.ts';

@@ -10,10 +10,10 @@ import {
   personStream,
   register,
   REGISTER_STREAM,
-} from '../../community/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
-import { proposal, proposalStream } from '../proposal/proposal.ts';
-import { representativesIn } from '../proposal/representatives.ts';
+} from '#community';
+import { handles, type CommandBinding, type Load } from '#runtime';
+import { proposal, proposalStream } from '../proposals/proposal.ts';
+import { representativesIn } from '../proposals/representatives.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { objecting, objectionsStream } from './objections.ts';
 

@@ -14,18 +14,11 @@ import {
   type Instant,
   type Recorded,
   type Rejection,
-} from '../../kernel/index.ts';
-import {
-  communityRejections,
-  holdsRole,
-  isInForce,
-  isMember,
-  type Charter,
-  type Membership,
-} from '../../community/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
-import { isConcerned, isOnesToFreeze, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+} from '#kernel';
+import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
+import type { Sealed } from '#runtime';
+import { isConcerned, isOnesToFreeze, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import { otherWhoAgrees } from './second-opinion.ts';
 import type { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';

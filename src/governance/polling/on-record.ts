@@ -1,8 +1,8 @@
 // What is on record of a vote's polling up to its close, as decisions load it: nothing of it changes any more.
-import type { Load } from '../../runtime/index.ts';
-import type { PresentProposal, Proposal } from '../proposal/proposal.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
+import type { Load } from '#runtime';
+import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
 import { pollingView } from './polling.view.ts';
 
 /** Persons marked at a polling station up to the close. */

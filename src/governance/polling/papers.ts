@@ -1,6 +1,6 @@
 // What a vote's papers add up to, from the log alone, held against the persons who were marked as having voted on paper.
-import { contentHash } from '../../kernel/index.ts';
-import type { WholeLog } from '../../runtime/index.ts';
+import { contentHash } from '#kernel';
+import type { WholeLog } from '#runtime';
 import { papersIn } from './polling.ts';
 import type { Batch, PollingEvent } from './polling.events.ts';
 import type { PaperVotes } from '../voting/certificate.ts';

@@ -12,10 +12,10 @@ import {
   MaxLength,
   Min,
 } from 'class-validator';
-import { Doc, IsText, ListOf, Optional } from '../../validation/index.ts';
+import { Doc, IsText, ListOf, Optional } from '#validation';
 import { LONGEST_CHOICE } from '../voting/ballot.commands.ts';
-import { CODE } from '../proposal/clause.commands.ts';
-import { OnProposal } from '../proposal/proposal.commands.ts';
+import { CODE } from '../proposals/clause.commands.ts';
+import { OnProposal } from '../proposals/proposal.commands.ts';
 
 class AtStation extends OnProposal {
   @Matches(CODE, { message: 'station must be lower-case letters, digits and hyphens, at most 64' })

@@ -1,7 +1,7 @@
 // Routes of votes held on paper: polling stations, who has voted there, and the papers counted.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { listing } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import { listing } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -21,9 +21,9 @@ import {
   notFound,
   objectOf,
   rowOf,
-} from '../../http/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { membersOnly, presentVote, proposalFor, type ProposalRow } from '../proposal/queries.ts';
+} from '#http';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { membersOnly, presentVote, proposalFor, type ProposalRow } from '../proposals/queries.ts';
 import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './polling.commands.ts';
 import type { PapersSaying } from './polling.events.ts';
 import { pollingView, type CorrectionShown } from './polling.view.ts';

@@ -1,5 +1,5 @@
 // The events of polling stations and their batches of papers.
-import { describeEvents, type Event } from '../../kernel/index.ts';
+import { describeEvents, type Event } from '#kernel';
 
 export const pollingStream = (proposal: string): string => `polling-${proposal}`;
 

@@ -2,6 +2,8 @@
 import {
   admissionsOf,
   communityView,
+  evidence,
+  evidenceStream,
   isLinked,
   membership,
   memberStream,
@@ -9,16 +11,15 @@ import {
   officeStream,
   person,
   personStream,
-} from '../../community/index.ts';
-import { evidence, evidenceStream } from '../../defence/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
+} from '#community';
+import { handles, type CommandBinding, type Load } from '#runtime';
 import { ballot, ballotStream } from '../voting/ballot.ts';
 import { hasVote } from '../voting/on-roll.ts';
-import { proposal, proposalStream, type Proposal } from '../proposal/proposal.ts';
-import { representativesIn } from '../proposal/representatives.ts';
+import { proposal, proposalStream, type Proposal } from '../proposals/proposal.ts';
+import { representativesIn } from '../proposals/representatives.ts';
 import { BALLOTS_KEY, revealing } from '../privacy/secrecy.ts';
 import { concealedIn } from '../privacy/concealing.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
 import { canvassing } from './canvass.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { claimsOn, markedAt } from './on-record.ts';

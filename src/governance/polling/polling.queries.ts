@@ -1,7 +1,7 @@
 // What votes on paper and open rolls wait for, of whom: findings of stewards, and counts of officers.
-import type { Somebody } from '../../community/index.ts';
-import { presentVote, type GovernanceTables, type ProposalRow } from '../proposal/queries.ts';
-import { isPartyTo } from '../proposal/awaiting.queries.ts';
+import type { Somebody } from '#community';
+import { presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import { isPartyTo } from '../proposals/awaiting.queries.ts';
 import { JUDGED_IN } from './claim.ts';
 import { STATIONED } from './polling.ts';
 import {

@@ -1,5 +1,5 @@
 // What polling stations refuse.
-import { defineRejections } from '../../kernel/index.ts';
+import { defineRejections } from '#kernel';
 
 export const pollingRejections = defineRejections({
   NoPaperVote: [

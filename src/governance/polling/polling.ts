@@ -9,17 +9,16 @@ import {
   type Fold,
   type Recorded,
   type Rejection,
-} from '../../kernel/index.ts';
-import { belongs, communityRejections, holdsRole, isMember, type Membership } from '../../community/index.ts';
-import { evidenceRejections } from '../../defence/index.ts';
+} from '#kernel';
+import { belongs, communityRejections, evidenceRejections, holdsRole, isMember, type Membership } from '#community';
 import { canonicalChoice } from '../voting/choice.ts';
-import { electionIn, isConcerned, VOTING_STATES, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import { electionIn, isConcerned, VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import type { CorrectBatch, EnterBatch, OpenStation } from './polling.commands.ts';
 import type { Agreement, Batch, Named, OfVote, PollingEvent } from './polling.events.ts';
 import { pollingRejections } from './polling.rejections.ts';
 import { otherWhoAgrees } from './second-opinion.ts';
-import type { ProposalState } from '../proposal/machine.ts';
+import type { ProposalState } from '../proposals/machine.ts';
 
 export interface Station {
   readonly name: string;

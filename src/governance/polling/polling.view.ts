@@ -1,7 +1,7 @@
 // Polling stations and the papers counted there, as everybody may see them.
-import { instantOf, type Instant } from '../../kernel/index.ts';
-import { temporal, view, type Read, type ReaderOf, type RowsOf, type TableReader } from '../../runtime/index.ts';
-import { ballotKey, voteKey } from '../proposal/ballots-on-record.ts';
+import { instantOf, type Instant } from '#kernel';
+import { temporal, view, type Read, type ReaderOf, type RowsOf, type TableReader } from '#runtime';
+import { ballotKey, voteKey } from '../proposals/ballots-on-record.ts';
 import { CLAIM_FINDINGS, type ClaimEvent, type ClaimFinding } from './claim.ts';
 import type { MarkEvent } from './marking.ts';
 import type { ObjectionEvent } from './objections.ts';

@@ -10,12 +10,12 @@ import {
   type Event,
   type Fold,
   type Recorded,
-} from '../../kernel/index.ts';
-import type { Sealed } from '../../runtime/index.ts';
+} from '#kernel';
+import type { Sealed } from '#runtime';
 import { isConcealed } from '../privacy/secrecy.ts';
 import { ballotRejections, hasBallotIn, notInVote, type Ballot } from '../voting/ballot.ts';
 import { canonicalChoice, sayable } from '../voting/choice.ts';
-import { electionIn, VOTING_STATES, type Proposal } from '../proposal/proposal.ts';
+import { electionIn, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
 import type { CastProvisionalBallot } from './claim.commands.ts';
 import { claimRejections, type ClaimFinding } from './claim.ts';
 

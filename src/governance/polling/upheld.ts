@@ -1,5 +1,5 @@
 // Provisional ballots as a count sees them, from the log alone: how many there were, and those whose claims were upheld.
-import type { WholeLog } from '../../runtime/index.ts';
+import type { WholeLog } from '#runtime';
 import type { ClaimEvent } from './claim.ts';
 import type { ProvisionalEvent } from './provisional.ts';
 import type { ProvisionalVotes } from '../voting/certificate.ts';

@@ -1,7 +1,7 @@
 // How choices go on record where not everybody may read them at once.
-import type { Load } from '../../runtime/index.ts';
-import { electionIn, type PresentProposal } from '../proposal/proposal.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
+import type { Load } from '#runtime';
+import { electionIn, type PresentProposal } from '../proposals/proposal.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
 import { BALLOTS_KEY, conceal, longestChoice } from './secrecy.ts';
 
 /** Conceals choices of a proposal's present vote; `once`: the id of the command. */

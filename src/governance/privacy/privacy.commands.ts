@@ -1,7 +1,7 @@
 // Commands of trustees, who open sealed ballots together.
 import { IsUUID, Matches } from 'class-validator';
-import { OnProposal } from '../proposal/proposal.commands.ts';
-import { Doc } from '../../validation/index.ts';
+import { OnProposal } from '../proposals/proposal.commands.ts';
+import { Doc } from '#validation';
 
 const KEY = /^[A-Za-z0-9_-]{43}$/;
 

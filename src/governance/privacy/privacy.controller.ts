@@ -1,6 +1,6 @@
 // Routes of sealed votes: what ballots are sealed for, and the keys that trustees bring and release.
 import { Controller, Get, Post } from '@nestjs/common';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -17,9 +17,9 @@ import {
   answer,
   notFound,
   objectOf,
-} from '../../http/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { presentVote, proposalFor } from '../proposal/queries.ts';
+} from '#http';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { presentVote, proposalFor } from '../proposals/queries.ts';
 import { count, duration } from '../voting/result.schemas.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
 import type { Sealing, Trustee } from './sealing.ts';

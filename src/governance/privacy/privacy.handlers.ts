@@ -1,8 +1,8 @@
 // Handlers for commands on sealed votes.
-import { membership, memberStream } from '../../community/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
-import { proposal, proposalStream, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
+import { membership, memberStream } from '#community';
+import { handles, type CommandBinding, type Load } from '#runtime';
+import { proposal, proposalStream, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey, UnsealBallots } from './privacy.commands.ts';
 import { privacyRejections } from './privacy.ts';
 import { publicKeyOf, servicePrivateKey, SERVICE } from './sealing.ts';

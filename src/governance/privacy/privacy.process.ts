@@ -1,6 +1,6 @@
 // What a sealed vote is owed: its ballots opened, a few at a time, once the keys for that are there.
-import { owes, process } from '../../runtime/index.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import { owes, process } from '#runtime';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
 import type { TrusteeEvent } from './trustee.ts';
 import type { UnsealingEvent } from './unsealing.ts';

@@ -1,7 +1,7 @@
 // The privacy of a vote: who can read what its ballots say, and when. Fixed by the freeze.
-import { PRIVACIES, USUAL_PRIVACY, type Privacy, type Rules } from '../../community/index.ts';
-import { defineRejections, type Rejection } from '../../kernel/index.ts';
-import { personsConcernedBy, type ProposedText } from '../proposal/measure.ts';
+import { PRIVACIES, USUAL_PRIVACY, type Privacy, type Rules } from '#community';
+import { defineRejections, type Rejection } from '#kernel';
+import { personsConcernedBy, type ProposedText } from '../proposals/measure.ts';
 
 export const privacyRejections = defineRejections({
   PrivacyNotAllowed: [

@@ -1,7 +1,7 @@
 // What secret ballots say, as the log holds it: encrypted by the service under a key of the vote's own, every one as long as every other.
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync } from 'node:crypto';
 import { ABSTAIN, STATUS_QUO } from '../voting/choice.ts';
-import type { ChooseOne } from '../proposal/measure.ts';
+import type { ChooseOne } from '../proposals/measure.ts';
 import { privacyRejections } from './privacy.ts';
 
 const PREFIX = 'secret.';

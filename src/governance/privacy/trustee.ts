@@ -9,10 +9,10 @@ import {
   type Decision,
   type Event,
   type Recorded,
-} from '../../kernel/index.ts';
-import { isMember, type Membership } from '../../community/index.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
-import type { Proposal } from '../proposal/proposal.ts';
+} from '#kernel';
+import { isMember, type Membership } from '#community';
+import { proposalRejections } from '../proposals/rejections.ts';
+import type { Proposal } from '../proposals/proposal.ts';
 import type { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
 import { isUsableKey } from './sealing.ts';
 

@@ -1,9 +1,9 @@
 // Whom a vote's ballots are sealed for, as its freeze fixes it: trustees who brought keys for it, or the service.
-import { MOST_OPENING, USUAL_PRIVACY, type Rules } from '../../community/index.ts';
-import { defineRejections, Rejection } from '../../kernel/index.ts';
-import type { FreezeProposal } from '../proposal/proposal.commands.ts';
-import type { PresentProposal } from '../proposal/proposal.ts';
-import { isElection } from '../proposal/measure.ts';
+import { MOST_OPENING, USUAL_PRIVACY, type Rules } from '#community';
+import { defineRejections, Rejection } from '#kernel';
+import type { FreezeProposal } from '../proposals/proposal.commands.ts';
+import type { PresentProposal } from '../proposals/proposal.ts';
+import { isElection } from '../proposals/measure.ts';
 import { longestChoice } from './secrecy.ts';
 import type { TrusteeKey } from './trustee.ts';
 import type { Frozen } from '../voting/certificate.ts';

@@ -1,8 +1,8 @@
 // Keys that trustees have brought for sealed votes, and released.
-import { instantOf } from '../../kernel/index.ts';
-import { temporal, view, type Read, type ReaderOf, type TableReader } from '../../runtime/index.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
-import type { GovernanceTables } from '../proposal/queries.ts';
+import { instantOf } from '#kernel';
+import { temporal, view, type Read, type ReaderOf, type TableReader } from '#runtime';
+import { voteKey } from '../proposals/ballots-on-record.ts';
+import type { GovernanceTables } from '../proposals/queries.ts';
 import type { Sealing } from './sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';
 

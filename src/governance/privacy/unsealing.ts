@@ -1,15 +1,6 @@
 // Opening sealed ballots after the close: those that count, a few at a time, each with the key that shows what it says.
-import {
-  accept,
-  decider,
-  describeEvents,
-  refuse,
-  type Act,
-  type Decision,
-  type Event,
-  type Recorded,
-} from '../../kernel/index.ts';
-import type { Inquiry, WholeLog } from '../../runtime/index.ts';
+import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '#kernel';
+import type { Inquiry, WholeLog } from '#runtime';
 import { ballot, ballotStream, type BallotEvent } from '../voting/ballot.ts';
 import { canonicalChoice } from '../voting/choice.ts';
 import {
@@ -18,9 +9,9 @@ import {
   proposalStream,
   type CertifiedVote,
   type Proposal,
-} from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
+} from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
 import { openSealed } from './sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';

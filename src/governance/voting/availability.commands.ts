@@ -1,6 +1,6 @@
 // Commands on signs of life. None has a route: all are owed by processes.
-import { IsInstant } from '../../validation/index.ts';
-import { OnProposal } from '../proposal/proposal.commands.ts';
+import { IsInstant } from '#validation';
+import { OnProposal } from '../proposals/proposal.commands.ts';
 
 export class WatchAvailability extends OnProposal {
   /** Since when the vote has been open, or goes on. */

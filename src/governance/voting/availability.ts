@@ -12,11 +12,11 @@ import {
   type Event,
   type Instant,
   type Recorded,
-} from '../../kernel/index.ts';
-import { owes, process, type Process } from '../../runtime/index.ts';
-import type { PresentProposal, Proposal } from '../proposal/proposal.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+} from '#kernel';
+import { owes, process, type Process } from '#runtime';
+import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import type { Missed } from './certificate.ts';
 

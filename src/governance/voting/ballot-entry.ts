@@ -1,5 +1,5 @@
 // Where in the log a voter's ballot is: what a receipt refers to.
-import type { LogReader } from '../../event-log/index.ts';
+import type { LogReader } from '#event-log';
 import { ballotEvents, ballotStream } from './ballot.ts';
 
 const CAST = new Set([ballotEvents.BallotCast.wire, ...Object.keys(ballotEvents.BallotCast.upcasters ?? {})]);

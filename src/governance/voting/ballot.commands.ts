@@ -1,6 +1,6 @@
 // Commands on one's own ballot.
 import { IsUUID, Matches, MaxLength } from 'class-validator';
-import { Doc } from '../../validation/index.ts';
+import { Doc } from '#validation';
 
 /** Room for every option of the longest measure, each with the longest code. */
 export const LONGEST_CHOICE = 101 * 65;

@@ -1,7 +1,7 @@
 // Routes of ballots: casting and withdrawing one's own, and those on record.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { listing } from '../../community/index.ts';
-import type { Viewer } from '../../kernel/index.ts';
+import { listing } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   Answers,
@@ -19,10 +19,10 @@ import {
   answer,
   notFound,
   rowOf,
-} from '../../http/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { membersOnly, presentVote, proposalFor } from '../proposal/queries.ts';
-import { CloseEarly } from '../proposal/proposal.commands.ts';
+} from '#http';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { membersOnly, presentVote, proposalFor } from '../proposals/queries.ts';
+import { CloseEarly } from '../proposals/proposal.commands.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 
 const ballotRow = rowOf(protocolStatus.tables.ballot, {

@@ -10,15 +10,15 @@ import {
   type Event,
   type Recorded,
   type Rejection,
-} from '../../kernel/index.ts';
-import { type Membership } from '../../community/index.ts';
+} from '#kernel';
+import { type Membership } from '#community';
 import { hasVote, votesOnScreen } from './on-roll.ts';
 import type { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 import { isSealedFor } from '../privacy/sealing.ts';
 import { canonicalChoice, sayable } from './choice.ts';
-import { wasPresentAt, type Presence } from '../session/present.ts';
-import { electionIn, VOTING_STATES, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import { wasPresentAt, type Presence } from '../sessions/present.ts';
+import { electionIn, VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 

@@ -1,7 +1,7 @@
 // The ballots of one vote, held in memory for counting.
 import { createHash } from 'node:crypto';
 import type { Choices } from './election.ts';
-import type { CertifiedVote } from '../proposal/proposal.ts';
+import type { CertifiedVote } from '../proposals/proposal.ts';
 
 /** What a ballot says that says nothing. */
 export const SPOILED = '';

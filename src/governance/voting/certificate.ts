@@ -1,6 +1,6 @@
 // The terms fixed when a proposal is frozen, and the certificate that records the result of its vote.
-import type { Duration, Instant } from '../../kernel/index.ts';
-import type { DecisionRule, Fraction, Outcome, VoteClass, DisputeRule, VetoGround } from '../../community/index.ts';
+import type { Duration, Instant } from '#kernel';
+import type { DecisionRule, Fraction, Outcome, VoteClass, DisputeRule, VetoGround } from '#community';
 import type { ClosedPrivacy } from '../privacy/privacy.ts';
 import type { Sealing } from '../privacy/sealing.ts';
 import type { Election } from './election.ts';

@@ -1,6 +1,6 @@
 // Routes by which a vote can be checked: how it stands, what became of one's own ballot and entry on the roll, and a recount.
 import { Controller, Get } from '@nestjs/common';
-import { admissionsOf, communityView, type Somebody } from '../../community/index.ts';
+import { admissionsOf, communityView, type Somebody } from '#community';
 import {
   Answers,
   Describes,
@@ -17,7 +17,7 @@ import {
   answer,
   notFound,
   objectOf,
-} from '../../http/index.ts';
+} from '#http';
 import { ballotEntry } from './ballot-entry.ts';
 import { ballotRejections } from './ballot.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';
@@ -38,10 +38,10 @@ import {
   spoiled,
   withCounts,
 } from './result.schemas.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
 import { claimStateIn } from '../polling/polling.queries.ts';
 import { pollingView } from '../polling/polling.view.ts';
-import { ballotKey } from '../proposal/ballots-on-record.ts';
+import { ballotKey } from '../proposals/ballots-on-record.ts';
 import {
   countsTold,
   membersOnly,
@@ -55,8 +55,8 @@ import {
   type ElectionOutlook,
   type OwnBallot,
   type VoteOutlook,
-} from '../proposal/queries.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+} from '../proposals/queries.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import { recount, type Otherwise, type Recount, type Recounted, type RecountedVote } from './recount.ts';
 import type { RollEntry } from './roll.ts';
 import { RollEntries } from './roll-entry.ts';

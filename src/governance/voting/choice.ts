@@ -1,5 +1,5 @@
 // What a ballot says, as text: `yes`, `no` or `abstain`; approved options `a,c`, or `none`; a ranking `b>a=c`, best first, equals joined by `=`.
-import type { ChooseOne, ElectionMethod } from '../proposal/measure.ts';
+import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
 
 export const CHOICES = ['yes', 'no', 'abstain'] as const;
 export type Choice = (typeof CHOICES)[number];

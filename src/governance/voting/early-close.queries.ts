@@ -1,7 +1,7 @@
 // Whether and when an open vote can be closed early, for pages and tasks.
-import type { Instant } from '../../kernel/index.ts';
-import { VOTING_STATES } from '../proposal/proposal.ts';
-import { isOpen, presentVote, type GovernanceTables, type ProposalRow } from '../proposal/queries.ts';
+import type { Instant } from '#kernel';
+import { VOTING_STATES } from '../proposals/proposal.ts';
+import { isOpen, presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import type { EarlyClose } from './certificate.ts';
 import { closableFrom } from './early-close.ts';
 

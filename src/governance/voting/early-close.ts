@@ -11,13 +11,13 @@ import {
   type Decision,
   type Fold,
   type Instant,
-} from '../../kernel/index.ts';
-import { communityRejections, holdsRole, type Membership, type Rules } from '../../community/index.ts';
+} from '#kernel';
+import { communityRejections, holdsRole, type Membership, type Rules } from '#community';
 import type { MarkEvent } from '../polling/marking.ts';
-import type { CloseEarly } from '../proposal/proposal.commands.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { proposal, VOTING_STATES, type Proposal } from '../proposal/proposal.ts';
-import { inPhase, proposalRejections } from '../proposal/rejections.ts';
+import type { CloseEarly } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposal, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
+import { inPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { BallotEvent } from './ballot.ts';
 import type { EarlyClose, Frozen } from './certificate.ts';
 

@@ -1,8 +1,8 @@
 // Elections: one option out of several, by approval or by ranking, held against the status quo under a decision rule. Pure.
 import { hash } from 'node:crypto';
-import { approvalBy, hasQuorum, type DecisionRule, type Outcome } from '../../community/index.ts';
+import { approvalBy, hasQuorum, type DecisionRule, type Outcome } from '#community';
 import { ABSTAIN, approvedIn, groupsOf, STATUS_QUO } from './choice.ts';
-import type { ChooseOne, ElectionMethod } from '../proposal/measure.ts';
+import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
 import { beats, schulze, unbeaten, type EqualLinks, type Matrix } from './schulze.ts';
 
 /** What marked ballots add up to; `ballots`: how many. Options by their place in the measure, the status quo after them. */

@@ -1,6 +1,6 @@
 // Who has a vote by a freeze: by the memberships on record, and by what objections have put right before it.
-import { isOnRoll, type Admission, type FreezePoint, type Membership } from '../../community/index.ts';
-import type { Duration } from '../../kernel/index.ts';
+import { isOnRoll, type Admission, type FreezePoint, type Membership } from '#community';
+import type { Duration } from '#kernel';
 
 /** What upheld objections have changed. */
 export interface RollCorrections {

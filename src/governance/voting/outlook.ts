@@ -1,5 +1,5 @@
 // The outlook of an open vote: what it would come to now, and what it needs to pass. Pure.
-import { outcomeOf, type Counts, type DecisionRule, type Outcome } from '../../community/index.ts';
+import { outcomeOf, type Counts, type DecisionRule, type Outcome } from '#community';
 
 export interface Outlook {
   /** If the vote closed now. */

@@ -1,12 +1,12 @@
 // A recount: ballots and roll counted once more from the log alone, held against the certificate, and judged by another rule or method if one is asked for.
-import type { DecisionRule, Outcome } from '../../community/index.ts';
-import { contentHash, defineRejections } from '../../kernel/index.ts';
-import type { Inquiry } from '../../runtime/index.ts';
+import type { DecisionRule, Outcome } from '#community';
+import { contentHash, defineRejections } from '#kernel';
+import type { Inquiry } from '#runtime';
 import { boxOf, openBox, putRight, tallyOf } from './counting.ts';
 import type { Election } from './election.ts';
-import type { ElectionMethod } from '../proposal/measure.ts';
-import { certifiedVote, proposal as proposalFold, proposalStream } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import type { ElectionMethod } from '../proposals/measure.ts';
+import { certifiedVote, proposal as proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import { privacyRejections } from '../privacy/privacy.ts';
 import { openedAfterAll } from '../privacy/unsealing.ts';
 import { rollAt } from './roll.ts';

@@ -1,7 +1,7 @@
 // What results of votes look like in answers: counts, elections, certificates.
-import { OUTCOMES } from '../../community/index.ts';
-import { objectOf } from '../../http/index.ts';
-import type { MarkedCounts, UnreadCounts } from '../proposal/queries.ts';
+import { OUTCOMES } from '#community';
+import { objectOf } from '#http';
+import type { MarkedCounts, UnreadCounts } from '../proposals/queries.ts';
 import type { Election } from './election.ts';
 import {
   EXTENSIONS,

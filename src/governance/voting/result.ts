@@ -1,7 +1,7 @@
 // From a tally to the result of a vote.
-import { outcomeOf, type DecisionRule, type Outcome } from '../../community/index.ts';
+import { outcomeOf, type DecisionRule, type Outcome } from '#community';
 import { elect, type Election, type ElectionCount } from './election.ts';
-import type { ChooseOne } from '../proposal/measure.ts';
+import type { ChooseOne } from '../proposals/measure.ts';
 import type { EqualLinks } from './schulze.ts';
 import type {
   Counted,

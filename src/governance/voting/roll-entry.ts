@@ -1,8 +1,8 @@
 // Voters' own entries on sealed rolls, proven. A roll is read and hashed once, in a thread of its own, and kept for all who check their entries.
-import { defineRejections } from '../../kernel/index.ts';
-import { RecentlyUsed, type Asking, type Inquiry } from '../../runtime/index.ts';
+import { defineRejections } from '#kernel';
+import { RecentlyUsed, type Asking, type Inquiry } from '#runtime';
 import { ballotRejections } from './ballot.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
 import { entryOf, rollAt, treeOf, type RollEntry, type RollTree } from './roll.ts';
 import { frozenIn, type RollSealAsked } from './roll-seal.ts';
 

@@ -1,8 +1,8 @@
 // The seal of a large roll, made from the log alone in a thread of its own: hashing so many entries would hold up everybody else.
-import type { Inquiry, WholeLog } from '../../runtime/index.ts';
-import { voteKey } from '../proposal/ballots-on-record.ts';
-import { proposal as proposalFold, proposalStream, type PresentProposal } from '../proposal/proposal.ts';
-import { proposalRejections } from '../proposal/rejections.ts';
+import type { Inquiry, WholeLog } from '#runtime';
+import { voteKey } from '../proposals/ballots-on-record.ts';
+import { proposal as proposalFold, proposalStream, type PresentProposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
 import { rollAt, sealOf } from './roll.ts';
 import type { RollSummary } from './voting.ts';
 

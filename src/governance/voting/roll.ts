@@ -1,6 +1,6 @@
 // The roll: who is on it by the log, and its seal, a Merkle root (RFC 6962, section 2.1) over salted entries, so that each voter can prove the own entry and nobody
 // can read the list from it.
-import { HASH_BYTES, hmacOf, leafHash, levelAbove, merkleRoot, rootOfPath } from '../../kernel/index.ts';
+import { HASH_BYTES, hmacOf, leafHash, levelAbove, merkleRoot, rootOfPath } from '#kernel';
 import {
   admissionsAfter,
   ROLL_EVENTS,
@@ -8,11 +8,11 @@ import {
   type Admission,
   type MembershipEvent,
   type RegisterEvent,
-} from '../../community/index.ts';
-import type { WholeLog } from '../../runtime/index.ts';
-import { presentAt } from '../session/present.ts';
+} from '#community';
+import type { WholeLog } from '#runtime';
+import { presentAt } from '../sessions/present.ts';
 import { corrected } from './on-roll.ts';
-import type { PresentProposal } from '../proposal/proposal.ts';
+import type { PresentProposal } from '../proposals/proposal.ts';
 
 /** Salt of one entry: HMAC-SHA-256 under the service's roll key, so it can be given to the voter alone. `vote` is a `voteKey`. */
 export const saltOf = (key: Uint8Array, vote: string, person: string): Buffer =>

@@ -1,7 +1,7 @@
 // Parts of a decision rule in a query: what would have been under another rule.
 import { IsIn, Matches } from 'class-validator';
-import { Doc, Optional } from '../../validation/index.ts';
-import { ELECTION_METHODS, type ElectionMethod } from '../proposal/measure.ts';
+import { Doc, Optional } from '#validation';
+import { ELECTION_METHODS, type ElectionMethod } from '../proposals/measure.ts';
 import { FRACTION, THRESHOLD } from './rule-asked.ts';
 
 const says = (example: string) => ({ message: `$property must be a fraction of whole numbers, as in ${example}` });

@@ -1,5 +1,5 @@
 // Parts of a decision rule as people write them, in a query or on a command line.
-import { communityRejections, faultOf, type DecisionRule, type Fraction } from '../../community/index.ts';
+import { communityRejections, faultOf, type DecisionRule, type Fraction } from '#community';
 
 export const FRACTION = /^(0|[1-9]\d{0,6})\/([1-9]\d{0,6})$/;
 /** `>` for more than, `>=` or nothing for at least. */

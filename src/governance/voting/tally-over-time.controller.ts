@@ -2,7 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
-import type { Viewer } from '../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   answer,
   Answers,
@@ -20,10 +20,10 @@ import {
   timeOfPosition,
   Viewing,
   Views,
-} from '../../http/index.ts';
-import { Doc, Optional } from '../../validation/index.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
-import { countsTold, membersOnly, proposalFor } from '../proposal/queries.ts';
+} from '#http';
+import { Doc, Optional } from '#validation';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { countsTold, membersOnly, proposalFor } from '../proposals/queries.ts';
 import { ballotRejections } from './ballot.ts';
 import { growth } from './counting.ts';
 import { election, markedCounts, plainCounts, position } from './result.schemas.ts';

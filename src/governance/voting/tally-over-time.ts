@@ -1,7 +1,7 @@
 // The tally over time: what the ballots of a vote added up to at moments from its opening to its close, from the rows as they were then.
-import { instantOf, msOf, type Instant } from '../../kernel/index.ts';
-import type { DecisionRule } from '../../community/index.ts';
-import type { ChooseOne } from '../proposal/measure.ts';
+import { instantOf, msOf, type Instant } from '#kernel';
+import type { DecisionRule } from '#community';
+import type { ChooseOne } from '../proposals/measure.ts';
 import {
   countsCertified,
   countsIn,
@@ -10,7 +10,7 @@ import {
   type BallotCounts,
   type GovernanceTables,
   type ProposalRow,
-} from '../proposal/queries.ts';
+} from '../proposals/queries.ts';
 import { elect, type Election } from './election.ts';
 import type { EqualLinks } from './schulze.ts';
 import type { Certificate } from './certificate.ts';

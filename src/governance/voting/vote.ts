@@ -1,5 +1,5 @@
 // When the deadlines of a vote are extended or start again.
-import { after, instantOf, msOf, type Instant } from '../../kernel/index.ts';
+import { after, instantOf, msOf, type Instant } from '#kernel';
 import type { Extended, Extension, Frozen } from './certificate.ts';
 
 interface Timing {

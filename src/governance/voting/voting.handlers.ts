@@ -1,18 +1,10 @@
 // Command handlers for ballots, and for opening, closing and counting a vote.
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  charter,
-  CHARTER_STREAM,
-  communityView,
-  holdsRole,
-  membership,
-  memberStream,
-  rollIn,
-} from '../../community/index.ts';
-import { DeciderHandler } from '../../http/index.ts';
-import type { Act } from '../../kernel/index.ts';
-import { handles, type CommandBinding, type Load } from '../../runtime/index.ts';
-import { secretOf } from '../aftermath/draw-secrets.ts';
+import { charter, CHARTER_STREAM, communityView, holdsRole, membership, memberStream, rollIn } from '#community';
+import { DeciderHandler } from '#http';
+import type { Act } from '#kernel';
+import { handles, type CommandBinding, type Load } from '#runtime';
+import { secretOf } from '../disputes/draw-secrets.ts';
 import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import { availability, AVAILABILITY_STREAM, confirming, missedIn } from './availability.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
@@ -29,12 +21,12 @@ import {
   CloseVoting,
   OpenVoting,
   SealRoll,
-} from '../proposal/proposal.commands.ts';
-import { electionIn, proposal, proposalStream, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import { presence, presenceStream } from '../session/present.ts';
-import { presentIn } from '../session/presence.rows.ts';
-import { tallied, voteKey } from '../proposal/ballots-on-record.ts';
-import { protocolStatus } from '../proposal/protocol-status.view.ts';
+} from '../proposals/proposal.commands.ts';
+import { electionIn, proposal, proposalStream, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { presence, presenceStream } from '../sessions/present.ts';
+import { presentIn } from '../sessions/presence.rows.ts';
+import { tallied, voteKey } from '../proposals/ballots-on-record.ts';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
 import { corrected } from './on-roll.ts';
 import { concealedIn } from '../privacy/concealing.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';

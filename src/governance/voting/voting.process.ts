@@ -1,6 +1,6 @@
 // What a frozen proposal is owed: its roll, its vote, its close, its count, its enactment, and the end of what it put in force for a time.
-import type { CharterEvent, MembershipEvent, PartyEvent } from '../../community/index.ts';
-import { owes, process, type Process } from '../../runtime/index.ts';
+import type { CharterEvent, MembershipEvent, PartyEvent } from '#community';
+import { owes, process, type Process } from '#runtime';
 import type {
   CarryOutOnParty,
   CarryOutOnPerson,
@@ -11,14 +11,14 @@ import type {
   EnactMeasure,
   OpenVoting,
   SealRoll,
-} from '../proposal/proposal.commands.ts';
+} from '../proposals/proposal.commands.ts';
 import { availabilityProcesses } from './availability.ts';
-import { pursuing } from '../proposal/pursuit.ts';
-import { sunsetAnnouncing, sunsetting } from '../proposal/renewal.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
+import { pursuing } from '../proposals/pursuit.ts';
+import { sunsetAnnouncing, sunsetting } from '../proposals/renewal.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { TrusteeEvent } from '../privacy/trustee.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
-import { proposalIdOf, type AboutProposal } from '../proposal/proposal-id.ts';
+import { proposalIdOf, type AboutProposal } from '../proposals/proposal-id.ts';
 
 const atOnce = (event: AboutProposal) => ({ key: proposalIdOf(event) });
 

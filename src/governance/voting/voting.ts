@@ -1,24 +1,14 @@
 // From freeze to certificate: the roll, the opening, the two steps of the close, and the count.
-import {
-  accept,
-  after,
-  decider,
-  instantOf,
-  msOf,
-  refuse,
-  type Act,
-  type Decision,
-  type Instant,
-} from '../../kernel/index.ts';
-import { afterCertified } from '../aftermath/aftermath.ts';
-import { isInForce, isShareOf, type Charter } from '../../community/index.ts';
+import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
+import { afterCertified } from '../enactment/contest.ts';
+import { isInForce, isShareOf, type Charter } from '#community';
 import { doneBy } from './election.ts';
-import { isElection } from '../proposal/measure.ts';
-import { overtakenBy } from '../proposal/overtaken.ts';
-import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../proposal/proposal.commands.ts';
-import type { ProposalEvent } from '../proposal/proposal.events.ts';
-import { electionIn, proposal, VOTING_STATES, type PresentProposal, type Proposal } from '../proposal/proposal.ts';
-import { inPhase, proposalRejections } from '../proposal/rejections.ts';
+import { isElection } from '../proposals/measure.ts';
+import { overtakenBy } from '../proposals/overtaken.ts';
+import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { electionIn, proposal, VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { inPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { Certificate, Frozen, Missed } from './certificate.ts';
 import { resultOf, certifiedCounts, type Tally, type Judged } from './result.ts';
 import { comesAnew, wasExtended, watchedAs } from './vote.ts';

@@ -9,10 +9,8 @@ import statusMessages from '@eventstore/db-client/generated/status_pb.js';
 import type * as StatusMessages from '@eventstore/db-client/generated/status_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
-import { settle } from './services.ts';
-import type { Host } from './services.ts';
-import { MAX_APPEND_SIZE } from './store.ts';
-import type { AppendOutcome, Expected, Proposed } from './store.ts';
+import { settle, type Host } from './services.ts';
+import { MAX_APPEND_SIZE, type AppendOutcome, type Expected, type Proposed } from './store.ts';
 import * as wire from './wire.ts';
 
 interface Open {

@@ -1,7 +1,6 @@
 // The test server in a process of its own: started with its options as JSON, told its faults over IPC.
 import type { Faults } from './faults.ts';
-import { TestServer } from './server.ts';
-import type { TestServerOptions } from './server.ts';
+import { TestServer, type TestServerOptions } from './server.ts';
 
 export type Order =
   | { readonly kind: 'fault'; readonly changes: Partial<Faults> }

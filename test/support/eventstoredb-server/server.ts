@@ -3,14 +3,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server as NetServer, Socket } from 'node:net';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
-import { noFaults } from './faults.ts';
-import type { Faults } from './faults.ts';
+import { noFaults, type Faults } from './faults.ts';
 import type { ServerVersion, Subscription } from './reads.ts';
-import { servicesOf } from './services.ts';
-import type { Counts, Host } from './services.ts';
+import { servicesOf, type Counts, type Host } from './services.ts';
 import { Store } from './store.ts';
-import { callError, consumerTooSlow, noLeader, notReady } from './wire.ts';
-import type { CallError } from './wire.ts';
+import { callError, consumerTooSlow, noLeader, notReady, type CallError } from './wire.ts';
 
 export interface TestServerOptions {
   /** Which server's quirks; default 23.10. */

@@ -20,10 +20,8 @@ import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
 import streamsService from '@eventstore/db-client/generated/streams_grpc_pb.js';
 import { batchAppend } from './batch-append.ts';
 import type { Faults } from './faults.ts';
-import { fail, read, Subscription } from './reads.ts';
-import type { ReadCall, ServerVersion } from './reads.ts';
-import { MAX_APPEND_SIZE } from './store.ts';
-import type { AppendOutcome, Proposed, Store } from './store.ts';
+import { fail, read, Subscription, type ReadCall, type ServerVersion } from './reads.ts';
+import { MAX_APPEND_SIZE, type AppendOutcome, type Proposed, type Store } from './store.ts';
 import * as wire from './wire.ts';
 
 /** What the services see of the server they run in. */

@@ -5,8 +5,7 @@ import shared from '@eventstore/db-client/generated/shared_pb.js';
 import type * as Shared from '@eventstore/db-client/generated/shared_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
 import type * as Streams from '@eventstore/db-client/generated/streams_pb.js';
-import { TOMBSTONE } from './store.ts';
-import type { Expected, Proposed, StoreRecord } from './store.ts';
+import { TOMBSTONE, type Expected, type Proposed, type StoreRecord } from './store.ts';
 
 export const LARGEST_LONG = '9223372036854775807';
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;

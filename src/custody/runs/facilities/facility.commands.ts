@@ -11,7 +11,7 @@ import {
   Max,
   Min,
 } from 'class-validator';
-import { Doc, IsText, ListOf, Nested, Optional } from '../../../validation/index.ts';
+import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 import { MATERIAL_CODE } from '../../lots/material.commands.ts';
 import { BatchLine, BatchLoss, BatchMass, MOST_LINES } from '../balance.commands.ts';
 import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from './facility.ts';

@@ -1,7 +1,7 @@
 // Routes of facilities and their recipes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { communityView } from '../../../community/index.ts';
-import type { Viewer } from '../../../kernel/index.ts';
+import { communityView } from '#community';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -18,7 +18,7 @@ import {
   Rejects,
   Viewing,
   Views,
-} from '../../../http/index.ts';
+} from '#http';
 import { facilitiesShown, facilityById, runsShown } from '../production.queries.ts';
 import { facilitySchema, runSchema } from '../production.schemas.ts';
 import { production } from '../production.view.ts';

@@ -9,9 +9,9 @@ import {
   materialStream,
   membership,
   memberStream,
-} from '../../../community/index.ts';
-import { accept, decider, defined, refuse, type Act } from '../../../kernel/index.ts';
-import { handles, type Load } from '../../../runtime/index.ts';
+} from '#community';
+import { accept, decider, defined, refuse, type Act } from '#kernel';
+import { handles, type Load } from '#runtime';
 import { actsFor, speaksFor, isInNameOf, loadHolder } from '../../lots/holder.ts';
 import { measured } from '../../movements/movement.ts';
 import { at, placeFold, placeStream, type PlaceEvent } from '../../movements/place.ts';

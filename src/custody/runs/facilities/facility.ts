@@ -1,6 +1,6 @@
 // A facility: a party of the community's own, with what it takes, how much fits, its state and its recipes.
-import type { PartyId } from '../../../community/index.ts';
-import { describeEvents, type Event, type Fold, type Quantity, type Rejection } from '../../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { describeEvents, type Event, type Fold, type Quantity, type Rejection } from '#kernel';
 import { membersAnd } from '../../lots/lot.events.ts';
 import type { PlaceEvent } from '../../movements/place.ts';
 import type { Recipe } from '../balance.ts';

@@ -1,5 +1,5 @@
 // Second looks at a run: reviewing an unusual balance, correcting amounts, and striking out a run that never happened.
-import { isLargeDifference, isOnlyOfficer } from '../../../community/index.ts';
+import { isLargeDifference, isOnlyOfficer } from '#community';
 import {
   accept,
   add,
@@ -14,7 +14,7 @@ import {
   type Act,
   type Decision,
   type Quantity,
-} from '../../../kernel/index.ts';
+} from '#kernel';
 import { bookingsFor, carriedForward, correctedTakings, takingsOn } from '../../corrections/consequences.ts';
 import { assertMayHave, changesHands, correctionMade, type TrailContext } from '../../corrections/correction.ts';
 import { assertFree } from '../../movements/in-hand.ts';

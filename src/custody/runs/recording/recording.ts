@@ -1,6 +1,6 @@
 // Recording a run: its inputs are used up and its products registered, all in one append.
-import { isKnown, type Charter } from '../../../community/index.ts';
-import { accept, compare, decider, defined, dimensionOf, negated, Rejection, type Act } from '../../../kernel/index.ts';
+import { isKnown, type Charter } from '#community';
+import { accept, compare, decider, defined, dimensionOf, negated, Rejection, type Act } from '#kernel';
 import { sharingsOf } from '../../limits/yield.ts';
 import { actsFor, isInNameOf, type Holder } from '../../lots/holder.ts';
 import { registration, type IntakeContext } from '../../lots/intake.ts';

@@ -1,6 +1,6 @@
 // Commands on runs.
 import { ArrayUnique, IsUUID } from 'class-validator';
-import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '../../../validation/index.ts';
+import { Doc, IsInstant, IsText, ListOf, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../../lots/lot.commands.ts';
 import { MOST_LOTS } from '../../movements/movement.ts';
 import { BatchLine, BatchLoss, MOST_LINES, WithMass } from '../balance.commands.ts';

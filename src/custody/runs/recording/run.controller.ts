@@ -1,6 +1,6 @@
 // Routes of runs.
 import { Controller, Get, Post } from '@nestjs/common';
-import type { Viewer } from '../../../kernel/index.ts';
+import type { Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -15,7 +15,7 @@ import {
   Rejects,
   Viewing,
   Views,
-} from '../../../http/index.ts';
+} from '#http';
 import { runById } from '../production.queries.ts';
 import { runSchema } from '../production.schemas.ts';
 import { production } from '../production.view.ts';

@@ -1,7 +1,7 @@
 // What commands on runs are decided with.
-import { loadSeconds } from '../../../community/index.ts';
-import type { Act } from '../../../kernel/index.ts';
-import { handles, type Load } from '../../../runtime/index.ts';
+import { loadSeconds } from '#community';
+import type { Act } from '#kernel';
+import { handles, type Load } from '#runtime';
 import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
 import { loadTrailContext } from '../../corrections/corrections.handlers.ts';
 import { loadHolder } from '../../lots/holder.ts';

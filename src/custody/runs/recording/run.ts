@@ -1,6 +1,6 @@
 // A run: lots go into a facility, and products and losses come out. These events state the balance; the lots' own events move the material.
-import type { PartyId } from '../../../community/index.ts';
-import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '../../../kernel/index.ts';
+import type { PartyId } from '#community';
+import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CorrectionEvent } from '../../corrections/correction.events.ts';
 import type { AccountEvent } from '../../limits/account.events.ts';
 import { membersAnd, type LotId } from '../../lots/lot.events.ts';

@@ -1,6 +1,6 @@
 // Routes of the accounts of districts and purposes.
 import { Controller, Get } from '@nestjs/common';
-import { communityShown, communityView } from '../../../community/index.ts';
+import { communityShown, communityView } from '#community';
 import {
   answer,
   Answers,
@@ -16,8 +16,8 @@ import {
   timeOfPosition,
   Viewing,
   Views,
-} from '../../../http/index.ts';
-import { instantOf, type Viewer } from '../../../kernel/index.ts';
+} from '#http';
+import { instantOf, type Viewer } from '#kernel';
 import { deliverySchema, yieldSchema } from '../production.schemas.ts';
 import { deliveriesTo, yieldShares, type YieldsAsked } from './yields.queries.ts';
 

@@ -1,6 +1,6 @@
 // The account of a district or a purpose: its shares, and what was claimed, was delivered or went back.
-import { isAbout, paging, type Allocation, type Clause, type Fraction, type PageOf } from '../../../community/index.ts';
-import { protocolStatus } from '../../../governance/index.ts';
+import { isAbout, paging, type Allocation, type Clause, type Fraction, type PageOf } from '#community';
+import { protocolStatus } from '#governance';
 import {
   isNegative,
   massOf,
@@ -11,13 +11,13 @@ import {
   type Instant,
   type Quantity,
   type Viewer,
-} from '../../../kernel/index.ts';
-import type { Page, Tables, View, Views } from '../../../runtime/index.ts';
+} from '#kernel';
+import type { Page, Tables, View, Views } from '#runtime';
 import { sharesShown } from '../../limits/accounts.queries.ts';
 import { accounts } from '../../limits/accounts.view.ts';
-import { anyLot } from '../../lots.queries.ts';
+import { anyLot } from '../../lots/lots.queries.ts';
 import { membersAnd } from '../../lots/lot.events.ts';
-import { materialCustody } from '../../material-custody.view.ts';
+import { materialCustody } from '../../lots/material-custody.view.ts';
 import { NO_MASS, totalMass } from '../balance.ts';
 import { production } from '../production.view.ts';
 

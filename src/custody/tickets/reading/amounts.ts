@@ -1,5 +1,5 @@
 // Amounts as files write them: `11’260`, `0,45 t`, `ca. 50`, `320-`, `1.64E+03`.
-import { AMOUNT, defined, inProportion, quantity, type Quantity, type Unit } from '../../../kernel/index.ts';
+import { AMOUNT, defined, inProportion, quantity, type Quantity, type Unit } from '#kernel';
 
 export interface WrittenAmount {
   /** In plain notation, by the decimal marks with which it can be read. */

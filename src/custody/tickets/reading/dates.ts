@@ -1,5 +1,5 @@
 // Dates and times as files write them: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`, `46077.5`.
-import { defined } from '../../../kernel/index.ts';
+import { defined } from '#kernel';
 import { nameKey } from './vocabulary.ts';
 
 export interface WrittenDate {

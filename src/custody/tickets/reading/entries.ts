@@ -1,5 +1,5 @@
 // What each row says: its day, its net amount, and whether it is an intake at all.
-import { AMOUNT, compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '../../../kernel/index.ts';
+import { AMOUNT, compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '#kernel';
 import { MOST_LINES } from '../rejections.ts';
 import { measured, writtenAmount } from './amounts.ts';
 import type { Findings, Notation, Question } from './findings.ts';

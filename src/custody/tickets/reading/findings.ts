@@ -1,6 +1,6 @@
 // What checking a file finds besides tickets: lines to skip, lines to correct, and questions for the keeper.
-import type { ColumnReport, Layout } from '../../../community/sheets/index.ts';
-import { UNITS, type Instant, type Quantity } from '../../../kernel/index.ts';
+import type { ColumnReport, Layout } from '#community/sheets';
+import { UNITS, type Instant, type Quantity } from '#kernel';
 
 export const SKIP_REASONS = [
   'changed',

@@ -1,11 +1,5 @@
 // Guesses what the columns of a ticket file hold. A known heading is trusted; anything less is a doubt that the keeper settles.
-import {
-  FILTER,
-  type SurveyedColumn,
-  type Guess,
-  type Meaning,
-  type TableKind,
-} from '../../../community/sheets/index.ts';
+import { FILTER, type SurveyedColumn, type Guess, type Meaning, type TableKind } from '#community/sheets';
 import { writtenAmount } from './amounts.ts';
 import { isTimeOfDay, writtenDate } from './dates.ts';
 import { SUBHEADINGS } from './tables.ts';

@@ -1,6 +1,6 @@
 // From a file to its tickets: two weighings become one load, cancellations take their tickets along, and each ticket gets an identity.
-import { compare, inBaseUnit, massOf, subtract } from '../../../kernel/index.ts';
-import { NO_MEMORY, type ColumnAnswers } from '../../../community/sheets/index.ts';
+import { compare, inBaseUnit, massOf, subtract } from '#kernel';
+import { NO_MEMORY, type ColumnAnswers } from '#community/sheets';
 import { EntryReader, type Entry } from './entries.ts';
 import type { Findings, Notation } from './findings.ts';
 import { rowsIn, type Knowledge, type Row } from './rows.ts';

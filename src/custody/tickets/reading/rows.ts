@@ -1,11 +1,5 @@
 // From a file's tables to rows with named cells, without its titles and sums.
-import {
-  columnStep,
-  SurveyedColumn,
-  type ColumnAnswers,
-  type ColumnStep,
-  type LayoutMemory,
-} from '../../../community/sheets/index.ts';
+import { columnStep, SurveyedColumn, type ColumnAnswers, type ColumnStep, type LayoutMemory } from '#community/sheets';
 import { writtenAmount } from './amounts.ts';
 import { writtenDate, type WrittenDate } from './dates.ts';
 import type { Findings } from './findings.ts';

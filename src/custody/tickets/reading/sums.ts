@@ -1,5 +1,5 @@
 // Compares a file's sum lines with the lines above them. A sum that disagrees points to lines that are lost or misread.
-import { inBaseUnit, type Quantity, type Unit } from '../../../kernel/index.ts';
+import { inBaseUnit, type Quantity, type Unit } from '#kernel';
 import { writtenAmount } from './amounts.ts';
 import { EntryReader } from './entries.ts';
 import { Findings, type Notation, type WrongSum } from './findings.ts';

@@ -1,6 +1,6 @@
 // From a file's text to its tables: headings that may take two lines or come again, and subheadings between the loads.
 import { CsvError, parse } from 'csv-parse/sync';
-import { MOST_COLUMNS, sheetText } from '../../../community/sheets/index.ts';
+import { MOST_COLUMNS, sheetText } from '#community/sheets';
 import { MOST_LINES, ticketRejections } from '../rejections.ts';
 import { writtenAmount } from './amounts.ts';
 import { writtenDate } from './dates.ts';

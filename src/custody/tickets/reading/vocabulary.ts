@@ -1,5 +1,5 @@
 // The words that ticket files use for columns, units and states, in English, German, Portuguese and French.
-import { warningWords } from '../../../community/sheets/index.ts';
+import { warningWords } from '#community/sheets';
 import type { FileUnit } from './amounts.ts';
 
 const wordsIn = (text: string): string[] =>

@@ -1,7 +1,0 @@
-// The wiring for adopting protocols from other communities. An adoption is an ordinary proposal, so it has no events or views.
-import { Module } from '@nestjs/common';
-import { featureModule } from '../http/index.ts';
-import { AdoptionController } from './adoption.controller.ts';
-
-@Module(featureModule({ controllers: [AdoptionController], views: [] }))
-export class AdoptionModule {}

@@ -1,0 +1,45 @@
+// The alert desk: push messages and webhooks have a runner of their own, so that no letter or count holds up an alarm.
+import { Dispatcher } from '#personal/alerts/dispatch';
+import { alerting } from '#personal/alerts';
+import type { SendingParts, Timed } from './mail-runner.ts';
+import { catalogue } from '#registry.ts';
+import { ObligationsRunner, type Process } from '#runtime';
+
+export interface AlertDesk extends Timed {
+  start(): Promise<void>;
+  /** Waits for the answers that are outstanding, and puts them on record. */
+  stop(): Promise<void>;
+}
+
+export const byAlert = (process: Process): boolean => process.name === alerting.name;
+
+export function openAlertDesk(parts: SendingParts): AlertDesk {
+  const { config, log, views, clock, clockWatch, logger } = parts;
+  // Only the name: a message may quote an endpoint.
+  const failed = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
+  const dispatcher = new Dispatcher({ ...parts, webhooks: config.webhooks ?? [], failed });
+  const runner = new ObligationsRunner({
+    log,
+    catalogue,
+    processes: [alerting],
+    clock,
+    clockWatch,
+    executor: dispatcher,
+    owed: (atLeast) => views.owed(atLeast),
+    observer: { refused: (_, error) => error.name !== 'AlertTakenElsewhere' && failed(error) },
+  });
+  return {
+    start: () => runner.start(),
+    // A simulated clock must not move on to the next round while this one is being sent.
+    async clockMoved() {
+      await runner.clockMoved();
+      await dispatcher.idle();
+      await runner.clockMoved();
+    },
+    nextDue: () => runner.nextDue(),
+    async stop() {
+      await runner.stop();
+      await dispatcher.stop();
+    },
+  };
+}

@@ -1,0 +1,98 @@
+// The shredder keeps keys and log in step. Each replica has one, because each holds keys in memory and has its own letters.
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { contactEvents, contactStream, erasureEvents, type ContactEvent, type PersonErased } from '#community';
+import { erasuresView, removeLetters } from '#personal/erasure';
+import { followSurely, type Following, type StoredEvent } from '#event-log';
+import { isUuid, Rejection, SYSTEM_ACTOR } from '#kernel';
+import type { SendingParts } from './mail-runner.ts';
+import { peopleErasedIn } from '#runtime';
+
+type Entered = Extract<ContactEvent, { type: 'ContactEntered' }>;
+
+const ERASED = erasureEvents.PersonErased.wire;
+/** In ms. */
+const AGAIN_AFTER = 1_000;
+
+const personIn = ({ data }: { readonly data: unknown }): string => (data as PersonErased['data']).person;
+
+export class Shredder {
+  private readonly parts: SendingParts;
+  private following: Following | undefined;
+  private isStopped = false;
+
+  constructor(parts: SendingParts) {
+    this.parts = parts;
+  }
+
+  start(): void {
+    const { log, secrets, logger } = this.parts;
+    const failed = (error: unknown): void => {
+      if (!this.isStopped) logger.error({ err: error }, 'an erasure is not complete');
+    };
+    const shred = (events: readonly StoredEvent[]): Promise<void> => {
+      const people = events.filter((event) => event.type === ERASED && !event.void).map(personIn);
+      for (const person of people) secrets.destroy(person);
+      return this.removeLettersTo(people);
+    };
+    const { position } = log.head();
+    this.following = followSurely(log, position, shred, failed);
+    this.catchUp(position).catch(failed);
+  }
+
+  /** What is left undone is found again at the next start. */
+  stop(): void {
+    this.isStopped = true;
+    this.following?.close();
+  }
+
+  /** A crash leaves keys whose erasure is on record. A restore leaves destroyed keys whose erasure is not. */
+  private async catchUp(position: number): Promise<void> {
+    const { config, views, secrets } = this.parts;
+    const destroyed = new Set(peopleErasedIn(config.secrets));
+    const { tables } = await this.whenPossible(() => views.read(erasuresView, { waitFor: position }));
+    const onRecord = new Set([...tables.erasure.scan({ state: 'erased' })].map(({ key }) => key));
+    for (const person of onRecord) if (!destroyed.has(person)) secrets.destroy(person);
+    for (const person of destroyed) if (!onRecord.has(person) && isUuid(person)) await this.putOnRecord(person);
+    await this.removeLettersTo([...onRecord]);
+  }
+
+  /** The backup may be from before the person joined, and another replica may be faster. */
+  private async putOnRecord(person: string): Promise<void> {
+    const { executor } = this.parts;
+    const command = executor.commandNamed('OrderErasure', { person });
+    const submission = { command, actor: SYSTEM_ACTOR, commandId: randomUUID() };
+    await this.whenPossible(() => executor.execute(submission)).catch((error: unknown) => {
+      if (!(error instanceof Rejection && ['NobodyToErase', 'AlreadyErased'].includes(error.name))) throw error;
+    });
+  }
+
+  /** After a restore, the views take a while to build. */
+  private async whenPossible<T>(attempt: () => Promise<T>): Promise<T> {
+    for (;;) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (this.isStopped || !(error instanceof Rejection && error.status === 503)) throw error;
+        await sleep(AGAIN_AFTER, undefined, { ref: false });
+      }
+    }
+  }
+
+  private async removeLettersTo(people: readonly string[]): Promise<void> {
+    const { config, log } = this.parts;
+    if (people.length === 0) return;
+    const contacts = people
+      .flatMap((person) => log.readStream(contactStream(person)))
+      .filter(({ type }) => type === contactEvents.ContactEntered.wire)
+      .map(({ data }) => (data as Entered['data']).contact);
+    // A community that has a mail server now may still have the letters from before.
+    const directory =
+      config.mail.protocol === 'file:'
+        ? fileURLToPath(new URL(config.mail.pathname, 'file://'))
+        : join(config.data, 'mail');
+    await removeLetters(directory, people, contacts);
+  }
+}

@@ -1,0 +1,37 @@
+// The example: a community with a year behind it, made at the first start, whose time goes on while it is served.
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { exampleIn, makeExample } from '#cli/story/example.ts';
+import type { Config } from './config.ts';
+import { logFileIn, openLogReader } from '#event-log';
+import type { ExampleCast } from '#http';
+import { StoryClock } from '#kernel';
+import { startService, type Service } from './service.ts';
+
+/** @throws ConfigError, LogLocked, and what `startService` throws */
+export async function startExample(config: Config): Promise<Service> {
+  const example = exampleIn(config.data) ?? (await newExample(config));
+  return startService(config, undefined, new StoryClock(lastTimeIn(config.data)), example);
+}
+
+async function newExample(config: Config): Promise<ExampleCast> {
+  await assertFree(config);
+  return makeExample(config.data);
+}
+
+/** Before the example is made: nobody should wait for it to hear that the port is taken. @throws EADDRINUSE */
+async function assertFree({ host, port }: Config): Promise<void> {
+  const server = createServer().listen(port, host);
+  await once(server, 'listening');
+  server.close();
+  await once(server, 'close');
+}
+
+function lastTimeIn(directory: string): number {
+  const reader = openLogReader(logFileIn(directory));
+  try {
+    return reader.head().time;
+  } finally {
+    reader.close();
+  }
+}

@@ -1,0 +1,18 @@
+// When a data directory was last backed up in full: the command line writes it down, and the service shows it to stewards.
+import { readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { INSTANT, type Instant } from '#kernel';
+
+const fileIn = (data: string): string => join(data, 'last-backup');
+
+export async function recordBackup(data: string, at: Instant): Promise<void> {
+  const draft = `${fileIn(data)}.${process.pid}`;
+  await writeFile(draft, `${at}\n`);
+  await rename(draft, fileIn(data));
+}
+
+/** A record that cannot be read counts as none, so that stewards are warned. */
+export async function lastBackup(data: string): Promise<Instant | undefined> {
+  const text = (await readFile(fileIn(data), 'utf8').catch(() => '')).trim();
+  return INSTANT.test(text) ? text : undefined;
+}

@@ -1,0 +1,383 @@
+// Every option of the service in one table, from which variables, flags, `--help` and the manual's table all come.
+import { isIP } from 'node:net';
+import { parseWebhooks } from '#personal/alerts/webhook-option';
+
+export interface Option<T> {
+  readonly env: `BIOLITHIC_${string}`;
+  /** Without the dashes. Boolean options are switched on by the bare flag. */
+  readonly flag: string;
+  /** What a value looks like, for people. */
+  readonly takes: string;
+  readonly help: string;
+  /** As one would write it; undefined where absence means something, said in `help`. */
+  readonly default: string | undefined;
+  /** Must not be printed: it may hold credentials. */
+  readonly secret?: boolean;
+  /** @throws Error that says what is wrong with the text. */
+  readonly parse: (text: string) => T;
+}
+
+const option = <T>(definition: Option<T>): Option<T> => definition;
+
+const wholeNumber =
+  (least: number, most: number) =>
+  (text: string): number => {
+    const value = /^(0|[1-9][0-9]{0,14})$/.test(text) ? Number(text) : Number.NaN;
+    if (!(value >= least && value <= most)) throw new Error(`must be a whole number from ${least} to ${most}`);
+    return value;
+  };
+
+const oneOf =
+  <const V extends string>(...values: readonly V[]) =>
+  (text: string): V => {
+    const found = values.find((value) => value === text);
+    if (found === undefined) throw new Error(`must be one of ${values.join(', ')}`);
+    return found;
+  };
+
+const yesOrNo = (text: string): boolean => {
+  if (text === 'true' || text === 'yes' || text === '1') return true;
+  if (text === 'false' || text === 'no' || text === '0') return false;
+  throw new Error('must be true or false');
+};
+
+const nonEmpty = (text: string): string => {
+  if (text.trim() === '' || text.includes('\0')) throw new Error('must not be empty');
+  return text;
+};
+
+const matching =
+  (pattern: RegExp, description: string) =>
+  (text: string): string => {
+    if (!pattern.test(text)) throw new Error(`must be ${description}`);
+    return text;
+  };
+
+const SIZES: Record<string, number> = { '': 1, KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3 };
+
+const bytes =
+  (least: number, most: number) =>
+  (text: string): number => {
+    const [, amount, unit] = /^([1-9][0-9]{0,11})(|KiB|MiB|GiB)$/.exec(text) ?? [];
+    const value = amount === undefined ? Number.NaN : Number(amount) * (SIZES[unit as string] as number);
+    if (!(value >= least && value <= most))
+      throw new Error('must be a size like 262144, 256KiB or 25MiB within bounds');
+    return value;
+  };
+
+/** https anywhere, http on loopback only: what an issuer says must not be fetched where it can be changed on the way. */
+export function isUnalterable(text: string): boolean {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  return url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopback(url.hostname));
+}
+
+const keySetUrl = (text: string): URL => {
+  if (!URL.canParse(text)) throw new Error('must be a URL');
+  if (!isUnalterable(text)) throw new Error('must be an https URL (http on loopback only)');
+  return new URL(text);
+};
+
+const eventLog = (text: string): string => {
+  if (text === 'sqlite' || /^esdb(\+discover)?:\/\/\S+$/.test(text)) return text;
+  throw new Error('must be sqlite or an EventStoreDB connection string (esdb://…)');
+};
+
+const SENDER = /^[^<>\r\n]*<[^\s<>@]+@[^\s<>@]+>$|^[^\s<>@]+@[^\s<>@]+$/;
+
+const mailUrl = (text: string): URL => {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  const isFile = url?.protocol === 'file:' && url.host === '' && url.pathname.length > 1;
+  if (!url || !(isFile || (/^smtps?:$/.test(url.protocol) && url.hostname !== '')))
+    throw new Error('must be a URL like smtps://user:password@host?from=notices@town.example, or file:///directory');
+  const from = url.searchParams.get('from');
+  if (isFile ? from !== null && !SENDER.test(from) : from === null || !SENDER.test(from))
+    throw new Error('must say from which address notices are sent: ?from=notices@town.example');
+  return url;
+};
+
+/** @returns without a slash at the end */
+const publicUrl = (text: string): string => {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
+    throw new Error('must be an http or https URL without query');
+  return url.href.replace(/\/+$/, '');
+};
+
+/** @returns each address or network by itself */
+const networks = (text: string): readonly string[] => {
+  const listed = text.split(',').map((one) => one.trim());
+  for (const one of listed) {
+    const [address = '', prefix, ...rest] = one.split('/');
+    const bits = isIP(address) === 4 ? 32 : isIP(address) === 6 ? 128 : -1;
+    const fits = prefix === undefined || (/^[0-9]{1,3}$/.test(prefix) && Number(prefix) >= 1 && Number(prefix) <= bits);
+    if (bits < 0 || !fits || rest.length > 0)
+      throw new Error('must be IP addresses or networks like 10.0.0.0/8, separated by commas');
+  }
+  return listed;
+};
+
+const ipAddresses = (text: string): readonly string[] => {
+  const listed = text.split(',').map((one) => one.trim());
+  if (listed.some((one) => isIP(one) === 0)) throw new Error('must be IP addresses, separated by commas');
+  return listed;
+};
+
+export const OPTIONS = {
+  host: option({
+    env: 'BIOLITHIC_HOST',
+    flag: 'host',
+    takes: 'ADDRESS',
+    default: '127.0.0.1',
+    help: 'Address to listen on.',
+    parse: matching(/^[A-Za-z0-9.:_-]{1,253}$/, 'a host name or an IP address'),
+  }),
+  port: option({
+    env: 'BIOLITHIC_PORT',
+    flag: 'port',
+    takes: 'PORT',
+    default: '2147',
+    help: 'Port to listen on; 0 takes a free one.',
+    parse: wholeNumber(0, 65_535),
+  }),
+  data: option({
+    env: 'BIOLITHIC_DATA',
+    flag: 'data',
+    takes: 'DIRECTORY',
+    default: './data',
+    help: 'Directory for the log, views, keys and evidence.',
+    parse: nonEmpty,
+  }),
+  example: option({
+    env: 'BIOLITHIC_EXAMPLE',
+    flag: 'example',
+    takes: '',
+    default: 'false',
+    help: 'Serve an example town, on loopback only. Its data goes in `./data-example` unless `--data` is set.',
+    parse: yesOrNo,
+  }),
+  eventLog: option({
+    env: 'BIOLITHIC_EVENT_LOG',
+    flag: 'event-log',
+    takes: 'sqlite | esdb://…',
+    default: 'sqlite',
+    secret: true,
+    help: 'A local file, or an EventStoreDB connection string.',
+    parse: eventLog,
+  }),
+  namespace: option({
+    env: 'BIOLITHIC_NAMESPACE',
+    flag: 'namespace',
+    takes: 'NAME',
+    default: 'biolithic',
+    help: 'Name of the log and prefix of its EventStoreDB streams. Cannot be changed later.',
+    parse: matching(/^[a-z][a-z0-9-]{0,62}$/, '1 to 63 lower-case letters, digits and dashes, a letter first'),
+  }),
+  secrets: option({
+    env: 'BIOLITHIC_SECRETS',
+    flag: 'secrets',
+    takes: 'DIRECTORY',
+    default: undefined,
+    help: 'Directory for keys. Defaults to `secrets` in the data directory.',
+    parse: nonEmpty,
+  }),
+  evidence: option({
+    env: 'BIOLITHIC_EVIDENCE',
+    flag: 'evidence',
+    takes: 'DIRECTORY',
+    default: undefined,
+    help: 'Directory for evidence. Defaults to `evidence` in the data directory.',
+    parse: nonEmpty,
+  }),
+  shared: option({
+    env: 'BIOLITHIC_SHARED',
+    flag: 'shared',
+    takes: '',
+    default: 'false',
+    help: 'Confirm that all replicas share keys and evidence. Required with EventStoreDB.',
+    parse: yesOrNo,
+  }),
+  issuer: option({
+    env: 'BIOLITHIC_ISSUER',
+    flag: 'issuer',
+    takes: 'TEXT',
+    default: undefined,
+    help: 'External token issuer (`iss`). Without one, the service signs its own tokens.',
+    parse: nonEmpty,
+  }),
+  clientId: option({
+    env: 'BIOLITHIC_CLIENT_ID',
+    flag: 'client-id',
+    takes: 'TEXT',
+    default: undefined,
+    help: 'OpenID Connect client ID, for signing in to pages. Needs `--issuer` as a URL.',
+    parse: nonEmpty,
+  }),
+  clientSecret: option({
+    env: 'BIOLITHIC_CLIENT_SECRET',
+    flag: 'client-secret',
+    takes: 'TEXT',
+    default: undefined,
+    secret: true,
+    help: 'OpenID Connect client secret, if there is one.',
+    parse: nonEmpty,
+  }),
+  issuerName: option({
+    env: 'BIOLITHIC_ISSUER_NAME',
+    flag: 'issuer-name',
+    takes: 'TEXT',
+    default: undefined,
+    help: "Name on the sign-in button. Defaults to the issuer's host.",
+    parse: nonEmpty,
+  }),
+  jwks: option({
+    env: 'BIOLITHIC_JWKS',
+    flag: 'jwks',
+    takes: 'URL',
+    default: undefined,
+    help: "The issuer's key set. Needs `--issuer` and `--audience`; discovered automatically with `--client-id`.",
+    parse: keySetUrl,
+  }),
+  audience: option({
+    env: 'BIOLITHIC_AUDIENCE',
+    flag: 'audience',
+    takes: 'TEXT',
+    default: undefined,
+    help: 'Required `aud` of tokens. Defaults to the client ID, or `urn:biolithic:` plus the namespace.',
+    parse: nonEmpty,
+  }),
+  operator: option({
+    env: 'BIOLITHIC_OPERATOR',
+    flag: 'operator',
+    takes: 'SUBJECT',
+    default: undefined,
+    help: 'Subject (`sub`) allowed to inspect and rebuild views. Needs `--issuer`.',
+    parse: nonEmpty,
+  }),
+  allowLocalIssuer: option({
+    env: 'BIOLITHIC_ALLOW_LOCAL_ISSUER',
+    flag: 'allow-local-issuer',
+    takes: '',
+    default: 'false',
+    help: 'Allow sign-ins and local tokens over plain HTTP beyond loopback. Eavesdroppers could then impersonate people.',
+    parse: yesOrNo,
+  }),
+  tlsCert: option({
+    env: 'BIOLITHIC_TLS_CERT',
+    flag: 'tls-cert',
+    takes: 'FILE',
+    default: undefined,
+    help: 'PEM certificate chain for HTTPS, reloaded when renewed. Needs `--tls-key`.',
+    parse: nonEmpty,
+  }),
+  tlsKey: option({
+    env: 'BIOLITHIC_TLS_KEY',
+    flag: 'tls-key',
+    takes: 'FILE',
+    default: undefined,
+    help: 'PEM private key for the certificate.',
+    parse: nonEmpty,
+  }),
+  mail: option({
+    env: 'BIOLITHIC_MAIL',
+    flag: 'mail',
+    takes: 'URL',
+    default: undefined,
+    secret: true,
+    help: '`smtps://USER:PASSWORD@HOST?from=ADDRESS`, `smtp://…` or `file:///DIRECTORY`. Add `&certificate=self-signed` to skip certificate checks. Defaults to `mail` in the data directory.',
+    parse: mailUrl,
+  }),
+  webhooks: option({
+    env: 'BIOLITHIC_WEBHOOKS',
+    flag: 'webhooks',
+    takes: 'URLS',
+    default: undefined,
+    secret: true,
+    help: 'Where to post alerts, separated by spaces: `https://HOST/PATH#secret=whsec_…`. Add `&only=alarm` to choose among `alarm`, `call-for-help` and `vote-closes`.',
+    parse: parseWebhooks,
+  }),
+  privateNeighbours: option({
+    env: 'BIOLITHIC_PRIVATE_NEIGHBOURS',
+    flag: 'private-neighbours',
+    takes: 'ADDRESSES',
+    default: undefined,
+    help: 'Comma-separated private IP addresses at which other communities may be read, also over plain HTTP. Otherwise only public HTTPS addresses are.',
+    parse: ipAddresses,
+  }),
+  publicUrl: option({
+    env: 'BIOLITHIC_PUBLIC_URL',
+    flag: 'public-url',
+    takes: 'URL',
+    default: undefined,
+    help: 'Base URL for links. Defaults to the listening address.',
+    parse: publicUrl,
+  }),
+  clock: option({
+    env: 'BIOLITHIC_CLOCK',
+    flag: 'clock',
+    takes: 'system | simulated',
+    default: 'system',
+    help: 'A simulated clock moves only on request. It needs a new log and a single service on loopback.',
+    parse: oneOf('system', 'simulated'),
+  }),
+  bodyLimit: option({
+    env: 'BIOLITHIC_BODY_LIMIT',
+    flag: 'body-limit',
+    takes: 'SIZE',
+    default: '256KiB',
+    help: 'Largest JSON body.',
+    parse: bytes(1024, 1024 ** 2),
+  }),
+  evidenceLimit: option({
+    env: 'BIOLITHIC_EVIDENCE_LIMIT',
+    flag: 'evidence-limit',
+    takes: 'SIZE',
+    default: '25MiB',
+    help: 'Largest evidence file.',
+    parse: bytes(1024, 64 * 1024 ** 3),
+  }),
+  rateLimit: option({
+    env: 'BIOLITHIC_RATE_LIMIT',
+    flag: 'rate-limit',
+    takes: 'NUMBER',
+    default: '200',
+    help: 'Requests per second per person, or per address without a valid token. Bursts may be ten times that; 0 turns it off.',
+    parse: wholeNumber(0, 1_000_000),
+  }),
+  trustProxy: option({
+    env: 'BIOLITHIC_TRUST_PROXY',
+    flag: 'trust-proxy',
+    takes: 'ADDRESSES',
+    default: undefined,
+    help: 'Comma-separated addresses or networks whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.',
+    parse: networks,
+  }),
+  maxLag: option({
+    env: 'BIOLITHIC_MAX_LAG',
+    flag: 'max-lag',
+    takes: 'MILLISECONDS',
+    default: '5000',
+    help: 'How far a view or the local copy of the log may lag while the service counts as ready.',
+    parse: wholeNumber(100, 3_600_000),
+  }),
+  cacheBytes: option({
+    env: 'BIOLITHIC_CACHE',
+    flag: 'cache',
+    takes: 'SIZE',
+    default: '32MiB',
+    help: 'Memory for cached stream states.',
+    parse: bytes(1024 ** 2, 64 * 1024 ** 3),
+  }),
+  logLevel: option({
+    env: 'BIOLITHIC_LOG_LEVEL',
+    flag: 'log-level',
+    takes: 'LEVEL',
+    default: 'info',
+    help: 'One of trace, debug, info, warn, error, fatal, silent.',
+    parse: oneOf('trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'),
+  }),
+};
+
+export function isLoopback(host: string): boolean {
+  const bare = host.replace(/^\[|\]$/g, '');
+  return bare === 'localhost' || bare === '::1' || (isIP(bare) === 4 && bare.startsWith('127.'));
+}

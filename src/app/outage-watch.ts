@@ -1,0 +1,76 @@
+// Tells the operator about an outage of the event log: one line when it begins, with the cause, and one when it is over.
+import type { EventLog } from '#event-log';
+import type { Logger } from '#engine/http/opening';
+import { systemClock, type Clock } from '#kernel';
+
+const LOOK_EVERY_MS = 500;
+/** An outage is over once the log has worked for this long. A log that comes and goes is one outage, not many. */
+const STEADY_MS = 10_000;
+
+interface Outage {
+  readonly since: number;
+  /** When the log began to work again, if it has worked ever since. */
+  workingSince: number | undefined;
+}
+
+export class OutageWatch {
+  private readonly log: Pick<EventLog, 'status' | 'onOutcome'>;
+  private readonly logger: Pick<Logger, 'error' | 'warn'>;
+  private readonly clock: Pick<Clock, 'monotonic'>;
+  private timer: NodeJS.Timeout | undefined;
+  private outage: Outage | undefined;
+  /** Catching up is normal at startup, and an outage after that. */
+  private hasBeenOk = false;
+  /** The log failed a command although its status is fine, as when a nearly full disk takes only small writes. */
+  private failsUnnoticed = false;
+
+  constructor(log: OutageWatch['log'], logger: OutageWatch['logger'], clock: OutageWatch['clock'] = systemClock) {
+    this.log = log;
+    this.logger = logger;
+    this.clock = clock;
+  }
+
+  start(): void {
+    this.timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
+    this.log.onOutcome((failure) => {
+      this.failsUnnoticed = failure !== undefined;
+      if (failure && this.timer) this.failed(failure.message);
+    });
+  }
+
+  /** If the log works again by now, says so without waiting any longer. */
+  stop(): void {
+    if (this.timer) this.look(0);
+    clearInterval(this.timer);
+    this.timer = undefined;
+  }
+
+  look(steadyMs = STEADY_MS): void {
+    const { state, reason = state } = this.log.status();
+    if (state === 'ok') {
+      this.hasBeenOk = true;
+      if (!this.failsUnnoticed) this.works(steadyMs);
+    } else if (state !== 'catching-up' || this.hasBeenOk) {
+      // The status has noticed, so it will also tell when the trouble is over.
+      this.failsUnnoticed = false;
+      this.failed(reason);
+    }
+  }
+
+  private failed(reason: string): void {
+    if (!this.outage) this.logger.error({ reason }, 'the event log is unavailable');
+    this.outage = { since: this.outage?.since ?? this.clock.monotonic(), workingSince: undefined };
+  }
+
+  private works(steadyMs: number): void {
+    const { outage } = this;
+    if (!outage) return;
+    const now = this.clock.monotonic();
+    outage.workingSince ??= now;
+    if (now - outage.workingSince < steadyMs) return;
+    this.outage = undefined;
+    const seconds = Math.ceil((outage.workingSince - outage.since) / 1000);
+    // A warning, so that an operator who hides routine lines still learns that it is over.
+    this.logger.warn({ seconds }, 'the event log is available again');
+  }
+}

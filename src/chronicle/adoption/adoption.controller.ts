@@ -1,0 +1,93 @@
+// Routes for giving a protocol to other communities, and for turning theirs into a draft of ours.
+import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
+import { IsIn } from 'class-validator';
+import type { FastifyReply } from 'fastify';
+import { communityView, NOTICE_LANGUAGES, type NoticeLanguage } from '#community';
+import { materialCustody } from '#custody';
+import { defenceLog } from '#defence/defence-log';
+import { protocolStatus, textsView } from '#governance';
+import {
+  answer,
+  Answers,
+  Command,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  notFound,
+  PathId,
+  Public,
+  PublicUrl,
+  Reading,
+  Rejects,
+  Views,
+} from '#http';
+import { Doc, Optional } from '#validation';
+import { MatchProtocol, StatedProtocolFile } from './adoption.commands.ts';
+import { matchedAnswer, sharedProtocolAnswer } from './adoption.schemas.ts';
+import { matched } from './matching.ts';
+import { modelProtocols } from './models.ts';
+import { sharedProtocol } from './protocol-file.ts';
+
+class ModelListing {
+  @Doc('The language of the titles and reasons. Default: `en`.')
+  @Optional()
+  @IsIn(NOTICE_LANGUAGES)
+  readonly language?: NoticeLanguage;
+}
+
+@Controller()
+export class AdoptionController {
+  constructor(
+    private readonly views: Views,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Get('protocols/:protocol/file')
+  @Public()
+  @Describes(
+    'A protocol as a file for other communities',
+    'Its latest text, even if that is no longer in force. Everybody gets the same file, and it never names a facility.',
+  )
+  @Answers(sharedProtocolAnswer)
+  async file(
+    @PathId('protocol') protocol: string,
+    @Reading() at: Reading,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ) {
+    const { position, tables: texts } = await this.views.read(textsView, at);
+    const then = { asOf: position };
+    const [{ tables: people }, { tables: governance }, { tables: custody }, { tables: defence }] = await Promise.all([
+      this.views.read(communityView, then),
+      this.views.read(protocolStatus, then),
+      this.views.read(materialCustody, then),
+      this.views.read(defenceLog, then),
+    ]);
+    const tables = { people, governance, texts, custody, defence };
+    const file = sharedProtocol(tables, protocol, this.site.url) ?? notFound('protocol', protocol);
+    void reply.header('content-disposition', `attachment; filename="${protocol}.protocol.json"`);
+    // With a media type, browsers get the file too, instead of a page about it.
+    return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');
+  }
+
+  @Get('adoption/models')
+  @Public()
+  @Describes('Model protocols for new communities', 'Each is a protocol file that needs no matches.')
+  @Answers(StatedProtocolFile, 'list')
+  models(@Listing(ModelListing) { language = 'en' }: ModelListing) {
+    return modelProtocols(language);
+  }
+
+  @Post('adoption/matches')
+  @HttpCode(200)
+  @ForLinkedPersons()
+  @Describes(
+    'Turn another community’s protocol into a draft',
+    'Puts our materials and parties in the place of theirs, and lists what was left out. Nothing is saved: ' +
+      'send the draft to `POST /proposals`, then preview it and put it to the vote like any other.',
+  )
+  @Answers(matchedAnswer)
+  @Rejects('MatchMissing', 'PartyMatchedTwice', 'NothingLeftToAdopt')
+  match(@Command(MatchProtocol) command: MatchProtocol) {
+    return matched(command.file, command);
+  }
+}

@@ -1,0 +1,58 @@
+// What the routes for adopting protocols answer.
+import { CLAUSES, StatedOrigin } from '#governance/commands';
+import { orNull, listOf, objectOf } from '#http';
+import { StatedFileMaterial, StatedFileParty } from './adoption.commands.ts';
+import type { LeftOut, Matched } from './matching.ts';
+import { FORMAT, type ProtocolRecord, type SharedProtocol } from './protocol-file.ts';
+
+const text = (description: string) => ({ type: 'string', description });
+const count = (description: string) => ({ type: 'integer', minimum: 0, description });
+const instant = { type: 'string', format: 'date-time' };
+
+const record = objectOf<ProtocolRecord>({
+  enactedAt: { ...instant, description: 'When this text came into force.' },
+  until: orNull(instant, 'The protocol’s expiry date, if it has one.'),
+  endedAt: orNull(instant, 'When it ceased to apply; null while it is in force.'),
+  vote: orNull(
+    objectOf<NonNullable<ProtocolRecord['vote']>>({
+      yes: count('Votes for it.'),
+      no: count('Votes against it.'),
+      abstain: count('Abstentions.'),
+      roll: count('How many people could vote.'),
+    }),
+    'The vote that enacted this text; null if it was chosen from several options.',
+  ),
+  effect: orNull(
+    objectOf<NonNullable<ProtocolRecord['effect']>>({
+      refused: count('How many attempts to get material the protocol has refused, under any of its texts.'),
+      parties: count('How many parties made those attempts.'),
+      deniedOffers: count('How many sales and other offers it has refused, besides those attempts.'),
+    }),
+    'What the protocol has done; null unless the charter makes totals public.',
+  ),
+  origin: orNull(StatedOrigin, 'Where this community got the protocol from, even if it has amended it since.'),
+});
+
+export const sharedProtocolAnswer = objectOf<SharedProtocol>({
+  format: { ...text('The file’s format and version.'), enum: [FORMAT] },
+  source: { allOf: [StatedOrigin], description: 'This community, and the protocol’s code and page here.' },
+  title: text('The protocol’s title.'),
+  prose: text('Its text and reasons.'),
+  clauses: listOf({ oneOf: Object.values(CLAUSES) }, 'Its clauses, with stand-ins for the ids of parties.'),
+  materials: listOf(StatedFileMaterial, 'The materials that the clauses name.'),
+  parties: listOf(StatedFileParty, 'The parties that the clauses name.'),
+  record: { ...record, description: 'How the protocol has fared here.' },
+});
+
+const leftOut = objectOf<LeftOut>({
+  clause: text('The clause’s id.'),
+  whole: { type: 'boolean', description: 'Whether the whole clause is gone, because it would apply to nothing.' },
+  materials: listOf({ type: 'string' }, 'The file’s codes of the materials that it has lost.'),
+  parties: listOf({ type: 'string', format: 'uuid' }, 'The file’s ids of the parties that it has lost.'),
+  protocols: listOf({ type: 'string' }, 'Codes of the protocols that its mandates depended on. Mandates are left out.'),
+});
+
+export const matchedAnswer = objectOf<Matched>({
+  draft: { type: 'object', description: 'The body to send to `POST /proposals`.' },
+  leftOut: listOf(leftOut, 'Every clause that could not be carried over in full.'),
+});

@@ -1,0 +1,134 @@
+// Carries another community's clauses over to our materials and parties, and lists whatever could not come along.
+import { materialsIn, partiesIn, type Clause } from '#community';
+import type { ProposedText, SingleMeasure } from '#governance';
+import { isUuid } from '#kernel';
+import type { ProtocolFile } from './protocol-file.ts';
+import { adoptionRejections } from './rejections.ts';
+
+/** One of their materials or parties, and the one of ours that takes its place. Without `ours`, it is left out. */
+export interface Match {
+  readonly theirs: string;
+  readonly ours?: string | undefined;
+}
+
+export interface Matches {
+  readonly materials: readonly Match[];
+  readonly parties: readonly Match[];
+}
+
+/** What one clause has lost. Materials and parties go by their codes and ids in the file. */
+export interface LeftOut {
+  readonly clause: string;
+  /** Nothing was left for the clause to apply to. */
+  readonly whole: boolean;
+  readonly materials: readonly string[];
+  readonly parties: readonly string[];
+  /** Codes of their other protocols, on which exemptions depended. */
+  readonly protocols: readonly string[];
+}
+
+export interface Matched {
+  readonly draft: ProposedText<Extract<SingleMeasure, { kind: 'adopt-protocol' }>>;
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** undefined leaves it out. */
+type Replace = (id: string) => string | undefined;
+
+const replaced = (ids: readonly string[], replace: Replace): string[] => [
+  ...new Set(ids.flatMap((id) => replace(id) ?? [])),
+];
+
+/** The clause with other parties in the place of those that it names. */
+export function withParties(clause: Clause, replace: Replace): Clause {
+  const each = <T extends { readonly party: string }>(rights: readonly T[]): T[] =>
+    rights.flatMap((right) => replaced([right.party], replace).map((party) => ({ ...right, party })));
+  switch (clause.kind) {
+    case 'untouchable': {
+      const { parties, exceptions, carriers, quotas, mandates } = clause;
+      return {
+        ...clause,
+        parties: parties === 'all-external' ? parties : replaced(parties, replace),
+        exceptions: replaced(exceptions, replace),
+        ...(carriers && { carriers: replaced(carriers, replace) }),
+        ...(quotas && { quotas: each(quotas) }),
+        ...(mandates && { mandates: each(mandates) }),
+      };
+    }
+    case 'certified-keeper':
+    case 'dwell':
+    case 'reporting':
+      return clause.exceptions ? { ...clause, exceptions: replaced(clause.exceptions, replace) } : clause;
+    case 'allocation': {
+      const shares = clause.shares.flatMap((share) =>
+        isUuid(share.to) ? replaced([share.to], replace).map((to) => ({ ...share, to })) : share,
+      );
+      return { ...clause, shares };
+    }
+    case 'two-person':
+    case 'barrier-response':
+      return clause;
+  }
+}
+
+/** A mandate depends on another of their protocols, which we do not have. */
+function withoutMandates(clause: Clause): Clause {
+  if (clause.kind !== 'untouchable') return clause;
+  const { mandates: _mandates, ...rest } = clause;
+  return rest;
+}
+
+/** The materials and parties that need a match. */
+export const namedIn = ({ clauses }: Pick<ProtocolFile, 'clauses'>) => ({
+  materials: [...new Set(clauses.flatMap(materialsIn))],
+  parties: [...new Set(clauses.map(withoutMandates).flatMap(partiesIn))],
+});
+
+const appliesToNothing = (clause: Clause): boolean =>
+  clause.materials.length === 0 ||
+  (clause.kind === 'untouchable' && clause.parties.length === 0) ||
+  (clause.kind === 'allocation' && clause.shares.length === 0);
+
+function carriedOver(theirs: Clause, material: Replace, party: Replace): { ours: Clause; lost: LeftOut } {
+  const materials = theirs.materials === 'all' ? 'all' : replaced(theirs.materials, material);
+  const ours = { ...withParties(withoutMandates(theirs), party), materials } satisfies Clause;
+  const named = namedIn({ clauses: [theirs] });
+  const mandates = theirs.kind === 'untouchable' ? (theirs.mandates ?? []) : [];
+  const lost = {
+    clause: theirs.id,
+    whole: appliesToNothing(ours),
+    materials: named.materials.filter((code) => material(code) === undefined),
+    parties: named.parties.filter((id) => party(id) === undefined),
+    protocols: [...new Set(mandates.map(({ protocol }) => protocol))],
+  };
+  return { ours, lost };
+}
+
+/** @throws Rejection unless each has exactly one match: nothing is left out by oversight */
+function replacing(named: readonly string[], matches: readonly Match[]): Replace {
+  const unmatched = named.filter((id) => matches.filter(({ theirs }) => theirs === id).length !== 1);
+  if (unmatched.length > 0) throw adoptionRejections.MatchMissing({ unmatched });
+  const ours = new Map(matches.map((match) => [match.theirs, match.ours]));
+  return (id) => ours.get(id);
+}
+
+/** @throws Rejection MatchMissing, PartyMatchedTwice, NothingLeftToAdopt */
+export function matched(file: ProtocolFile, matches: Matches): Matched {
+  const named = namedIn(file);
+  const material = replacing(named.materials, matches.materials);
+  const party = replacing(named.parties, matches.parties);
+  // One party in two places could be barred and exempt at once, or have two shares.
+  const parties = named.parties.flatMap((id) => party(id) ?? []);
+  if (new Set(parties).size < parties.length) throw adoptionRejections.PartyMatchedTwice();
+
+  const results = file.clauses.map((clause) => carriedOver(clause, material, party));
+  const clauses = results.filter(({ lost }) => !lost.whole).map(({ ours }) => ours);
+  if (clauses.length === 0 && results.length > 0) throw adoptionRejections.NothingLeftToAdopt();
+  const { title, prose, source } = file;
+  return {
+    draft: { title, prose, measure: { kind: 'adopt-protocol', protocol: source.protocol, clauses, origin: source } },
+    leftOut: results
+      .map(({ lost }) => lost)
+      .filter((lost) => lost.whole || [lost.materials, lost.parties, lost.protocols].flat().length > 0),
+  };
+}

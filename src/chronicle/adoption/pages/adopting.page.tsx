@@ -1,0 +1,229 @@
+// The steps of adopting a protocol: choosing it, matching its materials and parties, and the ordinary proposal form.
+import { expires, isModel, type LeftOut, type Matched, type ProtocolFile } from '../index.ts';
+import type { Clause } from '#community';
+import { clauseInWords, materialInWords, materialWord } from '#web/kit/clause.ts';
+import { FileField } from '#web/kit/file.tsx';
+import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
+import type { TextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
+import { MembersOnly, MendText, TextFields } from '#governance/proposals/pages/proposing/text.page.tsx';
+import type { Visit } from '#web/visit.ts';
+import { namingFrom } from './foreign.ts';
+import { Models } from './offer.tsx';
+import { Origin } from './origin.tsx';
+import { mayAddMaterials, type Question, type Questions } from './questions.ts';
+import { UPLOAD } from './reading.ts';
+
+export const mayAdopt = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
+
+function FromAnotherTown({ visit }: { readonly visit: Visit }) {
+  const words = visit.words.adoption.start;
+  return (
+    <>
+      <PostForm action="/adoption">
+        <Field
+          visit={visit}
+          name="address"
+          label={words.address}
+          hint={words.addressHint}
+          value={visit.query['address']}
+          inputMode="url"
+          autocapitalize="off"
+          autocomplete="off"
+          spellcheck={false}
+          required
+        />
+        <div class="acts">
+          <button class="btn">{words.fetch}</button>
+        </div>
+      </PostForm>
+      <details class="by-file" open={visit.refused?.typed.has('address') === false}>
+        <summary>{words.byFile}</summary>
+        <PostForm action="/adoption" enctype="multipart/form-data">
+          <FileField visit={visit} name="file" label={words.file} limit={UPLOAD.bytes} required />
+          <div class="acts">
+            <button class="btn line">{words.read}</button>
+          </div>
+        </PostForm>
+      </details>
+    </>
+  );
+}
+
+export function StartPage({ visit }: { readonly visit: Visit }) {
+  const { adoption, decisions } = visit.words;
+  return (
+    <>
+      <a class="back" href={visit.to('/protocols')}>
+        {decisions.protocols.title}
+      </a>
+      <h1>
+        <b>{adoption.title}</b>
+      </h1>
+      <p class="big">{adoption.start.lead}</p>
+      <Mend visit={visit} />
+      <div class="two">
+        <section>
+          <h2>{adoption.start.another}</h2>
+          {mayAdopt(visit) ? <FromAnotherTown visit={visit} /> : <MembersOnly visit={visit} />}
+        </section>
+        <section>
+          <h2>{adoption.models.title}</h2>
+          <Models visit={visit} />
+        </section>
+      </div>
+    </>
+  );
+}
+
+interface Adopting {
+  readonly visit: Visit;
+  readonly file: ProtocolFile;
+}
+
+const Heading = ({ visit, file }: Adopting) => (
+  <>
+    <p class="when">
+      <a href={visit.to('/adoption')}>{visit.words.adoption.title}</a>
+    </p>
+    <h1>
+      <b>{file.title}</b>
+    </h1>
+    <Origin visit={visit} origin={file.source} />
+  </>
+);
+
+function TheirText({ visit, file }: Adopting) {
+  const theirs = namingFrom(visit, file);
+  return (
+    <section>
+      <h2>{visit.words.decisions.protocols.says}</h2>
+      {file.clauses.map((clause) => (
+        <p class="big">{clauseInWords(theirs, clause)}</p>
+      ))}
+      <Written class="soft">{file.prose}</Written>
+    </section>
+  );
+}
+
+/** A model, for somebody who cannot propose it. */
+export const ModelPage = (props: Adopting) => (
+  <>
+    <Heading {...props} />
+    <TheirText {...props} />
+    <MembersOnly visit={props.visit} />
+  </>
+);
+
+export function MatchingPage({ kept, questions, ...props }: Adopting & { kept: string; questions: Questions }) {
+  const { visit } = props;
+  const { materials, parties } = questions;
+  const words = visit.words.adoption.matching;
+  const { choose, adding } = visit.words.decisions.proposing;
+  const asked = ({ field, label, hint, options, suggested }: Question) => (
+    <Select
+      visit={visit}
+      name={field}
+      label={label}
+      hint={hint}
+      value={suggested}
+      options={suggested === '' ? [['', choose], ...options] : options}
+      required
+    />
+  );
+  const labels = Object.fromEntries([...materials, ...parties].map(({ field, label }) => [field, label]));
+  return (
+    <>
+      <Heading {...props} />
+      <Mend visit={visit} labels={labels} />
+      <div class="two">
+        <TheirText {...props} />
+        <PostForm action="/adoption/matching">
+          <input type="hidden" name="kept" value={kept} />
+          {materials.length > 0 && (
+            <section>
+              <h2>{words.materials}</h2>
+              {!mayAddMaterials(visit) && <p class="soft">{adding.material.whoCan}</p>}
+              {materials.map(asked)}
+            </section>
+          )}
+          {parties.length > 0 && (
+            <section>
+              <h2>{words.parties}</h2>
+              <p class="soft">{words.partiesHint}</p>
+              {parties.map(asked)}
+            </section>
+          )}
+          <div class="acts">
+            <button class="btn">{words.act}</button>
+          </div>
+          <p class="soft apart">{words.next}</p>
+        </PostForm>
+      </div>
+    </>
+  );
+}
+
+function NotCarriedOver({ visit, file, leftOut }: Adopting & { readonly leftOut: readonly LeftOut[] }) {
+  if (leftOut.length === 0 && !expires(file)) return null;
+  const words = visit.words.adoption.leftOut;
+  const theirs = namingFrom(visit, file);
+  const lost = ({ whole, materials, parties, protocols }: LeftOut): string => {
+    const names = [
+      ...materials.map((code) => materialInWords(theirs, code)),
+      ...parties.map((id) => theirs.name(id)),
+      ...protocols.map((code) => words.mandate(materialWord(code))),
+    ];
+    return whole ? words.whole : words.without(visit.say.list(names));
+  };
+  return (
+    <section class="left-out">
+      <h2>{words.title}</h2>
+      <ul class="news">
+        {leftOut.map((one) => (
+          <li>
+            <b>{lost(one)}</b>
+            <span>
+              {words.there(clauseInWords(theirs, file.clauses.find(({ id }) => id === one.clause) as Clause))}
+            </span>
+          </li>
+        ))}
+        {expires(file) && (
+          <li>
+            <b>{words.expiry}</b>
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}
+
+interface Drafting extends Pick<Matched, 'leftOut'> {
+  readonly sheet: Sheet;
+  readonly form: TextForm;
+  readonly file: ProtocolFile;
+  /** The file and its matches, which the form is compared with when it comes back. */
+  readonly carried: readonly Entry[];
+}
+
+export function DraftPage({ sheet, form, file, leftOut, carried }: Drafting) {
+  const { visit, words } = sheet;
+  return (
+    <>
+      <Heading visit={visit} file={file} />
+      <p class="big">{visit.words.adoption.adapt[isModel(file.source) ? 'model' : 'protocol']}</p>
+      <MendText visit={visit} />
+      <NotCarriedOver visit={visit} file={file} leftOut={leftOut} />
+      <TextFields sheet={sheet} form={form} action="/adoption/draft">
+        {carried.map(([name, value]) => (
+          <input type="hidden" name={name} value={value} />
+        ))}
+        <div class="acts">
+          <button class="btn">{words.act}</button>
+        </div>
+        <p class="soft">{words.next}</p>
+      </TextFields>
+    </>
+  );
+}

@@ -1,0 +1,43 @@
+// The ways into adopting a protocol, for the pages where somebody sets out to propose one.
+import { modelProtocols } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+export function Models({ visit }: { readonly visit: Visit }) {
+  return (
+    <ul class="news">
+      {modelProtocols(visit.say.language).map(({ source, title, prose }) => (
+        <li>
+          <a href={visit.to(`/adoption/models/${source.protocol}`)}>{title}</a>
+          <span>{prose}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A community that has no protocol yet sees the models at once. */
+export function AdoptionOffer({ visit, isFirst }: { readonly visit: Visit; readonly isFirst: boolean }) {
+  const words = visit.words.adoption;
+  return (
+    <section class="adoption-offer">
+      <h2>{isFirst ? words.models.title : words.offer.title}</h2>
+      {isFirst ? <Models visit={visit} /> : <p class="soft">{words.offer.hint}</p>}
+      <p class="foot">
+        <a href="/adoption">{isFirst ? words.offer.another : words.title}</a>
+      </p>
+    </section>
+  );
+}
+
+/** One line above the form of a community's first protocol. */
+export function ModelLinks({ visit }: { readonly visit: Visit }) {
+  const words = visit.words.adoption;
+  return (
+    <p class="model-links">
+      <span>{words.offer.instead}</span>
+      {modelProtocols(visit.say.language).map(({ source, title }) => (
+        <a href={`/adoption/models/${source.protocol}`}>{title}</a>
+      ))}
+    </p>
+  );
+}

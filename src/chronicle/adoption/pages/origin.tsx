@@ -1,0 +1,20 @@
+// Where a protocol or a proposal came from, under its title.
+import { isModel } from '../index.ts';
+import type { ProtocolOrigin } from '#community';
+import type { Visit } from '#web/visit.ts';
+
+export function Origin({ visit, origin }: { visit: Visit; origin: ProtocolOrigin | null | undefined }) {
+  if (!origin) return null;
+  const words = visit.words.adoption.origin;
+  const address = URL.parse(origin.address ?? '');
+  return (
+    <p class="soft adopted-from">
+      {isModel(origin) ? words.model : words.from(origin.community)}{' '}
+      {address && (
+        <a href={address.href} rel="nofollow noreferrer ugc">
+          {words.see(address.host)}
+        </a>
+      )}
+    </p>
+  );
+}

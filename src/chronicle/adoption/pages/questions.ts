@@ -1,0 +1,123 @@
+// The questions of the matching page: which of our materials and parties takes the place of each of theirs.
+import { namedIn, type FileMaterial, type Match, type ProtocolFile } from '../index.ts';
+import type { RegisterMaterial } from '#custody/commands';
+import { materialCustody } from '#custody';
+import { edgeRejections } from '#http';
+import { partiesNamed, type Named } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import { materialOf } from '#custody/lots/pages/intake.form.ts';
+import type { Visit } from '#web/visit.ts';
+import { partyName } from './foreign.ts';
+
+/** No code or id begins with a colon. */
+const [ADD, NONE] = [':add', ':none'];
+
+export interface Question {
+  readonly field: string;
+  readonly theirs: string;
+  readonly label: string;
+  readonly hint: string | undefined;
+  readonly options: readonly (readonly [value: string, label: string])[];
+  /** Empty where the reader has to choose. */
+  readonly suggested: string;
+}
+
+export interface Questions {
+  readonly materials: readonly Question[];
+  readonly parties: readonly Question[];
+  readonly catalogue: readonly Named[];
+}
+
+export const mayAddMaterials = ({ viewer: { roles } }: Visit): boolean =>
+  roles.includes('steward') || roles.includes('keeper');
+
+const optionsOf = (ours: readonly Named[]) => ours.map(({ id, name }) => [id, name] as const);
+
+/** Names that look alike can differ in how their accents and spaces are encoded. */
+const plainName = (name: string): string => name.normalize('NFKC').trim().toLowerCase();
+
+const namesake = (ours: readonly Named[], theirs: string | undefined): Named | undefined =>
+  theirs === undefined ? undefined : ours.find(({ name }) => plainName(name) === plainName(theirs));
+
+type Catalogue = readonly (Named & { readonly wasteCode: string | null })[];
+
+/** A waste code matches across languages, unless several of our materials share it. */
+function likeliest(catalogue: Catalogue, { name, wasteCode }: FileMaterial): Named | undefined {
+  const alike = catalogue.filter((one) => one.wasteCode === wasteCode);
+  return namesake(catalogue, name) ?? (alike.length === 1 ? alike[0] : undefined);
+}
+
+function materialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMaterial, index: number): Question {
+  const words = visit.words.adoption.matching;
+  const mayAdd = mayAddMaterials(visit) && !namesake(catalogue, theirs.name);
+  return {
+    field: `material-${index}`,
+    theirs: theirs.material,
+    label: theirs.name,
+    hint: theirs.wasteCode && words.wasteCode(theirs.wasteCode),
+    options: [
+      ...optionsOf(catalogue),
+      ...(mayAdd ? [[ADD, words.add(theirs.name)] as const] : []),
+      [NONE, words.leaveOut],
+    ],
+    suggested: likeliest(catalogue, theirs)?.id ?? (mayAdd && catalogue.length === 0 ? ADD : ''),
+  };
+}
+
+export async function questionsOn(visit: Visit, file: ProtocolFile): Promise<Questions> {
+  const words = visit.words.adoption.matching;
+  const { material } = await visit.read(materialCustody);
+  const catalogue = byName([...material.scan()].map(({ key, name, wasteCode }) => ({ id: key, name, wasteCode })));
+  const named = namedIn(file);
+  const facilities = partiesNamed(visit, 'facility');
+  const outsiders = [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')];
+  const parties = file.parties
+    .filter(({ party }) => named.parties.includes(party))
+    .map((theirs, index): Question => {
+      const ours = theirs.kind === 'facility' ? facilities : outsiders;
+      return {
+        field: `party-${index}`,
+        theirs: theirs.party,
+        label: partyName(visit, file, theirs),
+        hint: ours.length === 0 ? words.noneYet[theirs.kind === 'facility' ? 'facility' : 'outsider'] : undefined,
+        options: [...optionsOf(ours), [NONE, words.leaveOut]],
+        suggested: ours.length === 0 ? NONE : (namesake(ours, theirs.name)?.id ?? ''),
+      };
+    });
+  const materials = file.materials
+    .filter((one) => named.materials.includes(one.material))
+    .map((theirs, index) => materialQuestion(visit, catalogue, theirs, index));
+  return { materials, parties, catalogue };
+}
+
+export interface Answers {
+  readonly materials: readonly Match[];
+  readonly parties: readonly Match[];
+  /** Commands that add their materials to our catalogue. */
+  readonly additions: readonly RegisterMaterial[];
+}
+
+/** What the form answered. A material that was added before is found by its name. @throws Rejection */
+export function answersTo(visit: Visit, file: ProtocolFile, questions: Questions): Answers {
+  const answer = ({ field }: Question): string => visit.sent(field) ?? '';
+  const problems = [...questions.materials, ...questions.parties]
+    .filter((one) => answer(one) === '')
+    .map(({ field }) => ({ property: field, problem: `${field} is missing`, code: 'missing' }));
+  if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
+
+  const known = [...questions.catalogue];
+  const additions: RegisterMaterial[] = [];
+  const added = (theirs: string): string => {
+    const command = materialOf(file.materials.find(({ material }) => material === theirs) as FileMaterial, known);
+    if (known.every(({ id }) => id !== command.material)) {
+      known.push({ id: command.material, name: command.name });
+      additions.push(command);
+    }
+    return command.material;
+  };
+  const match = (one: Question): Match => ({ theirs: one.theirs, ...(answer(one) !== NONE && { ours: answer(one) }) });
+  const materials = questions.materials.map((one) =>
+    answer(one) === ADD ? { theirs: one.theirs, ours: added(one.theirs) } : match(one),
+  );
+  return { materials, parties: questions.parties.map(match), additions };
+}

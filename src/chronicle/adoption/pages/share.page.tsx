@@ -1,0 +1,110 @@
+// A protocol for other towns. Apart from the vote, it is told from its file, so it can show no more than the file does.
+import type { ProtocolRecord, SharedProtocol } from '../index.ts';
+import type { Standing } from '#governance/proposals/pages/proposal.ts';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { Field } from '#web/kit/form.tsx';
+import { Roll } from '#web/kit/roll.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { namingFrom } from './foreign.ts';
+import { Origin } from './origin.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly file: SharedProtocol;
+  /** The proposal that enacted the text, and how its vote came out. */
+  readonly proposal: string;
+  readonly standing: Standing | undefined;
+}
+
+function statusOf({ words, say }: Visit, { enactedAt, until, endedAt }: ProtocolRecord): string {
+  const { protocols } = words.decisions;
+  if (endedAt !== null) return words.adoption.share.wasInForce(say.day(enactedAt), say.day(endedAt));
+  const since = protocols.since(say.day(enactedAt));
+  return until === null ? since : `${since}, ${protocols.until(say.end.day(until))}`;
+}
+
+function Effect({ visit, file: { record, clauses } }: Props) {
+  if (clauses.length === 0) return null;
+  const { say, viewer } = visit;
+  const words = visit.words.adoption.share;
+  const { effect } = record;
+  if (!effect)
+    return (
+      <p class="soft apart">
+        {words.totalsPrivate} {viewer.member && <a href={`${visit.to('/charter')}#publicity`}>{words.makePublic}</a>}
+      </p>
+    );
+  const { refused, parties, deniedOffers } = effect;
+  return (
+    <section>
+      <h2>{words.effect}</h2>
+      <p class="big">
+        {refused + deniedOffers === 0 && words.noRefusals}
+        {refused > 0 && words.refused(refused, say.number(refused), parties, say.number(parties))}{' '}
+        {deniedOffers > 0 && words.deniedOffers(deniedOffers, say.number(deniedOffers))}
+      </p>
+    </section>
+  );
+}
+
+function TakeIt({ visit, file: { source } }: Props) {
+  const words = visit.words.adoption.share;
+  return (
+    <section>
+      <h2>{words.adopt}</h2>
+      <p>{words.how(visit.words.decisions.protocols.title, visit.words.adoption.title)}</p>
+      <Field visit={visit} name="address" label={words.address} value={visit.to(source.address ?? '')} readOnly />
+      <div class="acts">
+        <a class="btn" href={visit.to(`/protocols/${source.protocol}/file`)} download>
+          {words.download}
+        </a>
+      </div>
+    </section>
+  );
+}
+
+export function SharePage(props: Props) {
+  const { visit, file, proposal, standing } = props;
+  const { protocols, nothingElse } = visit.words.decisions;
+  const words = visit.words.adoption.share;
+  const theirs = namingFrom(visit, file);
+  return (
+    <>
+      <p class="when">
+        {words.of(file.source.community)} · {statusOf(visit, file.record)}
+      </p>
+      <h1>
+        <b>{file.title}</b>
+      </h1>
+      <Written class="quote">“{file.prose}”</Written>
+      <Origin visit={visit} origin={file.record.origin} />
+      <div class="two">
+        <div>
+          <section>
+            <h2>{protocols.says}</h2>
+            {file.clauses.length === 0 && <p class="big">{nothingElse}</p>}
+            {file.clauses.map((clause) => (
+              <p class="big">{clauseInWords(theirs, clause)}</p>
+            ))}
+            {file.parties.some(({ name }) => name === undefined) && <p class="soft">{words.numbered}</p>}
+          </section>
+          <section>
+            <h2>{protocols.vote}</h2>
+            {standing?.count && <Roll visit={visit} vote={standing.count} />}
+            {standing?.sentences.map((text) => (
+              <p>{text}</p>
+            ))}
+            <p class="foot">
+              <a href={visit.to(`/proposals/${proposal}`)}>{words.seeVote}</a>
+            </p>
+          </section>
+          <Effect {...props} />
+        </div>
+        <div>
+          <TakeIt {...props} />
+        </div>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+// A protocol as a file for other communities. It holds only what anybody may read, and never names a facility.
+import {
+  communityShown,
+  materialsIn,
+  partiesIn,
+  publicityOf,
+  type Clause,
+  type CommunityTables,
+  type PartyKind,
+  type ProtocolOrigin,
+} from '#community';
+import type { CustodyTables, DecidingClause } from '#custody';
+import type { defenceLog } from '#defence/defence-log';
+import { textKey, type Certificate, type GovernanceTables, type ProtocolTextRow, type TextTables } from '#governance';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import { withParties } from './matching.ts';
+import { latestText, originOf } from './origin.ts';
+
+export const FORMAT = 'biolithic-protocol/1';
+
+export interface FileMaterial {
+  readonly material: string;
+  readonly name: string;
+  readonly wasteCode?: string;
+}
+
+export interface FileParty {
+  /** Stands for the party in this file's clauses, and means nothing anywhere else. */
+  readonly party: string;
+  readonly kind: PartyKind;
+  readonly name?: string;
+}
+
+/** What another community needs to propose the protocol. */
+export interface ProtocolFile {
+  readonly format: typeof FORMAT;
+  readonly source: ProtocolOrigin;
+  readonly title: string;
+  readonly prose: string;
+  readonly clauses: readonly Clause[];
+  readonly materials: readonly FileMaterial[];
+  readonly parties: readonly FileParty[];
+  readonly record?: object;
+}
+
+/** How the protocol has fared. Adopting carries none of it over, so later versions can add to it. */
+export interface ProtocolRecord {
+  readonly enactedAt: Instant;
+  readonly until: Instant | null;
+  readonly endedAt: Instant | null;
+  readonly vote: { readonly yes: number; readonly no: number; readonly abstain: number; readonly roll: number } | null;
+  readonly effect: { readonly refused: number; readonly parties: number; readonly deniedOffers: number } | null;
+  readonly origin: ProtocolOrigin | null;
+}
+
+export type SharedProtocol = ProtocolFile & { readonly record: ProtocolRecord };
+
+/** An expiry date belongs to the other community's vote, so ours starts without one. */
+export const expires = ({ record }: ProtocolFile): boolean =>
+  typeof (record as Partial<ProtocolRecord> | undefined)?.until === 'string';
+
+/** All at one position of the log. */
+export interface SharingTables {
+  readonly people: CommunityTables;
+  readonly governance: GovernanceTables;
+  readonly texts: TextTables;
+  readonly custody: CustodyTables;
+  readonly defence: ReaderOf<typeof defenceLog.tables>;
+}
+
+/** The path of a protocol's page for other towns. */
+export const sharePath = (protocol: string): string => `/protocols/${protocol}/share`;
+
+/** A real id could be looked up here. The stand-in is a UUID all the same, so that the clauses stay valid. */
+const standIn = (index: number): string => `00000000-0000-4000-8000-${String(index + 1).padStart(12, '0')}`;
+
+function partyShown({ party }: CommunityTables, id: string, index: number, areNamesPublic: boolean): FileParty {
+  const { kind = 'facility', name } = party.get(id) ?? {};
+  const isNamed = areNamesPublic && kind !== 'facility' && name !== undefined;
+  return { party: standIn(index), kind: kind as PartyKind, ...(isNamed && { name }) };
+}
+
+function materialShown(custody: CustodyTables, material: string): FileMaterial {
+  const { name = material, wasteCode = null } = custody.material.get(material) ?? {};
+  return { material, name, ...(wasteCode !== null && { wasteCode }) };
+}
+
+/** null where the protocol was chosen from several options. */
+function voteOn({ proposal }: GovernanceTables, text: ProtocolTextRow): ProtocolRecord['vote'] {
+  const row = proposal.get(text.proposal);
+  const certificate = row?.certificate as Certificate | null | undefined;
+  if (!certificate || !('yes' in certificate)) return null;
+  const { yes, no, abstain } = certificate;
+  return { yes, no, abstain, roll: row?.rollSize ?? 0 };
+}
+
+function effectOf({ attempts, deniedOffer }: SharingTables['defence'], protocol: string): ProtocolRecord['effect'] {
+  const byParty = [...attempts.scan()].flatMap(({ under }) => {
+    const counts = under as Readonly<Record<string, number>>;
+    return Object.hasOwn(counts, protocol) ? (counts[protocol] as number) : [];
+  });
+  const offers = [...deniedOffer.scan()].filter(({ clauses }) =>
+    (clauses as readonly DecidingClause[]).some((clause) => clause.protocol === protocol),
+  );
+  return {
+    refused: byParty.reduce((sum, count) => sum + count, 0),
+    parties: byParty.length,
+    deniedOffers: offers.length,
+  };
+}
+
+/** The protocol's latest text, also if it is no longer in force. @param site this service's address */
+export function sharedProtocol(tables: SharingTables, protocol: string, site: string): SharedProtocol | undefined {
+  const { people, governance, texts, custody, defence } = tables;
+  const [community, text] = [communityShown(people), latestText(texts, protocol)];
+  const voted = text && texts.revision.get(textKey(text.proposal, texts.present.get(text.proposal)?.revision ?? 0));
+  if (!community || !text || !voted) return undefined;
+  const { totals, names } = publicityOf(community);
+  const clauses = text.clauses as readonly Clause[];
+  const parties = [...new Set(clauses.flatMap(partiesIn))];
+  return {
+    format: FORMAT,
+    source: { community: community.name, protocol, textHash: voted.textHash, address: site + sharePath(protocol) },
+    title: text.title,
+    prose: text.prose,
+    clauses: clauses.map((clause) => withParties(clause, (id) => standIn(parties.indexOf(id)))),
+    materials: [...new Set(clauses.flatMap(materialsIn))].map((code) => materialShown(custody, code)),
+    parties: parties.map((id, index) => partyShown(people, id, index, names)),
+    record: {
+      enactedAt: text.enactedAt,
+      until: text.until,
+      endedAt: text.endedAt,
+      vote: voteOn(governance, text),
+      effect: totals ? effectOf(defence, protocol) : null,
+      origin: originOf(texts, protocol) ?? null,
+    },
+  };
+}

@@ -1,0 +1,115 @@
+// Checking a downloaded documentary with nothing but a community's public key.
+import { createHash } from 'node:crypto';
+import { outcomeOf, type CharterEvent } from '#community';
+import type { Certificate, ProposalEvent } from '#governance';
+import type { EventCatalogue, Recorded } from '#kernel';
+import { NotProven, openExcerpt, openNote, type VerifierKey } from '#history/proofs';
+import { recordedOf } from '#runtime';
+import type { StoryEvent } from '../../stories/index.ts';
+import { RECORD, SIGNATURE, signedTextFor, SUMS, type BundledFile, type BundleRecord } from './format.ts';
+
+export interface Alteration {
+  readonly path: string;
+  readonly how: 'changed' | 'missing' | 'added';
+}
+
+export interface CheckedBundle {
+  readonly record: BundleRecord;
+  /** How many files the signature covers. */
+  readonly files: number;
+  /** Files that an operating system has left in the folder. No page loads them. */
+  readonly ignored: readonly string[];
+  /** The proven entries, in log order. */
+  readonly events: readonly Recorded<ProposalEvent | CharterEvent | StoryEvent>[];
+}
+
+/** The three files that are read whole, in bytes. */
+const LARGEST_PROOF = 64 * 1024 * 1024;
+/** Exactly one signature: anybody could add a second line. */
+const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
+const SUM = /^([0-9a-f]{64}) {2}(.+)$/gm;
+const SYSTEM_FILES = ['.DS_Store', '._.DS_Store', 'Thumbs.db', 'desktop.ini'];
+
+async function bytesOf({ path, content }: BundledFile): Promise<Buffer> {
+  const pieces: Uint8Array[] = [];
+  let size = 0;
+  for await (const piece of content()) {
+    size += piece.length;
+    if (size > LARGEST_PROOF) throw new NotProven('malformed', `${path} is too large`);
+    pieces.push(piece);
+  }
+  return Buffer.concat(pieces);
+}
+
+async function sumOf({ content }: Pick<BundledFile, 'content'>): Promise<string> {
+  const sum = createHash('sha256');
+  for await (const piece of content()) sum.update(piece);
+  return sum.digest('hex');
+}
+
+/** Unpacking or packing again often puts everything into one more folder. */
+function unwrapped(files: readonly BundledFile[]): readonly BundledFile[] {
+  const wrapper = files.find(({ path }) => path.endsWith(`/${SIGNATURE}`))?.path.slice(0, -SIGNATURE.length);
+  if (wrapper === undefined || !files.every(({ path }) => path.startsWith(wrapper))) return files;
+  return files.map((file) => ({ ...file, path: file.path.slice(wrapper.length) }));
+}
+
+/** On a stick, macOS puts `._name` beside each file and folder. */
+function isSystemFile(path: string, expected: readonly string[]): boolean {
+  const [folder, name] = [path.slice(0, path.lastIndexOf('/') + 1), path.slice(path.lastIndexOf('/') + 1)];
+  if (SYSTEM_FILES.includes(name)) return expected.some((one) => one.startsWith(folder));
+  return name.startsWith('._') && expected.some((one) => `${one}/`.startsWith(`${folder}${name.slice(2)}/`));
+}
+
+function eventsIn(record: BundleRecord, key: VerifierKey, catalogue: EventCatalogue): CheckedBundle['events'] {
+  return openExcerpt(record, key).events.map((entry) => {
+    const event = recordedOf(catalogue, { ...entry, attempt: 0, index: 0, recordedAt: entry.time });
+    if (!event) throw new NotProven('malformed', `entry ${entry.position} is void, or unknown to this version`);
+    const certificate = event.type === 'ProposalCertified' ? (event.data as Certificate) : undefined;
+    if (certificate && 'yes' in certificate && outcomeOf(certificate.rule, certificate) !== certificate.outcome)
+      throw new NotProven('malformed', `the votes in entry ${entry.position} do not give its outcome`);
+    return event as CheckedBundle['events'][number];
+  });
+}
+
+/**
+ * Nothing is parsed before the signature holds.
+ * @param key from the person who checks; never one from the files
+ * @returns every alteration, if there is any @throws NotProven
+ */
+export async function checkBundle(
+  found: readonly BundledFile[],
+  key: VerifierKey,
+  catalogue: EventCatalogue,
+): Promise<CheckedBundle | { readonly alterations: readonly Alteration[] }> {
+  const byPath = Map.groupBy(unwrapped(found), ({ path }) => path);
+  const [signature, list] = [byPath.get(SIGNATURE)?.[0], byPath.get(SUMS)?.[0]];
+  if (!signature || !list)
+    throw new NotProven('malformed', `${signature ? SUMS : SIGNATURE} is missing, so nothing can be checked`);
+  const [note, listed] = [String(await bytesOf(signature)), await bytesOf(list)];
+  if (!NOTE.test(note)) return { alterations: [{ path: SIGNATURE, how: 'changed' }] };
+  if (openNote(note, key) !== signedTextFor(listed)) return { alterations: [{ path: SUMS, how: 'changed' }] };
+
+  const sums = new Map([...String(listed).matchAll(SUM)].map(([, sum, path]) => [path as string, sum]));
+  const alterations: Alteration[] = [];
+  let recorded: Buffer | undefined;
+  for (const [path, sum] of sums) {
+    const [file] = byPath.get(path) ?? [];
+    // Read only once, so that what is parsed is what was hashed.
+    const whole = file && path === RECORD ? (recorded = await bytesOf(file)) : undefined;
+    if (!file) alterations.push({ path, how: 'missing' });
+    else if ((await sumOf(whole ? { content: () => [whole] } : file)) !== sum)
+      alterations.push({ path, how: 'changed' });
+  }
+  const expected = [...sums.keys(), SUMS, SIGNATURE];
+  // A zip can hold two files of one name.
+  const others = [...byPath].flatMap(([path, files]) => files.slice(expected.includes(path) ? 1 : 0).map(() => path));
+  const { ignored = [], added = [] } = Object.groupBy(others, (path) =>
+    isSystemFile(path, expected) ? 'ignored' : 'added',
+  );
+  alterations.push(...added.map((path) => ({ path, how: 'added' as const })));
+  if (alterations.length > 0) return { alterations };
+  if (!recorded) throw new NotProven('malformed', `${RECORD} is not among the signed files`);
+  const record = JSON.parse(String(recorded)) as BundleRecord;
+  return { record, files: sums.size, ignored, events: eventsIn(record, key, catalogue) };
+}

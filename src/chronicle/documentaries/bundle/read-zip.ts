@@ -1,0 +1,118 @@
+// Lists the files in a zip on disk. Libraries forgive archives that two programs would unpack differently; a verifier must not.
+import { createReadStream } from 'node:fs';
+import { open, type FileHandle } from 'node:fs/promises';
+import { pipeline } from 'node:stream';
+import { crc32, createInflateRaw } from 'node:zlib';
+import { NotProven } from '#history/proofs';
+import type { BundledFile } from './format.ts';
+
+/** The three kinds of header (PKWARE's APPNOTE, section 4.3), each with its length before any name. */
+const LOCAL = { mark: 0x04034b50, length: 30 };
+const LISTED = { mark: 0x02014b50, length: 46 };
+const END = { mark: 0x06054b50, length: 22 };
+/** The checksum and sizes that may follow an entry. No other entry fits into as few bytes. */
+const LONGEST_DESCRIPTOR = 24;
+const LONGEST_DIRECTORY = 16 * 1024 * 1024;
+const [STORED, DEFLATED] = [0, 8];
+/** An extra field that gives an entry a second name, which some programs prefer. */
+const UNICODE_PATH = 0x7075;
+const [FILE_TYPE, SYMBOLIC_LINK] = [0o170000, 0o120000];
+
+interface Entry {
+  readonly path: string;
+  readonly method: number;
+  readonly checksum: number;
+  readonly packedSize: number;
+  readonly size: number;
+  readonly offset: number;
+}
+
+function ensure(holds: boolean): void {
+  if (!holds) throw new NotProven('malformed', 'the zip is incomplete, damaged or was tampered with');
+}
+
+async function bytesAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
+  ensure(position >= 0);
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, position);
+  ensure(bytesRead === length);
+  return buffer;
+}
+
+function nameIn(bytes: Buffer, start: number, nameLength: number, extraLength: number): string {
+  const extra = bytes.subarray(start + nameLength, start + nameLength + extraLength);
+  for (let at = 0; at + 4 <= extra.length; at += 4 + extra.readUInt16LE(at + 2))
+    ensure(extra.readUInt16LE(at) !== UNICODE_PATH);
+  return bytes.toString('utf8', start, start + nameLength);
+}
+
+function* entriesIn(directory: Buffer): Generator<Entry> {
+  for (let rest = directory; rest.length > 0;) {
+    ensure(rest.length >= LISTED.length && rest.readUInt32LE(0) === LISTED.mark);
+    ensure((rest.readUInt16LE(40) & FILE_TYPE) !== SYMBOLIC_LINK);
+    const [name, extra, comment] = [rest.readUInt16LE(28), rest.readUInt16LE(30), rest.readUInt16LE(32)];
+    yield {
+      path: nameIn(rest, LISTED.length, name, extra),
+      method: rest.readUInt16LE(10),
+      checksum: rest.readUInt32LE(16),
+      packedSize: rest.readUInt32LE(20),
+      size: rest.readUInt32LE(24),
+      offset: rest.readUInt32LE(42),
+    };
+    rest = rest.subarray(LISTED.length + name + extra + comment);
+  }
+}
+
+/** Where an entry's data begins, if its own header agrees with the directory. */
+async function startOf(file: FileHandle, { path, method, offset, packedSize }: Entry): Promise<number> {
+  const header = await bytesAt(file, offset, LOCAL.length);
+  ensure(header.readUInt32LE(0) === LOCAL.mark && header.readUInt16LE(8) === method);
+  ensure([STORED, DEFLATED].includes(method) && [0, packedSize].includes(header.readUInt32LE(18)));
+  const [name, extra] = [header.readUInt16LE(26), header.readUInt16LE(28)];
+  ensure(nameIn(await bytesAt(file, offset + LOCAL.length, name + extra), 0, name, extra) === path);
+  return offset + LOCAL.length + name + extra;
+}
+
+async function* contentOf(zip: string, entry: Entry, start: number): AsyncGenerator<Buffer> {
+  if (entry.packedSize === 0) return;
+  const packed = createReadStream(zip, { start, end: start + entry.packedSize - 1 });
+  const inflater = entry.method === DEFLATED ? createInflateRaw() : undefined;
+  let [size, checksum] = [0, 0];
+  try {
+    // The pipeline's errors come out of the loop.
+    for await (const bytes of (inflater ? pipeline(packed, inflater, () => {}) : packed) as AsyncIterable<Buffer>) {
+      size += bytes.length;
+      checksum = crc32(bytes, checksum);
+      ensure(size <= entry.size);
+      yield bytes;
+    }
+  } catch (error) {
+    ensure(!(error as NodeJS.ErrnoException).code?.startsWith('Z_'));
+    throw error;
+  }
+  ensure(size === entry.size && checksum === entry.checksum);
+  ensure(!inflater || inflater.bytesWritten === entry.packedSize);
+}
+
+/** Nothing is unpacked until it is read. @throws NotProven */
+export async function filesInZip(zip: string): Promise<BundledFile[]> {
+  const file = await open(zip);
+  try {
+    const last = (await file.stat()).size - END.length;
+    const end = await bytesAt(file, last, END.length);
+    const [length, directory] = [end.readUInt32LE(12), end.readUInt32LE(16)];
+    ensure(end.readUInt32LE(0) === END.mark && length <= LONGEST_DIRECTORY && directory + length === last);
+    const entries = [...entriesIn(await bytesAt(file, directory, length))].toSorted((a, b) => a.offset - b.offset);
+    ensure(entries.length === end.readUInt16LE(10) && (entries[0]?.offset ?? directory) === 0);
+    const files: BundledFile[] = [];
+    for (const [index, entry] of entries.entries()) {
+      const start = await startOf(file, entry);
+      const gap = (entries[index + 1]?.offset ?? directory) - start - entry.packedSize;
+      ensure(gap >= 0 && gap <= LONGEST_DESCRIPTOR);
+      const isFolder = entry.path.endsWith('/') && entry.packedSize <= 2;
+      if (!isFolder) files.push({ path: entry.path, content: () => contentOf(zip, entry, start) });
+    }
+    return files;
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,97 @@
+// Routes for documentaries. The download is made of pages, so its route is in pages/documentaries.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  objectOf,
+  Paging,
+  PathId,
+  Public,
+  Reading,
+  Rejects,
+  rowOf,
+  timedAnswer,
+  Views,
+} from '#http';
+import { documentariesIn, documentaryById } from './documentaries.queries.ts';
+import { documentariesView } from './documentaries.view.ts';
+import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
+import type { Period } from './documentary.events.ts';
+
+const period = objectOf<Period>({
+  from: { type: 'string', format: 'date', description: 'The first day, in the community’s time zone.' },
+  to: { type: 'string', format: 'date', description: 'The last day.' },
+});
+
+const documentaryRow = rowOf(documentariesView.tables.documentary, {
+  key: { format: 'uuid', description: 'The documentary’s id.' },
+  title: 'Its title.',
+  introduction: 'Plain text for its first page; null if there is none.',
+  stories: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of its stories, in order.' },
+  period: { anyOf: [period, { type: 'null' }], description: 'The period that it reports on; null if there is none.' },
+  publishedAt: 'When it was published.',
+  changedAt: 'When it was last changed; null if it never was.',
+});
+
+const BAD_CONTENTS = ['NotAChronicler', 'DocumentaryEmpty', 'PeriodUnclear', 'ChapterNotPublished'];
+
+@Controller('documentaries')
+export class DocumentariesController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Publish a documentary',
+    'For chroniclers, or stewards while there is none. It needs stories, a period to report on, or both.',
+  )
+  @Rejects(...BAD_CONTENTS)
+  publish(@Command(PublishDocumentary) command: PublishDocumentary, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':documentary')
+  @ForLinkedPersons()
+  @Describes('Change a documentary', 'Replaces its title, introduction, stories and period.')
+  @Rejects('NoSuchDocumentary', ...BAD_CONTENTS)
+  change(@Command(ChangeDocumentary) command: ChangeDocumentary, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':documentary')
+  @ForLinkedPersons()
+  @Describes('Withdraw a documentary', 'It goes from past moments too. Its stories stay.')
+  @Rejects('NoSuchDocumentary', 'NotAChronicler')
+  withdraw(@Command(WithdrawDocumentary) command: WithdrawDocumentary, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @Public()
+  @Describes('Documentaries', 'Newest first.')
+  @Answers(documentaryRow, 'page')
+  async list(@Reading() at: Reading, @Listing() { cursor, limit }: Paging) {
+    const { position, tables } = await this.views.read(documentariesView, at);
+    const present = await this.views.read(documentariesView);
+    return timedAnswer(position, documentariesIn(tables, present.tables, { after: cursor, limit }));
+  }
+
+  @Get(':documentary')
+  @Public()
+  @Describes('One documentary')
+  @Answers(documentaryRow)
+  @Rejects('NoSuchDocumentary')
+  async one(@PathId('documentary', 'The documentary’s id.') id: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(documentariesView, at);
+    const present = await this.views.read(documentariesView);
+    return timedAnswer(position, documentaryById(tables, present.tables, id));
+  }
+}

@@ -1,0 +1,42 @@
+// The documentaries that are published. A withdrawn one has no row.
+import { instantOf } from '#kernel';
+import { temporal, view, type ReaderOf } from '#runtime';
+import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
+
+const tables = {
+  documentary: temporal({
+    title: 'text',
+    introduction: 'text?',
+    stories: 'json',
+    period: 'json?',
+    publishedAt: 'instant',
+    changedAt: 'instant?',
+  }),
+};
+
+export type DocumentaryTables = ReaderOf<typeof tables>;
+
+export type DocumentaryRow = NonNullable<ReturnType<DocumentaryTables['documentary']['get']>> & {
+  readonly stories: readonly string[];
+  readonly period: Period | null;
+};
+
+const columnsOf = ({ title, introduction, stories, period }: Contents) => ({
+  title,
+  introduction: introduction ?? null,
+  stories,
+  period: period ?? null,
+});
+
+export const documentariesView = view<DocumentaryEvent>()({
+  name: 'documentaries',
+  version: 1,
+  tables,
+  project: {
+    DocumentaryPublished: ({ data, time }, rows) =>
+      rows.documentary.open(data.documentary, { ...columnsOf(data), publishedAt: instantOf(time), changedAt: null }),
+    DocumentaryChanged: ({ data, time }, rows) =>
+      rows.documentary.change(data.documentary, { ...columnsOf(data), changedAt: instantOf(time) }),
+    DocumentaryWithdrawn: ({ data }, rows) => rows.documentary.close(data.documentary),
+  },
+});

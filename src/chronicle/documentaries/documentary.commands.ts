@@ -1,0 +1,54 @@
+// Commands on documentaries.
+import { ArrayMaxSize, ArrayUnique, IsArray, isISO8601, IsUUID, Matches, ValidateBy } from 'class-validator';
+import { Doc, IsText, Optional } from '#validation';
+import { MOST_CHAPTERS } from './rejections.ts';
+
+const DAY = /^[12]\d{3}-\d{2}-\d{2}$/;
+const AS_A_DAY = { message: '$property must be a day, such as 2147-12-31' };
+
+/** `@IsISO8601` would describe the property as an instant in the API's document. */
+const IsInCalendar = (): PropertyDecorator =>
+  ValidateBy({ name: 'isInCalendar', validator: { validate: (day) => isISO8601(day, { strict: true }) } }, AS_A_DAY);
+
+export class PublishDocumentary {
+  @Doc('The documentary’s title.')
+  @IsText(200)
+  readonly title!: string;
+
+  @Doc('Plain text for the first page.')
+  @Optional()
+  @IsText(5_000)
+  readonly introduction?: string;
+
+  @Doc('Ids of published stories, in the order of the chapters.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(MOST_CHAPTERS)
+  @ArrayUnique()
+  @IsUUID(undefined, { each: true })
+  readonly stories?: readonly string[];
+
+  @Doc('The first day of a period whose decisions and tonnage it reports, in the community’s time zone.')
+  @Optional()
+  @Matches(DAY, AS_A_DAY)
+  @IsInCalendar()
+  readonly from?: string;
+
+  @Doc('The last day of that period. Give both days or neither.')
+  @Optional()
+  @Matches(DAY, AS_A_DAY)
+  @IsInCalendar()
+  readonly to?: string;
+}
+
+export class ChangeDocumentary extends PublishDocumentary {
+  @Doc('The documentary’s id.')
+  @IsUUID()
+  readonly documentary!: string;
+}
+
+export class WithdrawDocumentary {
+  @Doc('The documentary’s id.')
+  @IsUUID()
+  readonly documentary!: string;
+}

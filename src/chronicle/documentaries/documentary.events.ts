@@ -1,0 +1,34 @@
+// The events of a documentary. Visitors read the view instead, so that a withdrawal reaches all that they can see.
+import { describeEvents, type Event } from '#kernel';
+
+export const documentaryStream = (id: string): string => `documentary-${id}`;
+
+/** Calendar days in the community's time zone, such as `2147-12-31`. Both are included. */
+export interface Period {
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface Contents {
+  readonly title: string;
+  readonly introduction?: string;
+  /** Ids, in the order of the chapters. */
+  readonly stories: readonly string[];
+  /** With a period, it is also a report of that time's decisions and tonnage. */
+  readonly period?: Period;
+}
+
+interface OfDocumentary {
+  readonly documentary: string;
+}
+
+export type DocumentaryEvent =
+  | Event<'DocumentaryPublished', OfDocumentary & Contents>
+  | Event<'DocumentaryChanged', OfDocumentary & Contents>
+  | Event<'DocumentaryWithdrawn', OfDocumentary>;
+
+export const documentaryEvents = describeEvents<DocumentaryEvent>({
+  DocumentaryPublished: { wire: 'documentaries.documentary-published.v1', visibility: 'community' },
+  DocumentaryChanged: { wire: 'documentaries.documentary-changed.v1', visibility: 'community' },
+  DocumentaryWithdrawn: { wire: 'documentaries.documentary-withdrawn.v1', visibility: 'community' },
+});

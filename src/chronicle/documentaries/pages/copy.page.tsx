@@ -1,0 +1,109 @@
+// The pages of a downloaded documentary. They run no script, and load nothing from outside their folder.
+import type { ComponentChildren } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import type { DocumentaryRow } from '../index.ts';
+import type { PublishedStory } from '../../stories/index.ts';
+import type { Visit } from '#web/visit.ts';
+import { Contents, HowToCheck, Opening } from './documentary.page.tsx';
+import { provenLists } from './proven.ts';
+
+export const FIRST_PAGE = 'index.html';
+export const REPORT_PAGE = 'report.html';
+export const CHECK_PAGE = 'check.html';
+export const chapterPage = (index: number): string => `chapter-${index + 1}.html`;
+
+/** Some browsers do not count a file beside the page as `'self'`. */
+const POLICY = `default-src 'none'; ${['style', 'font', 'img', 'media'].map((kind) => `${kind}-src 'self' file:`).join('; ')}`;
+
+export interface Copy {
+  readonly visit: Visit;
+  readonly documentary: DocumentaryRow;
+  readonly chapters: readonly PublishedStory[];
+  /** Where the service is reached. */
+  readonly site: string;
+}
+
+export interface CopyPage {
+  readonly path: string;
+  readonly title: string;
+  readonly main: ComponentChildren;
+}
+
+export function FirstPage(copy: Copy) {
+  return (
+    <>
+      <Opening {...copy} />
+      <div class="lead">
+        <Contents {...copy} links={{ chapter: (_, index) => chapterPage(index), report: REPORT_PAGE }} />
+      </div>
+    </>
+  );
+}
+
+export function CheckPage({ visit }: Copy) {
+  const { copy } = visit.words.documentaries;
+  const { headings } = visit.words.caseFiles;
+  return (
+    <>
+      <h1>
+        <b>{copy.check}</b>
+      </h1>
+      <section class="lead">
+        <HowToCheck visit={visit} />
+      </section>
+      {provenLists(visit.words, headings.checkable).map(([heading, lines]) => (
+        <section>
+          <h2>{heading}</h2>
+          <ul>
+            {lines.map((line) => (
+              <li>{line}</li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </>
+  );
+}
+
+export function documentOf({ visit, documentary, site }: Copy, page: CopyPage, next: CopyPage | undefined): string {
+  const { say, words } = visit;
+  const { copy } = words.documentaries;
+  const community = visit.community?.name ?? '';
+  const isFirst = page.path === FIRST_PAGE;
+  const html = (
+    <html lang={say.language}>
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta http-equiv="Content-Security-Policy" content={POLICY} />
+        <title>{`${page.title} – ${isFirst ? community : documentary.title}`}</title>
+        <link rel="stylesheet" href="style/style.css" />
+      </head>
+      <body class="copy">
+        <header>
+          <b>{community}</b>
+          {!isFirst && <a href={FIRST_PAGE}>{copy.contents}</a>}
+        </header>
+        <main>
+          {page.main}
+          {next && (
+            <p class="acts">
+              <a class="btn" href={next.path}>
+                {isFirst ? copy.start : copy.next(next.title)}
+              </a>
+            </p>
+          )}
+        </main>
+        <footer class="soft small">
+          <p>{words.caseFiles.asOf(`${say.full(visit.now)}, ${say.time(visit.now)}`, say.number(visit.position))}</p>
+          <p>{copy.recall}</p>
+          <p class="foot">
+            <a href={CHECK_PAGE}>{copy.check}</a>
+            <a href={`${site}/documentaries/${documentary.key}`}>{copy.online}</a>
+          </p>
+        </footer>
+      </body>
+    </html>
+  );
+  return `<!doctype html>${renderToString(html)}\n`;
+}

@@ -1,0 +1,115 @@
+// Reads a documentary for its pages, and gathers the files of its download.
+import { setImmediate as turn } from 'node:timers/promises';
+import { Injectable } from '@nestjs/common';
+import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
+import { documentariesView, documentaryById, documentaryRejections, MOST_MEDIA, type Period } from '../index.ts';
+import { assetBytes, LogReader, PublicUrl, Views } from '#http';
+import { endingOf, type AvailableMedium } from '../../media/index.ts';
+import { MediaLibrary } from '../../media/services/index.ts';
+import { Proofs } from '#history/proofs/services';
+import { publishedStory, storiesView, type PublishedStory } from '../../stories/index.ts';
+import { StoryTeller, type Told } from '../../stories/services/index.ts';
+import { storyBody } from '../../stories/pages/story.tsx';
+import type { Visit } from '#web/visit.ts';
+import {
+  chapterPage,
+  CHECK_PAGE,
+  CheckPage,
+  documentOf,
+  FIRST_PAGE,
+  FirstPage,
+  REPORT_PAGE,
+  type Copy,
+  type CopyPage,
+} from './copy.page.tsx';
+import { recordOf } from './record.ts';
+import { ReportPage } from './report.page.tsx';
+import { reportOf, type Report } from './report.ts';
+
+const STYLE = ['style.css', 'latin.woff2', 'latin-ext.woff2', 'font-licence.txt'];
+
+const fileOf = ({ medium, mediaType }: AvailableMedium): string => `media/${medium}.${endingOf(mediaType)}`;
+
+const mediaOf = ({ media }: Told<PublishedStory>): AvailableMedium[] =>
+  media.filter((one) => one.state === 'available');
+
+const styleFile = (name: string): BundledFile => ({
+  path: `style/${name}`,
+  async *content() {
+    yield await assetBytes(name);
+  },
+});
+
+@Injectable()
+export class Documentaries {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly teller: StoryTeller,
+    private readonly library: MediaLibrary,
+    private readonly proofs: Proofs,
+    private readonly site: PublicUrl,
+  ) {}
+
+  /** The view as it is now, which says what has been withdrawn. */
+  async present() {
+    return (await this.views.read(documentariesView, { waitFor: this.log.head().position })).tables;
+  }
+
+  /** The one that the path names. @throws Rejection NoSuchDocumentary */
+  async named(visit: Visit): Promise<Copy> {
+    const [tables, stories] = [await visit.read(documentariesView), await visit.read(storiesView)];
+    const documentary = documentaryById(tables, await this.present(), visit.params['documentary'] ?? '');
+    const chapters = documentary.stories.flatMap((id) => publishedStory(stories, id) ?? []);
+    return { visit, documentary, chapters, site: this.site.url };
+  }
+
+  /** @throws Rejection PeriodTooLong */
+  async report(visit: Visit, period: Period): Promise<Report> {
+    const { totals } = await this.teller.publicity();
+    return reportOf(visit, period, { positionAt: (time) => this.log.positionAt(time), areTotalsPublic: totals });
+  }
+
+  /** Media are not opened until the zip reaches them. @throws Rejection PeriodTooLong, DocumentaryTooLarge */
+  async files(copy: Copy): Promise<BundledFile[]> {
+    const { visit, documentary, site } = copy;
+    const words = visit.words.documentaries;
+    const link = (path: string): string => site + path;
+    const chapters: Told<PublishedStory>[] = [];
+    const pages: CopyPage[] = [{ path: FIRST_PAGE, title: documentary.title, main: FirstPage(copy) }];
+    for (const [index, story] of copy.chapters.entries()) {
+      const told = await this.teller.tell(story, visit.position, visit.say.language);
+      const paths = new Map(mediaOf(told).map((one) => [one.medium, fileOf(one)]));
+      const main = await storyBody(visit, told, { link, file: (medium) => paths.get(medium) ?? '' });
+      chapters.push(told);
+      pages.push({ path: chapterPage(index), title: story.title, main });
+      await turn();
+    }
+    const report = documentary.period ? await this.report(visit, documentary.period) : undefined;
+    if (report) pages.push({ path: REPORT_PAGE, title: words.report.title, main: ReportPage({ visit, report, link }) });
+    pages.push({ path: CHECK_PAGE, title: words.copy.check, main: CheckPage(copy) });
+
+    const files: BundledFile[] = [];
+    for (const [index, page] of pages.entries()) {
+      files.push(textFile(page.path, documentOf(copy, page, pages[index + 1])));
+      await turn();
+    }
+    const media = this.mediaIn(chapters);
+    const record = await recordOf(copy, chapters, report, (shown) => this.proofs.excerpt(shown, visit.position));
+    return [...files, ...STYLE.map(styleFile), ...media, textFile(RECORD, `${JSON.stringify(record, null, 1)}\n`)];
+  }
+
+  /** A medium that is withdrawn before its turn has no file any more, which breaks off the download. */
+  private mediaIn(chapters: readonly Told<PublishedStory>[]): BundledFile[] {
+    const byPath = new Map(chapters.flatMap(mediaOf).map((one) => [fileOf(one), one]));
+    const bytes = [...byPath.values()].reduce((sum, { size }) => sum + size, 0);
+    if (bytes > MOST_MEDIA) throw documentaryRejections.DocumentaryTooLarge();
+    const { library } = this;
+    return [...byPath].map(([path, { medium }]) => ({
+      path,
+      async *content() {
+        yield* await library.content(medium);
+      },
+    }));
+  }
+}

@@ -1,0 +1,104 @@
+// The forms with which a documentary is published, changed and withdrawn.
+import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from '../commands/index.ts';
+import { documentariesView, documentaryById } from '../index.ts';
+import { defined } from '#kernel';
+import { publishedStories, publishedStory, storiesView } from '../../stories/index.ts';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Kind } from '#web/command-form/fields.tsx';
+import { Checkbox, Field, FieldGroup } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+
+/** How many of the latest stories can be chosen. */
+const MOST_OFFERED = 200;
+const PLACE = 'place';
+
+const day: Kind = {
+  Input: ({ field, initial }) => <Field {...field} type="date" value={initial?.toString()} />,
+  read: (typed, name) => typed.get(name)?.trim() || undefined,
+};
+
+/** A box to tick for each story, and beside it the number that says where it goes. */
+const storiesInOrder: Kind = {
+  Input({ field, options, initial = [] }) {
+    const { visit, name } = field;
+    return (
+      <FieldGroup {...field}>
+        {options.map(({ id, name: title }, index) => (
+          <div class="chapter-choice">
+            <Checkbox visit={visit} name={`${name}.${id}`} label={title} checked={(initial as string[]).includes(id)} />
+            <input
+              class="f"
+              type="number"
+              step="any"
+              name={`${PLACE}.${id}`}
+              aria-label={visit.words.documentaries.placeOf(title)}
+              value={visit.refused?.typed.get(`${PLACE}.${id}`) ?? index + 1}
+            />
+          </div>
+        ))}
+      </FieldGroup>
+    );
+  },
+  read(typed, name) {
+    const ticked = [...typed.keys()]
+      .filter((key) => key.startsWith(`${name}.`))
+      .map((key) => key.slice(name.length + 1));
+    // Without a number, a story goes last.
+    const placeOf = (id: string): number => Number(typed.get(`${PLACE}.${id}`) || Number.MAX_SAFE_INTEGER);
+    return ticked.toSorted((a, b) => placeOf(a) - placeOf(b));
+  },
+};
+
+/** The chosen ones in their order, then the others from the oldest on. */
+async function storiesNamed(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
+  const tables = await visit.read(storiesView);
+  const others = publishedStories(tables, { limit: MOST_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
+  const stories = [...chosen.flatMap((id) => publishedStory(tables, id) ?? []), ...others.toReversed()];
+  return stories.map(({ key, title }) => ({ id: key, name: title }));
+}
+
+async function theDocumentary(visit: Visit) {
+  const tables = await visit.read(documentariesView);
+  const documentary = documentaryById(tables, tables, visit.params['documentary'] ?? '');
+  return { ...documentary, href: `/documentaries/${documentary.key}` };
+}
+
+const ofContents = {
+  section: 'stories',
+  lists: { stories: storiesInOrder, from: day, to: day },
+  sample: () => ({ title: '?', from: '2000-01-01', to: '2000-01-01' }),
+} as const;
+
+const publishingForm = commandForm(PublishDocumentary, {
+  ...ofContents,
+  path: 'documentaries/new',
+  subject: ({ words }) => ({ title: words.documentaries.title, href: '/documentaries' }),
+  text: ({ documentaries: { publish, fields } }) => ({ ...publish, fields }),
+  pickers: { stories: (visit) => storiesNamed(visit) },
+  next: (_, { id }) => `/documentaries/${id as string}`,
+});
+
+const changingForm = commandForm(ChangeDocumentary, {
+  ...ofContents,
+  path: 'documentaries/:documentary/change',
+  subject: theDocumentary,
+  text: ({ documentaries: { change, fields } }) => ({ ...change, fields }),
+  pickers: { stories: (visit, _, { stories }) => storiesNamed(visit, stories) },
+  saved: ({ title, introduction, stories, period }) => ({
+    title,
+    stories,
+    ...defined({ introduction: introduction ?? undefined }),
+    ...period,
+  }),
+});
+
+const withdrawingForm = commandForm(WithdrawDocumentary, {
+  path: 'documentaries/:documentary/withdrawal',
+  section: 'stories',
+  subject: theDocumentary,
+  text: (words) => words.documentaries.withdraw,
+  next: () => '/documentaries',
+});
+
+export const documentaryForms = [publishingForm, changingForm, withdrawingForm];

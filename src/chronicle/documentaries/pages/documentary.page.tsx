@@ -1,0 +1,161 @@
+// The list of documentaries, and a documentary's first page.
+import type { DocumentaryRow } from '../index.ts';
+import { mayWrite } from '../../media/index.ts';
+import type { Page } from '#runtime';
+import type { PublishedStory } from '../../stories/index.ts';
+import { Written } from '#web/kit/written.tsx';
+import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { Verbatim } from '#history/proofs/pages/seal.tsx';
+import type { Visit } from '#web/visit.ts';
+import { dayAndYear, periodText } from './report.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly documentary: DocumentaryRow;
+  readonly chapters: readonly PublishedStory[];
+}
+
+interface Links {
+  readonly chapter: (story: PublishedStory, index: number) => string;
+  readonly report: string;
+}
+
+export function Contents({ visit, documentary: { period }, chapters, links }: Props & { readonly links: Links }) {
+  const { copy, report } = visit.words.documentaries;
+  return (
+    <section>
+      <h2>{copy.contents}</h2>
+      <ol class="news contents">
+        {chapters.map((story, index) => (
+          <li>
+            <i aria-hidden="true">{index + 1}</i>
+            <a href={links.chapter(story, index)}>{story.title}</a>
+            <span>{dayAndYear(visit.say, story.publishedAt)}</span>
+          </li>
+        ))}
+        {period && (
+          <li>
+            <i aria-hidden="true">Σ</i>
+            <a href={links.report}>{report.title}</a>
+            <span>{periodText(visit, period)}</span>
+          </li>
+        )}
+      </ol>
+    </section>
+  );
+}
+
+export function Opening({ visit, documentary }: Omit<Props, 'chapters'>) {
+  const { title, introduction, publishedAt, changedAt } = documentary;
+  const { published, changed } = visit.words.documentaries;
+  return (
+    <>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      {introduction !== null && <Written class="big introduction">{introduction}</Written>}
+      <p class="soft">
+        {published(dayAndYear(visit.say, publishedAt))} {changedAt && changed(dayAndYear(visit.say, changedAt))}
+      </p>
+    </>
+  );
+}
+
+export function HowToCheck({ visit: { words, community } }: Pick<Props, 'visit'>) {
+  return (
+    <>
+      <p>{words.caseFiles.file.getKey(community?.name ?? '')}</p>
+      <p>{words.documentaries.copy.run}</p>
+      <Verbatim>biolithic verify documentary PATH --key KEY</Verbatim>
+    </>
+  );
+}
+
+export function DocumentaryPage(props: Props) {
+  const { visit, documentary } = props;
+  const { title, download, change, withdraw } = visit.words.documentaries;
+  const path = `/documentaries/${documentary.key}`;
+  const links: Links = { chapter: ({ key }) => visit.to(`/stories/${key}`), report: visit.to(`${path}/report`) };
+  return (
+    <div>
+      <p class="when">
+        <a href={visit.to('/documentaries')}>{title}</a>
+      </p>
+      <Opening {...props} />
+      <div class="two">
+        <Contents {...props} links={links} />
+        <div>
+          <section>
+            <h2>{download.title}</h2>
+            <p>{download.how}</p>
+            <div class="acts">
+              <a class="btn" href={visit.to(`${path}/zip`)} rel="nofollow">
+                {download.button}
+              </a>
+            </div>
+          </section>
+          <section>
+            <h2>{download.check}</h2>
+            <p>{download.signed}</p>
+            <HowToCheck visit={visit} />
+            <p>
+              <a href="/verify">{download.key}</a>
+            </p>
+          </section>
+          <div class="foot">
+            {mayWrite(visit) && !visit.isPast && (
+              <>
+                <a href={`${path}/change`}>{change.title}</a>
+                <a href={`${path}/withdrawal`}>{withdraw.title}</a>
+              </>
+            )}
+            {visit.viewer.member && (
+              <a href={visit.to(`/record?about=${documentary.key}`)}>{visit.words.record.history}</a>
+            )}
+          </div>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+export function ListPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DocumentaryRow> }) {
+  const words = visit.words.documentaries;
+  const summaryOf = ({ stories, period }: DocumentaryRow): string =>
+    [stories.length > 0 && words.chapterCount(stories.length), period && periodText(visit, period)]
+      .filter(Boolean)
+      .join(' · ');
+  return (
+    <div class="slim">
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{words.purpose}</p>
+      {mayWrite(visit) && !visit.isPast ? (
+        <div class="acts">
+          <a class="btn" href="/documentaries/new">
+            {words.publish.title}
+          </a>
+        </div>
+      ) : (
+        <WhoWrites visit={visit} />
+      )}
+      <section class="lead">
+        {page.rows.length === 0 && <p class="soft">{words.none}</p>}
+        <ul class="news">
+          {page.rows.map((row) => (
+            <li>
+              <a href={visit.to(`/documentaries/${row.key}`)}>{row.title}</a>
+              <span>{summaryOf(row)}</span>
+            </li>
+          ))}
+        </ul>
+        {page.next !== undefined && (
+          <a class="btn line" href={visit.to(`/documentaries?cursor=${encodeURIComponent(page.next)}`)}>
+            {visit.words.readable.next}
+          </a>
+        )}
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+// The download of a documentary, for browsers and programs alike.
+import { Readable } from 'node:stream';
+import { Controller, Get, Req, Res, StreamableFile } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { signedZip } from '../bundle/index.ts';
+import { Answers, Describes, HourlyLimits, PathId, Public, Reading, Rejects } from '#http';
+import { Proofs } from '#history/proofs/services';
+import { Visits } from '#web/visits.ts';
+import { Documentaries } from './documentaries.service.ts';
+import { Downloads } from './downloads.ts';
+
+/** From one address, which may be a whole school's. */
+const DOWNLOADS_AN_HOUR = 120;
+const LONGEST_NAME = 60;
+
+function fileNameOf(title: string): string {
+  const words = title
+    .normalize('NFKD')
+    .replaceAll(/\p{M}/gu, '')
+    .slice(0, LONGEST_NAME)
+    .match(/[a-z0-9]+/gi);
+  return `${words?.join('-').toLowerCase() ?? 'documentary'}.zip`;
+}
+
+@Controller('documentaries')
+export class DocumentaryDownloadController {
+  private readonly downloads = new Downloads();
+
+  constructor(
+    private readonly visits: Visits,
+    private readonly documentaries: Documentaries,
+    private readonly proofs: Proofs,
+    private readonly limits: HourlyLimits,
+  ) {}
+
+  @Get(':documentary/zip')
+  @Public()
+  @Describes(
+    'Download a documentary',
+    'A signed zip of plain pages, in the language of `Accept-Language`. Whoever asks, it has only what a visitor may see ' +
+      'today. Check it with `biolithic verify documentary`.',
+  )
+  @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: 'application/zip' })
+  @Rejects('NoSuchDocumentary', 'DocumentaryTooLarge', 'PeriodTooLong', 'TooManyDownloads')
+  async zip(
+    @PathId('documentary', 'The documentary’s id.') _id: string,
+    @Reading() _at: Reading,
+    @Req() request: FastifyRequest,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<StreamableFile> {
+    const visit = (await this.visits.begin(request)).asVisitor();
+    const copy = await this.documentaries.named(visit);
+    const files = await this.downloads.admit(request.ip, reply.raw, () => {
+      this.limits.take('documentary', request, DOWNLOADS_AN_HOUR);
+      return this.documentaries.files(copy);
+    });
+    // Fastify would read a whole zip to answer HEAD, long after the response has given up its place.
+    const isWanted = files && !reply.raw.destroyed && request.method !== 'HEAD';
+    const pieces = isWanted ? signedZip(files, (text) => this.proofs.note(text)) : [];
+    void reply.headers({ 'cache-control': 'no-store', 'biolithic-position': String(visit.position) });
+    return new StreamableFile(Readable.from(pieces, { objectMode: false }), {
+      type: 'application/zip',
+      disposition: `attachment; filename="${fileNameOf(copy.documentary.title)}"`,
+    });
+  }
+}

@@ -1,0 +1,53 @@
+// How much of a downloaded documentary is proven. Its own page and the command line say the same.
+import type { CheckedBundle } from '../bundle/index.ts';
+import { Speech } from '#web/speech.ts';
+import { WORDS, type Words } from '#web/words';
+import { dayAndYear, resultText } from './report.ts';
+
+type Lists = readonly (readonly [heading: string, lines: readonly string[]])[];
+
+const SUBJECTS: Readonly<Record<string, string>> = {
+  ProtocolEnacted: 'protocol',
+  StoryPublished: 'story',
+  StoryCorrected: 'corrected story',
+};
+
+/** `checked` is the first heading, since a copy cannot say that it has been checked. */
+export function provenLists(
+  { caseFiles: { headings, notShown }, documentaries: { proven } }: Words,
+  checked: string,
+): Lists {
+  return [
+    [checked, [proven.files, proven.entries, proven.rules]],
+    [headings.word, [proven.figures, proven.counts, proven.complete, proven.titles]],
+    [headings.notShown, [proven.truth, notShown.oneHistory, proven.later]],
+  ];
+}
+
+/** For the command line, which speaks English. The results come from the proven entries, not from the pages. */
+export function accountOf({ record, events }: CheckedBundle): {
+  readonly heading: readonly string[];
+  readonly lists: Lists;
+} {
+  const [words, say] = [WORDS.en, new Speech('en', record.timeZone, 0)];
+  const entries = events.map((event) => {
+    const { position, time } = event;
+    const what =
+      event.type === 'ProposalCertified'
+        ? `vote on “${record.titles[event.data.proposal] ?? event.data.proposal}”: ${resultText({ say, words }, event.data)}`
+        : `${SUBJECTS[event.type] ?? event.type} “${'title' in event.data ? event.data.title : ''}”`;
+    return `Entry ${say.number(position)}, ${dayAndYear(say, time)}, ${what}`;
+  });
+  const figures = record.figures.map(({ position, text }) => `${text} (as of entry ${say.number(position)})`);
+  return {
+    heading: [
+      `${record.title}, from ${record.community}`,
+      words.caseFiles.asOf(`${say.full(record.at)}, ${say.time(record.at)}`, say.number(record.position)),
+    ],
+    lists: [
+      ['Proven entries', entries],
+      ['Signed figures', figures],
+      ...provenLists(words, words.caseFiles.headings.checked),
+    ],
+  };
+}

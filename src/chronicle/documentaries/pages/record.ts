@@ -1,0 +1,79 @@
+// What a download can prove, and what it can only state.
+import type { BundleRecord, StatedFigure } from '../bundle/index.ts';
+import { protocolStatus, type Milestone } from '#governance';
+import type { Excerpt } from '#history/proofs';
+import { TOTALS, type PublishedStory, type QuoteKind } from '../../stories/index.ts';
+import type { Told } from '../../stories/services/index.ts';
+import { exactFigure, quoteInWords, quoteTitle, totalName } from '../../stories/pages/wording.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Copy } from './copy.page.tsx';
+import { periodText, type Report } from './report.ts';
+
+type Chapters = readonly Told<PublishedStory>[];
+
+/** The public entry behind a quote. Totals and refusals have none. */
+const PROVEN_BY: Readonly<Partial<Record<QuoteKind, Milestone>>> = {
+  vote: 'vote-decided',
+  protocol: 'protocol-enacted',
+};
+
+async function publicEntries(visit: Visit, chapters: Chapters, report: Report | undefined) {
+  const { milestone, proposal } = await visit.read(protocolStatus);
+  const quoted = chapters
+    .flatMap(({ quotes }) => quotes)
+    .flatMap(({ kind, subject, position }) => {
+      const earlier = [...milestone.scan({ about: subject })].filter(({ since }) => since <= position);
+      return earlier.findLast(({ what }) => what === PROVEN_BY[kind]) ?? [];
+    });
+  const enacted = report
+    ? [...milestone.scan({ what: 'protocol-enacted' })].filter(
+        ({ since }) => since > report.start && since <= report.end,
+      )
+    : [];
+  const votes = report?.votes ?? [];
+  const certified = quoted.filter(({ what }) => what === 'vote-decided').map(({ about }) => about);
+  return {
+    positions: [...[...chapters, ...quoted, ...enacted].map(({ since }) => since), ...votes.map((one) => one.position)],
+    titles: Object.fromEntries([
+      ...certified.map((id) => [id, proposal.get(id)?.title ?? id] as const),
+      ...votes.map((one) => [one.proposal, one.title] as const),
+    ]),
+  };
+}
+
+function statedFigures(visit: Visit, chapters: Chapters, report: Report | undefined): StatedFigure[] {
+  const quoted = chapters
+    .flatMap(({ quotes }) => quotes)
+    .flatMap((quote) => {
+      if (!quote.original || PROVEN_BY[quote.kind]) return [];
+      return { position: quote.position, text: `${quoteTitle(visit, quote)}: ${quoteInWords(visit, quote.original)}` };
+    });
+  if (!report?.totals) return quoted;
+  const { totals, end: position, period } = report;
+  const reported = TOTALS.map((total) => ({
+    position,
+    text: `${periodText(visit, period)}. ${totalName(visit, total, null)}: ${exactFigure(visit, totals[total])}`,
+  }));
+  return [...reported, ...quoted];
+}
+
+export async function recordOf(
+  { visit, documentary: { key, title, period } }: Copy,
+  chapters: Chapters,
+  report: Report | undefined,
+  prove: (positions: readonly number[]) => Promise<Excerpt>,
+): Promise<BundleRecord> {
+  const { positions, titles } = await publicEntries(visit, chapters, report);
+  return {
+    documentary: key,
+    title,
+    community: visit.community?.name ?? '',
+    position: visit.position,
+    at: visit.now,
+    timeZone: visit.say.timeZone,
+    period,
+    titles,
+    figures: statedFigures(visit, chapters, report),
+    ...(await prove(positions)),
+  };
+}

@@ -1,0 +1,118 @@
+// A period's tonnage and decisions. The site and the download show the same page.
+import type { DocumentaryRow } from '../index.ts';
+import { MASSES, TOTALS, type Totals } from '../../stories/index.ts';
+import { byName } from '#web/kit/order.ts';
+import { exactFigure, totalName } from '../../stories/pages/wording.ts';
+import type { Visit } from '#web/visit.ts';
+import { dayAndYear, periodText, type Report } from './report.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly report: Report;
+  /** Turns a path of the service into the address to link to. */
+  readonly link: (path: string) => string;
+}
+
+function Materials({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
+  const rows = [...byName(totals.materials), { ...totals, name: visit.words.stories.totals.all }];
+  return (
+    <table class="report-table">
+      <thead>
+        <tr>
+          <th scope="col">{visit.words.documentaries.report.material}</th>
+          {MASSES.map((mass) => (
+            <th scope="col" class="n">
+              {totalName(visit, mass, null)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr>
+            <th scope="row">{row.name}</th>
+            {MASSES.map((mass) => (
+              <td class="n" data-label={totalName(visit, mass, null)}>
+                {exactFigure(visit, row[mass])}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Tonnage({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
+  const { noTonnage, byWeight } = visit.words.documentaries.report;
+  const hasMaterials = totals.materials.length > 0;
+  return (
+    <>
+      <dl class="totals">
+        {TOTALS.map((total) => (
+          <div>
+            <dt>{totalName(visit, total, null)}</dt>
+            <dd class="figure">{exactFigure(visit, totals[total])}</dd>
+          </div>
+        ))}
+      </dl>
+      {hasMaterials && <Materials visit={visit} totals={totals} />}
+      <p class="quote small">{hasMaterials ? byWeight : noTonnage}</p>
+    </>
+  );
+}
+
+export function ReportPage({ visit, report, link }: Props) {
+  const { report: words } = visit.words.documentaries;
+  return (
+    <div class="report">
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{periodText(visit, report.period)}</p>
+      {!report.isOver && <p class="soft">{words.soFar(dayAndYear(visit.say, visit.now))}</p>}
+      <section class="lead">
+        <h2>{words.tonnage}</h2>
+        {report.totals ? (
+          <Tonnage visit={visit} totals={report.totals} />
+        ) : (
+          <p>
+            {words.withheld}{' '}
+            {visit.viewer.member && <a href={`${link('/charter')}#publicity`}>{visit.words.media.seeRule}</a>}
+          </p>
+        )}
+      </section>
+      <section>
+        <h2>{words.decisions}</h2>
+        {report.votes.length === 0 && <p class="soft">{words.noVotes}</p>}
+        <ul class="news">
+          {report.votes.map(({ proposal, at, title, result, fate }) => (
+            <li>
+              <span class="small">{dayAndYear(visit.say, at)}</span>
+              <a href={link(`/proposals/${proposal}`)}>{title}</a>
+              <p>
+                {result} {fate}
+              </p>
+            </li>
+          ))}
+        </ul>
+      </section>
+    </div>
+  );
+}
+
+/** On the site, below a link to its documentary. */
+export function ReportOf({
+  visit,
+  documentary,
+  report,
+}: Omit<Props, 'link'> & { readonly documentary: DocumentaryRow }) {
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to(`/documentaries/${documentary.key}`)}>{documentary.title}</a>
+      </p>
+      <ReportPage visit={visit} report={report} link={(path) => visit.to(path)} />
+    </>
+  );
+}

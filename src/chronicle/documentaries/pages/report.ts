@@ -1,0 +1,125 @@
+// A period's decisions and tonnage, as a visitor may know them.
+import { setImmediate as turn } from 'node:timers/promises';
+import { documentaryRejections, MOST_VOTES, totalsBetween, type Period } from '../index.ts';
+import { decidedIn, protocolStatus, type Certificate, type Measure, type ProposalRow } from '#governance';
+import { inTurns } from '#http';
+import { boundsOfDay, type Instant } from '#kernel';
+import { totalsOf, type Totals } from '../../stories/index.ts';
+import { stateOf } from '#governance/proposals/pages/state.ts';
+import type { Speech } from '#web/speech.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Words } from '#web/words';
+
+export interface DecidedVote {
+  readonly proposal: string;
+  /** Of its certificate. */
+  readonly position: number;
+  readonly at: Instant;
+  readonly title: string;
+  readonly result: string;
+  /** What has become of it since, unless it simply failed. */
+  readonly fate: string | undefined;
+}
+
+/** Positions: the period has those after `start`, up to and including `end`. */
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface Report extends Span {
+  readonly period: Period;
+  readonly isOver: boolean;
+  readonly votes: readonly DecidedVote[];
+  /** Undefined unless the charter releases totals. */
+  readonly totals: Totals | undefined;
+}
+
+const MILESTONES_PER_TURN = 200;
+
+/** `31 December 2147`. A copy is read in other years, so the year is never left out. */
+export const dayAndYear = (say: Speech, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
+
+export function periodText({ say, words }: Visit, { from, to }: Period): string {
+  const named = (day: string): string => dayAndYear(say, boundsOfDay(day, say.timeZone).start);
+  return words.documentaries.period(named(from), named(to));
+}
+
+/** @param winner the title of the option that won, where it is known */
+export function resultText({ say, words }: { say: Speech; words: Words }, of: Certificate, winner?: string): string {
+  const { outcome } = words.caseFiles;
+  const n = (count: number): string => say.number(count);
+  const counts =
+    'unopened' in of
+      ? outcome.unopened(n(of.unopened))
+      : 'election' in of
+        ? outcome.options(n(of.ballots), n(of.abstain))
+        : outcome.yesAndNo(n(of.yes), n(of.no), n(of.abstain));
+  const verdict = winner === undefined ? words.decisions.outcome[of.outcome] : outcome.elected(winner);
+  return `${words.documentaries.report.counts(counts, n(of.roll))} ${verdict}`;
+}
+
+const winnerOf = ({ title, prose, measure, elected }: ProposalRow): string | undefined =>
+  elected === null ? undefined : decidedIn({ title, prose, measure: measure as Measure }, elected).title;
+
+async function votesIn(visit: Visit, { start, end }: Span): Promise<DecidedVote[]> {
+  const { report: words } = visit.words.documentaries;
+  const tables = await visit.read(protocolStatus);
+  function* search() {
+    const found = [];
+    let seen = 0;
+    for (const milestone of tables.milestone.scan({ what: 'vote-decided' })) {
+      if (milestone.since > end) break;
+      if (milestone.since > start && found.push(milestone) > MOST_VOTES) throw documentaryRejections.PeriodTooLong();
+      if (++seen % MILESTONES_PER_TURN === 0) yield;
+    }
+    return found;
+  }
+  const votes: DecidedVote[] = [];
+  for (const { about: proposal, since: position, at } of await inTurns(search())) {
+    // A proposal keeps only its latest certificate, so each is read as of its own moment.
+    const then = (await visit.at(position).read(protocolStatus)).proposal.get(proposal) as ProposalRow;
+    const now = tables.proposal.get(proposal) as ProposalRow;
+    const certificate = then.certificate as Certificate;
+    const isLatest = (now.certificate as Certificate | null)?.pollsClosedAt === certificate.pollsClosedAt;
+    const status = now.state === 'failed' ? undefined : words.status(stateOf(visit, now, tables));
+    const result = resultText(visit, certificate, winnerOf(then));
+    votes.push({
+      proposal,
+      position,
+      at,
+      title: then.title,
+      result: certificate.override ? `${words.override} ${result}` : result,
+      fate: now.certificate === null || isLatest ? status : words.votedAgain,
+    });
+    await turn();
+  }
+  return votes;
+}
+
+const totalsAt = (visit: Visit, position: number): Promise<Totals> => totalsOf((view) => visit.at(position).read(view));
+
+interface Sources {
+  readonly positionAt: (time: number) => number;
+  /** By today's charter, whichever moment is read. */
+  readonly areTotalsPublic: boolean;
+}
+
+/** @throws Rejection PeriodTooLong */
+export async function reportOf(reader: Visit, period: Period, sources: Sources): Promise<Report> {
+  const visit = reader.asVisitor();
+  const { timeZone, now } = visit.say;
+  const [from, until] = [boundsOfDay(period.from, timeZone).start, boundsOfDay(period.to, timeZone).end];
+  const lastBefore = (time: number): number => Math.min(sources.positionAt(time - 1), visit.position);
+  const [start, end] = [lastBefore(from), lastBefore(until)];
+  return {
+    period,
+    isOver: until <= now,
+    start,
+    end,
+    votes: await votesIn(visit, { start, end }),
+    totals: sources.areTotalsPublic
+      ? totalsBetween(await totalsAt(visit, start), await totalsAt(visit, end))
+      : undefined,
+  };
+}

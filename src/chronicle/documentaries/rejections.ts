@@ -1,0 +1,26 @@
+// Why a documentary cannot be published or downloaded.
+import { defineRejections } from '#kernel';
+
+export const MOST_CHAPTERS = 50;
+/** In one report. Each may cost the thread that makes proofs a block of the log. */
+export const MOST_VOTES = 500;
+/** Of pictures, sound and film, in bytes. A plain zip and a FAT32 stick both end at 4 GiB. */
+export const MOST_MEDIA = 3 * 1024 ** 3;
+
+export const documentaryRejections = defineRejections({
+  NoSuchDocumentary: [404, 'this documentary could not be found', 'It may have been withdrawn. Look in the list.'],
+  DocumentaryEmpty: [422, 'a documentary needs a story or a period', 'Choose a story, or give a first and a last day.'],
+  PeriodUnclear: [
+    422,
+    'a period needs a first day, and a last day that is not before it',
+    'Correct the days, or leave both empty.',
+  ],
+  ChapterNotPublished: [409, 'one of these stories is not published', 'Publish it first, or leave it out.'],
+  DocumentaryTooLarge: [
+    422,
+    'this documentary has more than 3 GiB of pictures, sound and film',
+    'Ask its author to split it in two.',
+  ],
+  PeriodTooLong: [422, `this period has more than ${MOST_VOTES} votes`, 'Ask the author to choose a shorter one.'],
+  TooManyDownloads: [429, 'too many documentaries are being downloaded right now', 'Try again in a minute.'],
+});

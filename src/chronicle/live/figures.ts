@@ -1,0 +1,27 @@
+// The figures of a live page. They cover the whole community, so they say nothing of where material is.
+import { callsView, callsWhere } from '#defence/calls-for-help';
+import { add, negated, type Instant, type Quantity } from '#kernel';
+import { totalsOf, type ReadView } from '../stories/index.ts';
+
+export interface LiveFigures {
+  /** When the gathering or incident began. */
+  readonly from: Instant;
+  readonly refusals: number;
+  readonly deniedOffers: number;
+  readonly takenIn: Quantity;
+  /** People who arrived after its calls for help. */
+  readonly helpers: number;
+}
+
+/** What happened between two readings of the log. */
+export async function figuresOf(page: string, from: Instant, start: ReadView, end: ReadView): Promise<LiveFigures> {
+  const [before, since, calls] = await Promise.all([totalsOf(start), totalsOf(end), end(callsView)]);
+  const needs = callsWhere(calls, from, { subject: page }).rows.flatMap((call) => call.needs);
+  return {
+    from,
+    refusals: since.refusals - before.refusals,
+    deniedOffers: since.deniedOffers - before.deniedOffers,
+    takenIn: add(since.takenIn, negated(before.takenIn)),
+    helpers: needs.filter(({ kind }) => kind === 'hands').reduce((sum, { here }) => sum + here, 0),
+  };
+}

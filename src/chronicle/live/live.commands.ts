@@ -1,0 +1,48 @@
+// Commands on live pages.
+import { IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
+import { Doc, IsText, Optional } from '#validation';
+import { LIVE_OCCASIONS, type LiveOccasion } from './live.events.ts';
+
+class OnLivePage {
+  @Doc('The id of the gathering or incident, which is also that of its live page.')
+  @IsUUID()
+  readonly page!: string;
+}
+
+export class ChangeLivePage extends OnLivePage {
+  @Doc('How things stand, in one sentence.')
+  @IsText(200)
+  readonly sentence!: string;
+
+  @Doc('How many minutes later the public sees everything on the page. 0 for no delay.')
+  @IsInt()
+  @Min(0)
+  @Max(1_440)
+  readonly delayMinutes!: number;
+}
+
+export class OpenLivePage extends ChangeLivePage {
+  @Doc('What the page reports on.')
+  @IsIn(LIVE_OCCASIONS)
+  readonly occasion!: LiveOccasion;
+}
+
+export class EndLivePage extends OnLivePage {}
+
+export class PostLiveLine extends OnLivePage {
+  @Doc('What is happening. A line needs a text, a medium or both.')
+  @Optional()
+  @IsText(1_000)
+  readonly text?: string;
+
+  @Doc('The hash of a picture that was added at `/media` and described.')
+  @Optional()
+  @Matches(/^[0-9a-f]{64}$/)
+  readonly medium?: string;
+}
+
+export class TakeDownLiveLine extends OnLivePage {
+  @Doc('The line’s id.')
+  @IsUUID()
+  readonly line!: string;
+}

@@ -1,0 +1,145 @@
+// What the public sees of live pages. A delayed page is the log as it was so many minutes before the moment that is read.
+import { hash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { communityShown, communityView, eachShown, paging, PUBLIC, publicityOf, type PageOf } from '#community';
+import { gatheringsView } from '#defence/gatherings';
+import { LogReader, Views } from '#http';
+import { incidentsView } from '#defence/incidents';
+import { msOf, type Instant, type Viewer } from '#kernel';
+import type { ShownMedium } from '../media/index.ts';
+import { MediaLibrary } from '../media/services/index.ts';
+import { PRESENT, type Page } from '#runtime';
+import type { ReadView } from '../stories/index.ts';
+import { figuresOf, type LiveFigures } from './figures.ts';
+import type { LiveOccasion } from './live.events.ts';
+import { liveView } from './live.view.ts';
+import { liveRejections } from './rejections.ts';
+
+/** `starting`: it has been open for less than its delay. */
+export const LIVE_STATES = ['starting', 'on', 'ended'] as const;
+
+export interface LiveHeading {
+  readonly key: string;
+  readonly occasion: LiveOccasion;
+  /** The gathering's. An incident's would say where it is. */
+  readonly title: string | null;
+  readonly state: (typeof LIVE_STATES)[number];
+  readonly sentence: string | null;
+  readonly delayMinutes: number;
+}
+
+export interface LiveLine {
+  readonly key: string;
+  readonly at: Instant;
+  readonly text: string | null;
+  readonly medium: ShownMedium | null;
+}
+
+export interface LiveReport extends LiveHeading {
+  readonly figures: LiveFigures | null;
+  /** Newest first. */
+  readonly lines: Page<LiveLine>;
+  /** Changes whenever anything else here does. */
+  readonly edition: string;
+}
+
+/** The moment that is read. A page's visit is one. */
+interface Moment {
+  readonly position: number;
+  readonly now: Instant;
+}
+
+interface Released {
+  readonly heading: LiveHeading;
+  /** The public sees the log up to here. */
+  readonly position: number;
+  /** The same, but no later than the page's end. */
+  readonly countedTo: number;
+}
+
+const MINUTE = 60_000;
+const LINES_SHOWN = 30;
+
+@Injectable()
+export class LiveReports {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly library: MediaLibrary,
+  ) {}
+
+  /** The most recently opened first, without those that are still starting. */
+  async list(moment: Moment, asked: PageOf = {}): Promise<Page<LiveHeading>> {
+    const { page } = await this.at(moment.position)(liveView);
+    const opened = page.list({ order: 'newest', ...paging(asked) });
+    const released = await Promise.all(opened.rows.map(({ key }) => this.released(key, moment)));
+    return { ...opened, rows: released.map(({ heading }) => heading).filter(({ state }) => state !== 'starting') };
+  }
+
+  /** @throws Rejection NoSuchLivePage */
+  async report(page: string, moment: Moment, asked: PageOf = {}): Promise<LiveReport> {
+    const released = await this.released(page, moment);
+    const [figures, lines] = await Promise.all([
+      this.figures(released),
+      this.lines(page, released.position, PUBLIC, asked),
+    ]);
+    const shown = { ...released.heading, figures, lines };
+    return { ...shown, edition: hash('sha256', JSON.stringify(shown), 'base64url').slice(0, 16) };
+  }
+
+  /** Those posted up to a position, whatever the delay. A line that was taken down is gone from past moments, too. */
+  async lines(
+    page: string,
+    position: number,
+    viewer: Viewer,
+    { after, limit = LINES_SHOWN }: PageOf,
+  ): Promise<Page<LiveLine>> {
+    const then = await this.at(position)(liveView);
+    const { tables: today } = await this.views.read(liveView, PRESENT);
+    const posted = then.line.list({ where: { page }, order: 'newest', ...paging({ after, limit }) });
+    const rows = posted.rows.filter(({ key }) => today.line.get(key)?.isUp);
+    const media = await this.library.find(
+      rows.flatMap(({ medium }) => medium ?? []),
+      viewer,
+    );
+    return eachShown({ ...posted, rows }, ({ key, at, text, medium }) => ({
+      key,
+      at,
+      text,
+      medium: medium === null ? null : (media.get(medium) ?? null),
+    }));
+  }
+
+  private at(position: number): ReadView {
+    return async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
+  }
+
+  private async released(key: string, moment: Moment): Promise<Released> {
+    const written = (await this.at(moment.position)(liveView)).page.get(key);
+    if (!written) throw liveRejections.NoSuchLivePage();
+    const { occasion, delayMinutes } = written;
+    const delayed = delayMinutes === 0 ? Infinity : this.log.positionAt(msOf(moment.now) - delayMinutes * MINUTE);
+    const position = Math.min(moment.position, delayed);
+    const row = (await this.at(position)(liveView)).page.get(key);
+    const title = (await this.at(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
+    const state = row?.isOn ? 'on' : row ? 'ended' : 'starting';
+    return {
+      heading: { key, occasion: occasion as LiveOccasion, title, state, sentence: row?.sentence ?? null, delayMinutes },
+      position,
+      countedTo: row?.isOn === false ? row.since : position,
+    };
+  }
+
+  /** Today's rule decides, also for past moments. */
+  private async figures({ heading: { key, state }, countedTo }: Released): Promise<LiveFigures | null> {
+    const { tables: people } = await this.views.read(communityView, PRESENT);
+    if (state === 'starting' || !publicityOf(communityShown(people)).totals) return null;
+    const end = this.at(countedTo);
+    const from =
+      (await end(gatheringsView)).gathering.get(key)?.startsAt ??
+      (await end(incidentsView)).incident.get(key)?.openedAt;
+    if (from === undefined) return null;
+    const start = Math.min(countedTo, this.log.positionAt(msOf(from) - 1));
+    return figuresOf(key, from, this.at(start), end);
+  }
+}

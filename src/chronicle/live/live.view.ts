@@ -1,0 +1,33 @@
+// Live pages and their lines as they were written. The delay is applied when they are read.
+import { instantOf } from '#kernel';
+import { temporal, view } from '#runtime';
+import type { LiveEvent } from './live.events.ts';
+
+export const liveView = view<LiveEvent>()({
+  name: 'live',
+  version: 1,
+  tables: {
+    page: temporal({
+      occasion: 'text',
+      sentence: 'text',
+      delayMinutes: 'integer',
+      isOn: 'boolean',
+      /** When `isOn` last changed. */
+      switchedAt: 'instant',
+    }),
+    line: temporal({ page: 'text', text: 'text?', medium: 'text?', at: 'instant', isUp: 'boolean' }, [['page']]),
+  },
+  project: {
+    LivePageOpened({ data: { page, occasion, sentence, delayMinutes }, time }, rows) {
+      const running = { sentence, delayMinutes, isOn: true, switchedAt: instantOf(time) };
+      if (rows.page.current(page)) rows.page.change(page, running);
+      else rows.page.open(page, { occasion, ...running });
+    },
+    LivePageChanged: ({ data: { page, sentence, delayMinutes } }, rows) =>
+      rows.page.change(page, { sentence, delayMinutes }),
+    LivePageEnded: ({ data, time }, rows) => rows.page.change(data.page, { isOn: false, switchedAt: instantOf(time) }),
+    LiveLinePosted: ({ data: { page, line, text = null, medium = null }, time }, rows) =>
+      rows.line.open(line, { page, text, medium, at: instantOf(time), isUp: true }),
+    LiveLineTakenDown: ({ data }, rows) => rows.line.change(data.line, { isUp: false }),
+  },
+});

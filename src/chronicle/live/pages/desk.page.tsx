@@ -1,0 +1,116 @@
+// Where a chronicler writes a live page from a phone. It shows every line at once, and says which are still waiting.
+import { after } from '#kernel';
+import type { LiveLine } from '../services/index.ts';
+import type { Page } from '#runtime';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
+import { LinkToHand } from '#community/people/pages/link.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { WrittenPage } from './live.forms.ts';
+import { Lines, OlderLines } from './live.page.tsx';
+import { livePath, openingPath } from './paths.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly page: WrittenPage;
+}
+
+function Posting({ visit, page }: Props) {
+  const words = visit.words.live.desk;
+  return (
+    <section>
+      <PostForm action={`${livePath(page.key)}/lines`}>
+        <Field visit={visit} name="text" label={words.text} hint={words.hint} rows={3} />
+        <MediumFields visit={visit} camera />
+        <p class="acts">
+          <button class="btn wide">{words.post}</button>
+        </p>
+        <p class="soft small">{page.delayMinutes === 0 ? words.atOnce : words.later(page.delayMinutes)}</p>
+      </PostForm>
+    </section>
+  );
+}
+
+function Posted({ visit, page, line }: Props & { readonly line: LiveLine }) {
+  const words = visit.words.live.desk;
+  const publicAt = after(line.at, { minutes: page.delayMinutes });
+  return (
+    <div class="acts">
+      {publicAt > visit.now && <span class="wait">{words.waits(visit.say.time(publicAt))}</span>}
+      {!visit.isPast && (
+        <PostForm action={`${livePath(page.key)}/lines/${line.key}/removal`}>
+          <button class="btn line">{words.takeDown}</button>
+        </PostForm>
+      )}
+    </div>
+  );
+}
+
+function Steering({ visit, page: { key, occasion, isOn, sentence } }: Props) {
+  const { end, desk } = visit.words.live;
+  if (!isOn)
+    return (
+      <section>
+        <h2>{visit.words.live.states.ended}</h2>
+        <p class="acts">
+          <a class="btn line" href={openingPath(occasion, key)}>
+            {desk.again}
+          </a>
+        </p>
+      </section>
+    );
+  return (
+    <>
+      <section class="share">
+        <h2>{desk.share}</h2>
+        <LinkToHand visit={visit} url={visit.origin + livePath(key)} label={desk.code} subject={sentence} />
+      </section>
+      <section>
+        <h2>{end.question}</h2>
+        <p class="acts">
+          <a class="btn line" href={`${livePath(key)}/end`}>
+            {end.title}
+          </a>
+        </p>
+      </section>
+    </>
+  );
+}
+
+export function DeskPage({ visit, page, lines }: Props & { readonly lines: Page<LiveLine> }) {
+  const words = visit.words.live;
+  const isWritable = page.isOn && !visit.isPast;
+  return (
+    <div class="live-desk">
+      <p class="when">
+        <a href={visit.to('/live')}>{words.title}</a> · <a href={visit.to(livePath(page.key))}>{words.desk.asPublic}</a>
+      </p>
+      <h1>
+        <b>{page.sentence}</b>
+      </h1>
+      {isWritable && (
+        <p class="foot">
+          <a href={`${livePath(page.key)}/change`}>{words.change.title}</a>
+        </p>
+      )}
+      <Mend visit={visit} labels={{ text: words.desk.text, ...mediumLabels(visit) }} />
+      <div class="two">
+        <div>
+          {/* A line that came too late keeps its text. */}
+          {(isWritable || visit.refused?.typed.has('text')) && <Posting visit={visit} page={page} />}
+          <section id="lines">
+            <h2>{words.lines}</h2>
+            {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
+            <Lines
+              visit={visit}
+              lines={lines.rows}
+              below={(line) => <Posted visit={visit} page={page} line={line} />}
+            />
+            <OlderLines visit={visit} next={lines.next} />
+          </section>
+        </div>
+        <div>{!visit.isPast && <Steering visit={visit} page={page} />}</div>
+      </div>
+    </div>
+  );
+}

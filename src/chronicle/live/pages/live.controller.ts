@@ -1,0 +1,105 @@
+// Live pages: the list, the public page, and the chronicler's desk.
+import { Controller } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { NOTICE_LANGUAGES } from '#community';
+import {
+  Acting,
+  checked,
+  Command,
+  ForCrowds,
+  ForLinkedPersons,
+  PageRoute,
+  PublicUrl,
+  SeeOther,
+  Shared,
+  type Html,
+} from '#http';
+import { defined } from '#kernel';
+import { PostLiveLine, TakeDownLiveLine } from '../commands/index.ts';
+import { LiveReports } from '../services/index.ts';
+import { Forms } from '#web/forms.ts';
+import { MediumForms } from '../../media/pages/medium-forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Histories } from '#history/record/pages/histories.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { DeskPage } from './desk.page.tsx';
+import { ListPage } from './list.page.tsx';
+import { theWrittenPage } from './live.forms.ts';
+import { LivePage } from './live.page.tsx';
+import { deskPath, livePath } from './paths.ts';
+
+const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${NOTICE_LANGUAGES.join('|')})\\b`, 'i');
+
+/** Phones list their languages in countless ways. Only the first one that we speak changes the page. */
+const languageAskedFor = ({ headers }: FastifyRequest): string =>
+  OUR_LANGUAGE.exec(headers['accept-language'] ?? '')?.[1]?.toLowerCase() ?? '';
+
+const pageAskedFor = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
+
+const lineValidation = checked(PostLiveLine);
+
+@Controller('live')
+export class LivePages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly histories: Histories,
+    private readonly mediumForms: MediumForms,
+    private readonly pages: Pages,
+    private readonly reports: LiveReports,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @PageRoute('')
+  @ForCrowds()
+  @Shared(languageAskedFor)
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const main = ListPage({ visit, pages: await this.reports.list(visit, pageAskedFor(visit)) });
+    return this.pages.show(visit, { title: visit.words.live.title, section: 'stories', refreshesItself: true, main });
+  }
+
+  @PageRoute(':page')
+  @ForCrowds()
+  @Shared(languageAskedFor)
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const report = await this.reports.report(visit.params['page'] ?? '', visit, pageAskedFor(visit));
+    return this.pages.show(visit, {
+      title: report.sentence ?? visit.words.live.page,
+      section: 'stories',
+      refreshesItself: true,
+      scripts: ['live-page'],
+      preview: { url: this.site.url + livePath(report.key), description: report.title ?? visit.words.live.page },
+      main: LivePage({ visit, report }),
+    });
+  }
+
+  @Page(':page/write')
+  async desk(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const page = await theWrittenPage(visit);
+    const lines = await this.reports.lines(page.key, visit.position, visit.viewer, pageAskedFor(visit));
+    return this.pages.show(visit, {
+      title: visit.words.live.desk.title,
+      section: 'stories',
+      scripts: ['share'],
+      replay: await this.histories.replay(visit, page.key),
+      main: DeskPage({ visit, page, lines }),
+    });
+  }
+
+  @Form(':page/lines', 'desk')
+  @ForLinkedPersons()
+  async post(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
+    const text = visit.sent('text')?.replaceAll('\r\n', '\n').trim() || undefined;
+    const typed = { ...visit.params, ...defined({ text }) };
+    const command = (await lineValidation.transform(typed, { type: 'custom' })) as PostLiveLine;
+    const medium = await this.mediumForms.take(visit, acting);
+    return this.forms.carryOut(Object.assign(command, defined({ medium })), acting, deskPath(command.page));
+  }
+
+  @Form(':page/lines/:line/removal', 'desk')
+  @ForLinkedPersons()
+  takeDown(@Command(TakeDownLiveLine) command: TakeDownLiveLine, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `${deskPath(command.page)}#lines`);
+  }
+}

@@ -1,0 +1,62 @@
+// The forms with which a live page is opened, changed and ended.
+import { notFound } from '#http';
+import { ChangeLivePage, EndLivePage, OpenLivePage } from '../commands/index.ts';
+import { LIVE_OCCASIONS, liveRejections, liveView } from '../index.ts';
+import { mayWrite, mediaRejections } from '../../media/index.ts';
+import { causeShown } from '#defence/calls-for-help/pages/occasions.ts';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
+import { deskPath } from './paths.ts';
+
+/** In minutes. It gives people at an incident time to move before outsiders read where they are. */
+const INCIDENT_DELAY = 10;
+
+async function theOccasion(visit: Visit) {
+  const { page: subject = '' } = visit.params;
+  const occasion = LIVE_OCCASIONS.find((one) => one === visit.params['occasion']);
+  const cause = (occasion && (await causeShown(visit, { occasion, subject }))) ?? notFound('page', subject);
+  return { ...cause, earlier: mayWrite(visit) ? (await visit.read(liveView)).page.get(subject) : undefined };
+}
+
+/** The page as it was last written, without its delay. So it is only for those who may write. */
+export async function theWrittenPage(visit: Visit) {
+  if (!mayWrite(visit)) throw mediaRejections.NotAChronicler();
+  const row = (await visit.read(liveView)).page.get(visit.params['page'] ?? '');
+  if (!row) throw liveRejections.NoSuchLivePage();
+  return { ...row, title: row.sentence, href: deskPath(row.key) };
+}
+
+export type WrittenPage = Awaited<ReturnType<typeof theWrittenPage>>;
+
+const sample = () => ({ sentence: '?', delayMinutes: 0 });
+
+const openingForm = commandForm(OpenLivePage, {
+  path: 'live/new/:occasion/:page',
+  section: 'stories',
+  subject: theOccasion,
+  text: ({ live: { open, fields } }) => ({ ...open, fields }),
+  initial: ({ occasion, earlier }) =>
+    earlier
+      ? { sentence: earlier.sentence, delayMinutes: earlier.delayMinutes }
+      : { delayMinutes: occasion === 'incident' ? INCIDENT_DELAY : 0 },
+  sample,
+  next: ({ page }) => deskPath(page),
+});
+
+const changingForm = commandForm(ChangeLivePage, {
+  path: 'live/:page/change',
+  section: 'stories',
+  subject: theWrittenPage,
+  text: ({ live: { change, fields } }) => ({ ...change, fields }),
+  saved: ({ sentence, delayMinutes }) => ({ sentence, delayMinutes }),
+  sample,
+});
+
+const endingForm = commandForm(EndLivePage, {
+  path: 'live/:page/end',
+  section: 'stories',
+  subject: theWrittenPage,
+  text: ({ live }) => ({ ...live.end, fields: {} }),
+});
+
+export const liveForms = [openingForm, changingForm, endingForm];

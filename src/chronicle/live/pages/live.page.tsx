@@ -1,0 +1,145 @@
+// A live page as everybody reads it: one sentence, a few figures, and the lines.
+import type { ComponentChildren } from 'preact';
+import { isPositive } from '#kernel';
+import type { LiveFigures } from '../index.ts';
+import type { LiveLine, LiveReport } from '../services/index.ts';
+import { mayWrite } from '../../media/index.ts';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { Written } from '#web/kit/written.tsx';
+import { Medium } from '../../media/pages/medium.tsx';
+import type { Visit } from '#web/visit.ts';
+import { deskPath, livePath } from './paths.ts';
+
+const STONES_IN_ROW = 22;
+const MOST_STONES = 10 * STONES_IN_ROW;
+const STONE = { width: 46, height: 28, joint: 4 };
+
+/** A stone for each refusal, laid from the bottom up. */
+function Wall({ stones }: { readonly stones: number }) {
+  const { width, height, joint } = STONE;
+  const rows = Math.ceil(stones / STONES_IN_ROW);
+  const path = Array.from({ length: stones }, (_, n) => {
+    const row = Math.floor(n / STONES_IN_ROW);
+    const x = ((n % STONES_IN_ROW) + (row % 2) / 2) * width;
+    return `M${x} ${(rows - 1 - row) * height}h${width - joint}v${height - joint}H${x}z`;
+  });
+  return (
+    <svg viewBox={`0 0 ${(STONES_IN_ROW + 0.5) * width} ${rows * height}`} aria-hidden="true">
+      <path class="f-dulse" d={path.join('')} />
+    </svg>
+  );
+}
+
+/** A figure appears once there is something to count. */
+function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: LiveFigures }) {
+  const { say } = visit;
+  const words = visit.words.live.figures;
+  const { from, refusals, deniedOffers, takenIn, helpers } = figures;
+  const stones = Math.min(refusals + deniedOffers, MOST_STONES);
+  if (stones === 0 && helpers === 0 && !isPositive(takenIn)) return null;
+  return (
+    <div class="live-figures">
+      <ul>
+        {isPositive(takenIn) && (
+          <li>
+            <b>{exactAmount(visit, takenIn)}</b> {words.takenIn}
+          </li>
+        )}
+        {helpers > 0 && (
+          <li>
+            <b>{say.number(helpers)}</b> {words.helpers(helpers)}
+          </li>
+        )}
+        {refusals > 0 && (
+          <li>
+            <b>{say.number(refusals)}</b> {words.refusals(refusals)}
+          </li>
+        )}
+        {deniedOffers > 0 && (
+          <li>
+            <b>{say.number(deniedOffers)}</b> {words.deniedOffers(deniedOffers)}
+          </li>
+        )}
+      </ul>
+      {stones > 0 && <Wall stones={stones} />}
+      <p class="soft small">{words.since(say.dayAndTime(from))}</p>
+    </div>
+  );
+}
+
+interface LinesProps {
+  readonly visit: Visit;
+  readonly lines: readonly LiveLine[];
+  /** What a writer sees below a line. */
+  readonly below?: (line: LiveLine) => ComponentChildren;
+}
+
+export function Lines({ visit, lines, below }: LinesProps) {
+  const { say } = visit;
+  return [...Map.groupBy(lines, ({ at }) => say.date(at))].map(([day, ofDay]) => (
+    <>
+      <h3>{day}</h3>
+      <ol class="live-lines">
+        {ofDay.map((line) => (
+          <li id={line.key}>
+            <time datetime={line.at}>{say.time(line.at)}</time>
+            <div>
+              {line.text !== null && <Written>{line.text}</Written>}
+              {line.medium && <Medium visit={visit} shown={line.medium} plain={!below} />}
+              {below?.(line)}
+            </div>
+          </li>
+        ))}
+      </ol>
+    </>
+  ));
+}
+
+export const OlderLines = ({ visit, next }: { readonly visit: Visit; readonly next: string | undefined }) =>
+  next === undefined ? null : (
+    <p class="acts">
+      <a class="btn line" href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>
+        {visit.words.live.older}
+      </a>
+    </p>
+  );
+
+/** Visitors share one copy of it, so it must hold nothing that comes from a request, such as a form or `origin`. */
+export function LivePage({ visit, report }: { readonly visit: Visit; readonly report: LiveReport }) {
+  const words = visit.words.live;
+  const { key, title, state, sentence, delayMinutes, figures, lines, edition } = report;
+  const isLatest = !visit.query['cursor'];
+  const follows = isLatest && !visit.isPast;
+  return (
+    <div class="live" data-edition={follows ? edition : undefined} data-words={JSON.stringify(words.fresh)}>
+      <p class="when">
+        <a href={visit.to('/live')}>{words.title}</a> ·{' '}
+        {title === null ? words.incident : <a href={visit.to(`/gatherings/${key}`)}>{title}</a>}
+      </p>
+      <h1>
+        <b>{sentence ?? words.states.starting}</b>
+      </h1>
+      <p class="live-state">
+        {state === 'on' && <b>{words.states.on}</b>}{' '}
+        {state === 'ended' ? words.states.ended : delayMinutes > 0 && words.behind(delayMinutes)}
+      </p>
+      {mayWrite(visit) && !visit.isPast && (
+        <p class="acts no-print">
+          <a class="btn" href={deskPath(key)}>
+            {words.desk.title}
+          </a>
+        </p>
+      )}
+      {figures && <Figures visit={visit} figures={figures} />}
+      {state !== 'starting' && (
+        <section class="lead" id="lines">
+          <h2>{words.lines}</h2>
+          {!isLatest && <a href={visit.to(livePath(key))}>{words.latest}</a>}
+          {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
+          <Lines visit={visit} lines={lines.rows} />
+          <OlderLines visit={visit} next={lines.next} />
+        </section>
+      )}
+    </div>
+  );
+}

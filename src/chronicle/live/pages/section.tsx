@@ -1,0 +1,71 @@
+// The ways into live pages from other pages.
+import type { VNode } from 'preact';
+import { gatheringsView } from '#defence/gatherings';
+import { after } from '#kernel';
+import { liveView, type LiveOccasion } from '../index.ts';
+import { mayWrite } from '../../media/index.ts';
+import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import type { Visit } from '#web/visit.ts';
+import { deskPath, livePath, openingPath } from './paths.ts';
+
+interface Occasion {
+  readonly occasion: LiveOccasion;
+  readonly page: string;
+  /** Whether the gathering or incident is not over yet. */
+  readonly isAhead: boolean;
+}
+
+/** For the page of a gathering or an incident. It shows nothing that the delay holds back. */
+export async function reportingSection(visit: Visit, { occasion, page, isAhead }: Occasion): Promise<VNode | null> {
+  const words = visit.words.live;
+  const row = (await visit.read(liveView)).page.get(page);
+  const writes = mayWrite(visit) && !visit.isPast;
+  if (!row && !(isAhead && visit.viewer.member && !visit.isPast)) return null;
+  return (
+    <section class="no-print">
+      <h2>{words.page}</h2>
+      {!row && <p>{words.about}</p>}
+      {!row && !writes && <WhoWrites visit={visit} />}
+      <p class="acts">
+        {writes && (
+          <a class={row?.isOn ? 'btn' : 'btn line'} href={row ? deskPath(page) : openingPath(occasion, page)}>
+            {row ? words.desk.title : words.open.title}
+          </a>
+        )}
+        {row && (
+          <a class={writes ? undefined : 'btn'} href={visit.to(livePath(page))}>
+            {words.read}
+          </a>
+        )}
+      </p>
+    </section>
+  );
+}
+
+/** The pages that the public sees as running now, for Today and the stories. Null if there is none. */
+export async function liveSection(visit: Visit): Promise<VNode | null> {
+  const words = visit.words.live;
+  const running = (await visit.read(liveView)).page
+    .list({ order: 'newest' })
+    .rows.filter(({ isOn, switchedAt, delayMinutes }) => {
+      const isSwitchPublic = after(switchedAt, { minutes: delayMinutes }) <= visit.now;
+      return isSwitchPublic ? isOn : !isOn;
+    });
+  if (running.length === 0) return null;
+  const { gathering } = await visit.read(gatheringsView);
+  return (
+    <section>
+      <h2>{words.states.on}</h2>
+      <p class="acts">
+        {running.map(({ key }) => (
+          <a class="btn" href={visit.to(livePath(key))}>
+            {gathering.get(key)?.title ?? words.incident}
+          </a>
+        ))}
+      </p>
+      <p class="foot">
+        <a href={visit.to('/live')}>{words.list.all}</a>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,33 @@
+// Where a medium's file is served, and the link with which it is withdrawn.
+import { INVITATION_KEY } from '#community';
+import { isSameCode, signedCode } from '#kernel';
+import type { Secrets } from '#runtime';
+
+type Keys = Pick<Secrets, 'key'>;
+
+export const mediumPath = (medium: string): string => `/media/${medium}/file`;
+
+const ENDINGS: Readonly<Record<string, string>> = {
+  'image/jpeg': 'jpg',
+  'image/webp': 'webp',
+  'audio/mpeg': 'mp3',
+  'audio/mp4': 'm4a',
+  'audio/ogg': 'ogg',
+  'audio/wav': 'wav',
+  'audio/webm': 'webm',
+  'video/mp4': 'mp4',
+  'video/quicktime': 'mov',
+  'video/webm': 'webm',
+};
+
+export const endingOf = (mediaType: string): string => ENDINGS[mediaType] ?? 'bin';
+
+/** Derived with a key of the service, so nothing in the log gives it away. 96 bits, in hex. */
+const withdrawalCode = (keys: Keys, medium: string): string =>
+  Buffer.from(signedCode(keys.key(INVITATION_KEY), 'withdraw-medium', medium), 'base64url').toString('hex', 0, 12);
+
+export const isWithdrawalCode = (keys: Keys, medium: string, code: string): boolean =>
+  /^[0-9a-f]+$/.test(code) && isSameCode(code, withdrawalCode(keys, medium));
+
+export const withdrawalPath = (keys: Keys, medium: string): string =>
+  `/media/${medium}/withdrawal/${withdrawalCode(keys, medium)}`;

@@ -1,0 +1,16 @@
+// The Range header (RFC 9110, section 14), with which players seek. Safari plays nothing without it.
+import type { ByteRange } from '#runtime';
+import { mediaRejections } from './rejections.ts';
+
+/**
+ * @returns undefined for the whole file, which is also the answer to several ranges or a header that makes no sense
+ * @throws Rejection RangeBeyondFile
+ */
+export function rangeOf(header: string | undefined, size: number): ByteRange | undefined {
+  const [, first = '', last = ''] = /^bytes=(\d*)-(\d*)$/.exec(header ?? '') ?? [];
+  if (first === '' && last === '') return undefined;
+  if (first !== '' && last !== '' && Number(last) < Number(first)) return undefined;
+  const start = first === '' ? Math.max(0, size - Number(last)) : Number(first);
+  if (start >= size) throw mediaRejections.RangeBeyondFile({ size });
+  return { start, end: first === '' || last === '' ? size - 1 : Math.min(Number(last), size - 1) };
+}

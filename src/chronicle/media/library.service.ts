@@ -1,0 +1,69 @@
+// Hands out and withdraws media. It always reads the present: what is withdrawn now is gone from past views too.
+import type { Readable } from 'node:stream';
+import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { communityShown, communityView, publicityOf } from '#community';
+import { Commands, NOBODY, ServiceClock, Views, type Acknowledgement, type Acting } from '#http';
+import { instantOf, type Viewer } from '#kernel';
+import { PRESENT, PublishedFiles, type ByteRange } from '#runtime';
+import { mediumShown, type ShownMedium } from './media.queries.ts';
+import { mediaView } from './media.view.ts';
+import type { WithdrawMedium } from './medium.commands.ts';
+import { storeUnavailable } from './rejections.ts';
+import { mayWrite } from './writers.ts';
+
+@Injectable()
+export class MediaLibrary implements OnApplicationBootstrap {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly clock: ServiceClock,
+    private readonly files: PublishedFiles,
+  ) {}
+
+  /** A crash or a restore may have left the file of a withdrawn medium behind. */
+  onApplicationBootstrap(): void {
+    void this.removeWithdrawn().catch((error: unknown) => new Logger(MediaLibrary.name).warn(String(error)));
+  }
+
+  /** Has an entry for every id. Pass `PUBLIC` for anything that is shared or exported. */
+  async find(media: readonly string[], viewer: Viewer): Promise<ReadonlyMap<string, ShownMedium>> {
+    if (media.length === 0) return new Map();
+    const [{ tables }, { tables: people }] = await Promise.all([
+      this.views.read(mediaView, PRESENT),
+      this.views.read(communityView, PRESENT),
+    ]);
+    const looking = {
+      isWriter: mayWrite({ people, viewer }),
+      arePicturesPublic: publicityOf(communityShown(people)).pictures,
+      now: instantOf(this.clock.now()),
+    };
+    const shown = (medium: string): ShownMedium =>
+      // The store knows of a withdrawal even if the view lags, or the log was restored from before it.
+      tables.medium.get(medium) && this.files.isRemoved(medium)
+        ? { medium, state: 'withdrawn' }
+        : mediumShown(tables, medium, looking);
+    return new Map(media.map((medium) => [medium, shown(medium)]));
+  }
+
+  async findOne(medium: string, viewer: Viewer): Promise<ShownMedium> {
+    return (await this.find([medium], viewer)).get(medium) as ShownMedium;
+  }
+
+  /** Only for a medium that `find` calls available. @throws Rejection MediaStoreUnavailable */
+  content(medium: string, range?: ByteRange): Promise<Readable> {
+    return this.files.read(medium, range).catch(storeUnavailable);
+  }
+
+  /** The log does not say who withdrew, even if they are signed in. @throws Rejection */
+  async withdraw(command: WithdrawMedium, acting: Acting): Promise<Acknowledgement> {
+    const done = await this.commands.run(command, acting.as(NOBODY));
+    await this.files.remove(command.medium).catch(storeUnavailable);
+    return done;
+  }
+
+  private async removeWithdrawn(): Promise<void> {
+    const { tables } = await this.views.read(mediaView, PRESENT);
+    const withdrawn = Array.from(tables.medium.scan({ isWithdrawn: true }), ({ key }) => key);
+    for (const medium of withdrawn) await this.files.remove(medium);
+  }
+}

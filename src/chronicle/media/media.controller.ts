@@ -1,0 +1,126 @@
+// Routes for adding, reading and withdrawing pictures, sound and film.
+import { Controller, Get, Post, Put, Req, Res, StreamableFile } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { communityView } from '#community';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  FileContent,
+  ForCrowds,
+  ForLinkedPersons,
+  PathId,
+  Public,
+  PublicUrl,
+  Reading,
+  Rejects,
+  Secrets,
+  TakesFile,
+  timedAnswer,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { endingOf, withdrawalPath } from './addresses.ts';
+import { rangeOf } from './byte-range.ts';
+import { MediaLibrary } from './library.service.ts';
+import { mustBeAvailable } from './media.queries.ts';
+import { addedMedium, availableMedium } from './media.schemas.ts';
+import { mediaView } from './media.view.ts';
+import { DescribeMedium, WithdrawMedium } from './medium.commands.ts';
+import { mediaRejections } from './rejections.ts';
+import { MediaUploads } from './uploads.service.ts';
+import { mayWrite } from './writers.ts';
+
+const MediumId = () => PathId('medium', 'The SHA-256 hash of the published file, in hex.');
+
+@Controller('media')
+export class MediaController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
+    private readonly library: MediaLibrary,
+    private readonly uploads: MediaUploads,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @TakesFile()
+  @Describes(
+    'Add a picture, a sound or a film',
+    'For chroniclers. Send the file as the body. A picture is turned upright, scaled and stripped of its metadata. Sound and film are not converted. Nothing is public until a story or a live page shows it.',
+  )
+  @Answers(addedMedium)
+  @Rejects(
+    'NotAChronicler',
+    'PicturesNotPublic',
+    'MediumNotSupported',
+    'HeicNotSupported',
+    'PictureTooLarge',
+    'MediumIsWithdrawn',
+    'MediaStoreUnavailable',
+  )
+  add(@FileContent() { content }: FileContent, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
+    return this.uploads.add(content, acting, viewer);
+  }
+
+  @Put(':medium/description')
+  @ForLinkedPersons()
+  @Describes('Describe a medium, and record consent', 'It cannot be shown before. This applies wherever it is shown.')
+  @Rejects('NotAChronicler', 'PicturesNotPublic', 'NoSuchMedium', 'MediumIsWithdrawn')
+  describe(@Command(DescribeMedium) command: DescribeMedium, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get(':medium')
+  @Public()
+  @Describes('A medium’s description', 'What is withdrawn or unpublished now cannot be read as of any moment.')
+  @Answers(availableMedium)
+  @Rejects('NoSuchMedium', 'MediumIsWithdrawn')
+  async one(@MediumId() medium: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(mediaView, at);
+    const { state: _, ...shown } = mustBeAvailable(await this.library.findOne(medium, viewer));
+    const { description, consent } = tables.medium.get(medium) ?? {};
+    if (!description) throw mediaRejections.NoSuchMedium();
+    const { tables: people } = await this.views.read(communityView);
+    const link = mayWrite({ people, viewer }) && { withdrawal: this.site.url + withdrawalPath(this.secrets, medium) };
+    // Chroniclers may have corrected the description before publishing, so only they read earlier ones.
+    return timedAnswer(position, { ...shown, ...(link && { description, consent, ...link }) });
+  }
+
+  @Get(':medium/file')
+  @ForCrowds()
+  @Describes('A medium’s file', 'Public while a published page shows it. One byte range can be asked for.')
+  @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
+  @Rejects('NoSuchMedium', 'MediumIsWithdrawn', 'RangeBeyondFile', 'MediaStoreUnavailable')
+  async file(
+    @MediumId() medium: string,
+    @Viewing() viewer: Viewer,
+    @Req() { headers }: FastifyRequest,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<StreamableFile | undefined> {
+    const { mediaType: type, size } = mustBeAvailable(await this.library.findOne(medium, viewer));
+    const etag = `"${medium}"`;
+    // Browsers must ask again each time, so that a withdrawal reaches them.
+    const caching = { etag, 'cache-control': 'private, no-cache', 'accept-ranges': 'bytes' };
+    if (headers['if-none-match']?.includes(etag)) return void reply.code(304).headers(caching);
+    const range = rangeOf(headers.range, size);
+    const content = await this.library.content(medium, range);
+    void reply.headers(caching);
+    if (range) void reply.code(206).header('content-range', `bytes ${range.start}-${range.end}/${size}`);
+    const disposition = `inline; filename="${medium.slice(0, 12)}.${endingOf(type)}"`;
+    return new StreamableFile(content, { type, disposition, length: range ? range.end - range.start + 1 : size });
+  }
+
+  @Post(':medium/withdrawal/:code')
+  @Public()
+  @Describes('Withdraw a medium', 'For anybody with the link. The file is deleted, and cannot be published again.')
+  @Rejects('NoSuchMedium', 'MediumIsWithdrawn', 'MediaStoreUnavailable')
+  withdraw(@Command(WithdrawMedium) command: WithdrawMedium, @Acting() acting: Acting) {
+    return this.library.withdraw(command, acting);
+  }
+}

@@ -1,0 +1,55 @@
+// The events of a picture, a sound or a film. None is public: a description can name somebody who later withdraws.
+import { describeEvents, type Event, type Instant } from '#kernel';
+
+/** A medium's id is the SHA-256 of the published file, so one withdrawal covers every page that shows it. */
+export const mediumStream = (medium: string): string => `medium-${medium}`;
+
+export const MEDIUM_KINDS = ['picture', 'sound', 'film'] as const;
+export type MediumKind = (typeof MEDIUM_KINDS)[number];
+
+/** `agreed`: everybody who can be recognised agreed. `nobody`: nobody can be recognised. */
+export const CONSENTS = ['agreed', 'nobody'] as const;
+export type Consent = (typeof CONSENTS)[number];
+
+export interface MediumFile {
+  readonly kind: MediumKind;
+  readonly mediaType: string;
+  /** In bytes. */
+  readonly size: number;
+  /** Of a picture, in pixels. */
+  readonly width?: number;
+  readonly height?: number;
+}
+
+export type PreparedFile = Omit<MediumFile, 'size'> & { readonly bytes: Buffer };
+
+interface OfMedium {
+  readonly medium: string;
+}
+
+/**
+ * The page at the path `on` shows exactly these media, to the public from the instant `from`. A story or a live page
+ * appends it to its own stream, so that its text and its pictures are published together.
+ */
+export type MediaPlaced = Event<
+  'MediaPlaced',
+  { readonly on: string; readonly media: readonly string[]; readonly from: Instant }
+>;
+
+export type MediumEvent =
+  | Event<'MediumAdded', OfMedium & MediumFile>
+  | Event<'MediumDescribed', OfMedium & { readonly description: string; readonly consent: Consent }>
+  | Event<'MediumWithdrawn', OfMedium>;
+
+export const mediaEvents = describeEvents<MediumEvent | MediaPlaced>({
+  MediumAdded: { wire: 'media.medium-added.v1', visibility: 'community' },
+  MediumDescribed: { wire: 'media.medium-described.v1', visibility: 'community', withheld: ['description'] },
+  MediumWithdrawn: { wire: 'media.medium-withdrawn.v1', visibility: 'community' },
+  MediaPlaced: { wire: 'media.media-placed.v1', visibility: 'community' },
+});
+
+/** Replaces what was placed `on` that path before. An empty list takes everything down. */
+export const mediaPlaced = (on: string, media: readonly string[], from: Instant): MediaPlaced => ({
+  type: 'MediaPlaced',
+  data: { on, media: [...new Set(media)], from },
+});

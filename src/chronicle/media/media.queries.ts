@@ -1,0 +1,45 @@
+// What a reader gets of a picture, a sound or a film.
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { Consent, MediumFile } from './media.events.ts';
+import type { mediaView, Places } from './media.view.ts';
+import { mediaRejections } from './rejections.ts';
+
+export type MediaTables = ReaderOf<typeof mediaView.tables>;
+
+export interface AvailableMedium extends MediumFile {
+  /** The SHA-256 of the file, which is served at `/media/:medium/file`. */
+  readonly medium: string;
+  readonly state: 'available';
+  readonly description: string;
+  readonly consent: Consent;
+}
+
+export type ShownMedium =
+  | AvailableMedium
+  /** `withheld`: unknown, not published, or the charter no longer allows it. */
+  | { readonly medium: string; readonly state: 'withdrawn' | 'withheld' };
+
+export interface Looking {
+  /** Writers also see what is not published. */
+  readonly isWriter: boolean;
+  /** By the charter. */
+  readonly arePicturesPublic: boolean;
+  readonly now: Instant;
+}
+
+export function mediumShown(tables: MediaTables, medium: string, looking: Looking): ShownMedium {
+  const row = tables.medium.get(medium);
+  if (row?.isWithdrawn) return { medium, state: 'withdrawn' };
+  if (!row || row.description === null) return { medium, state: 'withheld' };
+  const isPublic = looking.arePicturesPublic && Object.values(row.places as Places).some((from) => from <= looking.now);
+  if (!isPublic && !looking.isWriter) return { medium, state: 'withheld' };
+  const { file, description, consent } = row;
+  return { medium, state: 'available', ...(file as MediumFile), description, consent: consent as Consent };
+}
+
+/** @throws Rejection MediumIsWithdrawn, NoSuchMedium */
+export function mustBeAvailable(shown: ShownMedium): AvailableMedium {
+  if (shown.state === 'available') return shown;
+  throw shown.state === 'withdrawn' ? mediaRejections.MediumIsWithdrawn() : mediaRejections.NoSuchMedium();
+}

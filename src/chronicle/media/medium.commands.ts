@@ -1,0 +1,34 @@
+// Commands on a picture, a sound or a film.
+import { IsIn, Matches } from 'class-validator';
+import { Doc, IsText } from '#validation';
+import { CONSENTS, type Consent, type MediumFile } from './media.events.ts';
+
+/** Sent by the service once an upload is stored. */
+export class AddMedium {
+  readonly medium!: string;
+  readonly file!: MediumFile;
+}
+
+class OnMedium {
+  @Doc('The SHA-256 hash of the published file, in hex.')
+  @Matches(/^[0-9a-f]{64}$/)
+  readonly medium!: string;
+}
+
+export class DescribeMedium extends OnMedium {
+  @Doc('What is seen or heard, for people who cannot see or hear it.')
+  @IsText(2_000)
+  readonly description!: string;
+
+  @Doc(
+    '`agreed`: everybody who can be recognised was told that copies cannot be recalled, and agreed. `nobody`: nobody can be recognised.',
+  )
+  @IsIn(CONSENTS)
+  readonly consent!: Consent;
+}
+
+export class WithdrawMedium extends OnMedium {
+  @Doc('The code at the end of the link to withdraw.')
+  @IsText(100)
+  readonly code!: string;
+}

@@ -1,0 +1,25 @@
+// The streams that each command on a medium reads and writes.
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { isWithdrawalCode } from './addresses.ts';
+import { mediumStream } from './media.events.ts';
+import { AddMedium, DescribeMedium, WithdrawMedium } from './medium.commands.ts';
+import { preparing, withdrawing } from './medium.ts';
+import { writingOf } from './writers.ts';
+
+const stream = ({ medium }: { readonly medium: string }): string => mediumStream(medium);
+const context = (_: object, load: Load, act: Act) => writingOf(load, act);
+
+@CommandHandler(AddMedium)
+export class AddMediumHandler extends DeciderHandler(preparing, AddMedium, { stream, context }) {}
+
+@CommandHandler(DescribeMedium)
+export class DescribeMediumHandler extends DeciderHandler(preparing, DescribeMedium, { stream, context }) {}
+
+@CommandHandler(WithdrawMedium)
+export class WithdrawMediumHandler extends DeciderHandler(withdrawing, WithdrawMedium, {
+  stream,
+  context: ({ medium, code }, load) => ({ hasLink: isWithdrawalCode(load, medium, code) }),
+}) {}

@@ -1,0 +1,71 @@
+// A picture, a sound or a film: added, described with its consent, and perhaps withdrawn for good.
+import type { LoadNow } from '#community';
+import { accept, decider, refuse, type Decision, type Fold, type Rejection } from '#kernel';
+import { mediumStream, type MediumEvent } from './media.events.ts';
+import type { AddMedium, DescribeMedium, WithdrawMedium } from './medium.commands.ts';
+import { mediaRejections as rejections } from './rejections.ts';
+import type { Writing } from './writers.ts';
+
+type Status = 'absent' | 'added' | 'described' | 'withdrawn';
+
+const mediumFold: Fold<MediumEvent, Status> = {
+  name: 'medium',
+  initial: 'absent',
+  evolve(status, { type }) {
+    if (type === 'MediumAdded') return status === 'absent' ? 'added' : status;
+    return type === 'MediumDescribed' ? 'described' : 'withdrawn';
+  },
+};
+
+export function obstacleToAdding({ mayWrite, publicity }: Writing): Rejection | undefined {
+  if (!mayWrite) return rejections.NotAChronicler();
+  return publicity.pictures ? undefined : rejections.PicturesNotPublic();
+}
+
+/**
+ * For the context of a command that names media. A withdrawn one is no obstacle: a story that had it can still be
+ * corrected, and shows a sentence in its place.
+ */
+export function obstacleToShowing(media: readonly string[], load: LoadNow): Rejection | undefined {
+  for (const medium of media) {
+    const status = load(mediumFold, mediumStream(medium));
+    if (status === 'absent') return rejections.NoSuchMedium({ medium });
+    if (status === 'added') return rejections.MediumNotDescribed({ medium });
+  }
+  return undefined;
+}
+
+export const preparing = decider<MediumEvent, Status>()({
+  ...mediumFold,
+  decide: {
+    AddMedium({ medium, file }: AddMedium, status, writing: Writing): Decision<MediumEvent> {
+      const obstacle = obstacleToAdding(writing);
+      if (obstacle) return refuse(obstacle);
+      if (status === 'withdrawn') return refuse(rejections.MediumIsWithdrawn());
+      return accept({ type: 'MediumAdded', data: { medium, ...file } });
+    },
+
+    DescribeMedium({ medium, description, consent }: DescribeMedium, status, writing: Writing): Decision<MediumEvent> {
+      const obstacle = obstacleToAdding(writing);
+      if (obstacle) return refuse(obstacle);
+      if (status === 'absent') return refuse(rejections.NoSuchMedium());
+      if (status === 'withdrawn') return refuse(rejections.MediumIsWithdrawn());
+      return accept({ type: 'MediumDescribed', data: { medium, description, consent } });
+    },
+  },
+});
+
+export const withdrawing = decider<MediumEvent, Status>()({
+  ...mediumFold,
+  decide: {
+    WithdrawMedium(
+      { medium }: WithdrawMedium,
+      status,
+      { hasLink }: { readonly hasLink: boolean },
+    ): Decision<MediumEvent> {
+      if (!hasLink || status === 'absent') return refuse(rejections.NoSuchMedium());
+      if (status === 'withdrawn') return refuse(rejections.MediumIsWithdrawn());
+      return accept({ type: 'MediumWithdrawn', data: { medium } });
+    },
+  },
+});

@@ -1,0 +1,92 @@
+// The page on which a chronicler hands over the link to withdraw, and the page that the link leads to.
+import type { AvailableMedium, ShownMedium } from '../index.ts';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { LinkToHand } from '#community/people/pages/link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Medium } from './medium.tsx';
+
+interface ConsentProps {
+  readonly visit: Visit;
+  readonly shown: AvailableMedium;
+  /** For chroniclers only. */
+  readonly link: URL | undefined;
+}
+
+export function MediumPage({ visit, shown, link }: ConsentProps) {
+  const { kinds, handOver, describe } = visit.words.media;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{link ? handOver.title : kinds[shown.kind]}</b>
+      </h1>
+      {link && (
+        <>
+          <p class="big">{handOver[shown.consent]}</p>
+          <section class="yours withdrawal-link">
+            <LinkToHand
+              visit={visit}
+              url={link.href}
+              how={handOver.how}
+              label={handOver.title}
+              subject={handOver.title}
+            />
+          </section>
+        </>
+      )}
+      <Medium visit={visit} shown={shown} plain />
+      {shown.kind === 'picture' && <p class="soft">{shown.description}</p>}
+      {link && (
+        <p class="acts">
+          <a class="btn line" href={`/media/${shown.medium}/description`}>
+            {describe.title}
+          </a>
+          <a href={link.pathname}>{handOver.forThem}</a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface WithdrawalProps {
+  readonly visit: Visit;
+  readonly shown: ShownMedium;
+  /** Tells what it is while it is not public. */
+  readonly description: string | null;
+}
+
+export function WithdrawalPage({ visit, shown, description }: WithdrawalProps) {
+  const words = visit.words.media.withdraw;
+  const community = visit.community?.name ?? '';
+  if (shown.state === 'withdrawn')
+    return (
+      <div class="slim">
+        <h1>
+          <b>{words.done}</b>
+        </h1>
+        <p class="big">{words.deleted(community)}</p>
+        <p class="soft">{words.copies}</p>
+      </div>
+    );
+  return (
+    <div class="slim">
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <Mend visit={visit} />
+      <p class="big">{words.intro(community)}</p>
+      {shown.state === 'available' ? (
+        <Medium visit={visit} shown={shown} plain />
+      ) : (
+        <p class="medium gone">{words.notPublic(description ?? '')}</p>
+      )}
+      <PostForm action={visit.path}>
+        <p class="consequence">
+          {words.consequence} {words.copies}
+        </p>
+        <div class="acts">
+          <button class="btn">{words.submit}</button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+// Reads what `<MediumFields>` has sent.
+import { Injectable } from '@nestjs/common';
+import { checked, Commands, edgeRejections, type Acting } from '#http';
+import { derivedId, Rejection } from '#kernel';
+import { DescribeMedium } from '../commands/index.ts';
+import type { Visit } from '#web/visit.ts';
+
+const validation = checked(DescribeMedium);
+
+/** Names each problem after its field in the form. */
+function inForm(error: unknown): never {
+  if (!(error instanceof Rejection)) throw error;
+  const problems = error.details['problems'] as readonly { readonly property: string }[];
+  throw edgeRejections.MalformedRequest({
+    problems: problems.map((one) => ({ ...one, property: `medium.${one.property}` })),
+  });
+}
+
+@Injectable()
+export class MediumForms {
+  constructor(private readonly commands: Commands) {}
+
+  /** Records the description and the consent. @returns the medium's id, if a file is attached @throws Rejection */
+  async take(visit: Visit, { actor, commandId }: Acting): Promise<string | undefined> {
+    const [medium, description, consent] = ['file', 'description', 'consent'].map(
+      (name) => visit.sent(`medium.${name}`)?.replaceAll('\r\n', '\n') || undefined,
+    );
+    if (medium === undefined) return undefined;
+    const body = { medium, description, consent };
+    const command = (await validation.transform(body, { type: 'custom' }).catch(inForm)) as DescribeMedium;
+    // Whether a form that is sent again is a second act is for the form's own command to say.
+    await this.commands.run(command, { actor, commandId: derivedId(commandId, JSON.stringify(body)) });
+    return medium;
+  }
+}

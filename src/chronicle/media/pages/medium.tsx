@@ -1,0 +1,53 @@
+// A picture, a sound or a film on a page, or the sentence that takes its place.
+import { mayWrite, mediumPath, type AvailableMedium, type ShownMedium } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** From `MediaLibrary`. */
+  readonly shown: ShownMedium | undefined;
+  /** For an export, which has the file at a path of its own. */
+  readonly src?: string | undefined;
+  /** Without the link for chroniclers. */
+  readonly plain?: boolean;
+}
+
+function Player({ shown, src }: { readonly shown: AvailableMedium; readonly src: string }) {
+  const { kind, description, width, height } = shown;
+  if (kind === 'picture') return <img src={src} alt={description} width={width} height={height} loading="lazy" />;
+  return kind === 'sound' ? (
+    <audio src={src} controls preload="none" />
+  ) : (
+    <video src={src} controls playsInline preload="metadata" />
+  );
+}
+
+export function Medium({ visit, shown, src, plain = src !== undefined }: Props) {
+  const words = visit.words.media;
+  if (shown?.state !== 'available') return <p class="medium gone">{words[shown?.state ?? 'withheld']}</p>;
+  const file = src ?? mediumPath(shown.medium);
+  const isRecording = shown.kind !== 'picture';
+  const isManaged = !plain && !visit.isPast && mayWrite(visit);
+  return (
+    <figure class="medium">
+      <Player shown={shown} src={file} />
+      {(isRecording || isManaged) && (
+        <figcaption>
+          {isRecording && (
+            <p>
+              {shown.description}{' '}
+              <a href={file} download>
+                {words.download}
+              </a>
+            </p>
+          )}
+          {isManaged && (
+            <a class="no-print" href={`/media/${shown.medium}`}>
+              {words.manage[shown.consent]}
+            </a>
+          )}
+        </figcaption>
+      )}
+    </figure>
+  );
+}

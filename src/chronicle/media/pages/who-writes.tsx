@@ -1,0 +1,12 @@
+// Tells a member who may not write for the public who can.
+import { mayWrite, writersIn } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+const MOST_NAMED = 5;
+
+export function WhoWrites({ visit }: { readonly visit: Visit }) {
+  if (!visit.viewer.member || visit.isPast || mayWrite(visit)) return null;
+  const writers = writersIn(visit.people).slice(0, MOST_NAMED);
+  const names = writers.map((person) => visit.name(person));
+  return <p class="soft">{visit.words.media.whoWrites(visit.say.list(names, 'disjunction'))}</p>;
+}

@@ -1,0 +1,42 @@
+// Why somebody may not write for the public, or a file is not published.
+import { defineRejections } from '#kernel';
+
+/** A 64-megapixel camera has slightly more than its name says. */
+export const MOST_MEGAPIXELS = 65;
+
+/** Uploads are held in memory, so they are bounded however large evidence may be. In bytes. */
+export const largestMedium = (evidenceLimit: number): number => Math.min(evidenceLimit, 256 * 1024 * 1024);
+
+export const mediaRejections = defineRejections({
+  NotAChronicler: [
+    403,
+    'only chroniclers can do this, or stewards while there is no chronicler',
+    'Ask one of them, or propose yourself as a chronicler.',
+  ],
+  PicturesNotPublic: [
+    403,
+    'the charter does not allow publishing pictures, sound or film',
+    'Any member can propose a change to the rule on what may be public.',
+  ],
+  MediumNotSupported: [
+    415,
+    'this file is damaged, or is not of a kind that can be published',
+    'Use a JPEG, PNG or WebP picture, MP3, M4A, Ogg or WAV sound, or an MP4, MOV or WebM film.',
+  ],
+  HeicNotSupported: [
+    415,
+    'HEIC pictures cannot be published',
+    'Save it as a JPEG first. On an iPhone, choose it from the photo library instead of from Files.',
+  ],
+  PictureTooLarge: [422, `this picture has more than ${MOST_MEGAPIXELS} megapixels`, 'Save a smaller copy first.'],
+  NoSuchMedium: [404, 'this picture or recording could not be found', 'Check the link, or add the file again.'],
+  MediumNotDescribed: [409, 'this picture or recording has no description yet', 'Describe it, and say who agreed.'],
+  MediumIsWithdrawn: [410, 'this picture or recording was withdrawn', 'It cannot be published again.'],
+  RangeBeyondFile: [416, 'the range starts after the end of the file', 'Ask for the whole file.'],
+  MediaStoreUnavailable: [503, 'pictures and recordings cannot be stored or read right now', 'Try again later.'],
+});
+
+/** Turns an error of the file system into a refusal. */
+export function storeUnavailable(error: NodeJS.ErrnoException): never {
+  throw error.code === undefined ? error : mediaRejections.MediaStoreUnavailable({ why: error.code, retryAfter: 5 });
+}

@@ -1,0 +1,46 @@
+// The route that neighbours read.
+import { Controller, Get } from '@nestjs/common';
+import { communityShown, communityView } from '#community';
+import { mandatesView, protocolStatus } from '#governance';
+import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views } from '#http';
+import { msOf } from '#kernel';
+import { publishedStories, storiesView } from '../stories/index.ts';
+import { MOST_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
+import { bulletin } from './neighbours.schemas.ts';
+
+const latest = (all: readonly Headline[]): Headline[] =>
+  all.toSorted((a, b) => msOf(b.at) - msOf(a.at)).slice(0, MOST_ITEMS);
+
+@Controller('bulletin')
+export class BulletinController {
+  constructor(private readonly views: Views) {}
+
+  @Get()
+  @Public()
+  @Describes('The latest rules, stories and rallies', 'Neighbours read this. Everything in it is public elsewhere too.')
+  @Answers(bulletin)
+  @Rejects('NotFound')
+  async read(@Reading() at: Reading) {
+    const { position, tables } = await this.views.read(communityView, at);
+    const { name } = communityShown(tables) ?? notFound('community', 'community');
+    const then = { asOf: position, waitFor: position };
+    const [{ tables: governance }, { tables: mandates }, { tables: told }] = await Promise.all([
+      this.views.read(protocolStatus, then),
+      this.views.read(mandatesView, then),
+      this.views.read(storiesView, then),
+    ]);
+    const rules = Array.from(governance.protocol.scan(), (row) => ({
+      id: row.key,
+      title: row.title,
+      at: row.enactedAt,
+    }));
+    const { rows: stories } = publishedStories(told, { limit: MOST_ITEMS });
+    const { rows: rallies } = mandates.rally.list({ order: 'newest', limit: MOST_ITEMS });
+    return answer(position, {
+      name,
+      rules: latest(rules),
+      stories: stories.map(({ key, title, publishedAt }) => ({ id: key, title, at: publishedAt })),
+      rallies: rallies.map(({ title, place, until }) => ({ title, place, until })),
+    } satisfies Bulletin);
+  }
+}

@@ -1,0 +1,78 @@
+// The bulletin: what one community tells its neighbours, and what of a neighbour's is believed.
+import { INSTANT, instantOf, readInstant, type Instant } from '#kernel';
+import { outboundRejections } from '#outbound';
+
+/** Of each kind. */
+export const MOST_ITEMS = 5;
+
+export interface Headline {
+  /** A protocol's code, or a story's id. Links are made from it, so that none can lead off the neighbour's site. */
+  readonly id: string;
+  readonly title: string;
+  readonly at: Instant;
+}
+
+export interface Rally {
+  readonly title: string;
+  readonly place: string;
+  readonly until: Instant;
+}
+
+/** Each list is newest first. */
+export interface Bulletin {
+  readonly name: string;
+  readonly rules: readonly Headline[];
+  readonly stories: readonly Headline[];
+  readonly rallies: readonly Rally[];
+}
+
+/** More than any name, title or place that a Biolithic service accepts. */
+const LONGEST_TEXT = 1_000;
+const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
+/** Control characters, and those that turn the direction of the text around them. */
+const UNPRINTABLE = /[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu;
+
+function nonsense(): never {
+  throw outboundRejections.SiteNotUnderstood();
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export const fieldsIn = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : nonsense();
+
+function textIn(value: unknown): string {
+  if (typeof value !== 'string' || value.length > LONGEST_TEXT) nonsense();
+  return value.toWellFormed().replace(UNPRINTABLE, ' ').trim() || nonsense();
+}
+
+function instantIn(value: unknown): Instant {
+  const ms = typeof value === 'string' && INSTANT.test(value) ? readInstant(value) : Number.NaN;
+  return ms >= 0 && INSTANT.test(instantOf(ms)) ? instantOf(ms) : nonsense();
+}
+
+const listIn = <T>(value: unknown, itemIn: (fields: Fields) => T): T[] =>
+  Array.isArray(value) ? value.slice(0, MOST_ITEMS).map((item) => itemIn(fieldsIn(item))) : nonsense();
+
+const headlineIn = ({ id, title, at }: Fields): Headline => ({
+  id: typeof id === 'string' && ID.test(id) ? id : nonsense(),
+  title: textIn(title),
+  at: instantIn(at),
+});
+
+const rallyIn = ({ title, place, until }: Fields): Rally => ({
+  title: textIn(title),
+  place: textIn(place),
+  until: instantIn(until),
+});
+
+/** Ignores what it does not know, since a neighbour may run a later version. @throws Rejection SiteNotUnderstood */
+export function bulletinIn(json: unknown): Bulletin {
+  const { name, rules, stories, rallies } = fieldsIn(json);
+  return {
+    name: textIn(name),
+    rules: listIn(rules, headlineIn),
+    stories: listIn(stories, headlineIn),
+    rallies: listIn(rallies, rallyIn),
+  };
+}

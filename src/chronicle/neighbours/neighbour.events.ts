@@ -1,0 +1,58 @@
+// The events of a neighbour. They are public: a witness is of use only if others can hear it.
+import { derivedId, describeEvents, type Event } from '#kernel';
+import type { Bulletin } from './bulletin.ts';
+
+export const neighbourStream = (id: string): string => `neighbour-${id}`;
+
+const NEIGHBOURS = '0f6f4b5e-52a1-4c0b-9d47-6b1f0c8e2a93';
+
+/** A community is known by its key. One that moves, or is removed and added again, keeps its past. */
+export const neighbourIdOf = (key: string): string => derivedId(NEIGHBOURS, key);
+
+/** Why a visit failed: no answer, an answer that makes no sense, or a checkpoint that another key signed. */
+export const TROUBLES = ['silent', 'nonsense', 'other-key'] as const;
+export type Trouble = (typeof TROUBLES)[number];
+
+export const BREACHES = ['rewritten', 'shortened'] as const;
+
+export interface Checkpoint {
+  /** The signed note. */
+  readonly note: string;
+  /** The number of entries that it covers. */
+  readonly size: number;
+}
+
+/** Two checkpoints that the neighbour signed, of which the second does not continue the first. */
+export interface Conflict {
+  readonly breach: (typeof BREACHES)[number];
+  readonly before: Checkpoint;
+  readonly after: Checkpoint;
+}
+
+interface OfNeighbour {
+  readonly neighbour: string;
+}
+
+interface Named extends OfNeighbour {
+  readonly name: string;
+  readonly address: string;
+}
+
+export type NeighbourEvent =
+  | Event<'NeighbourAdded', Named & { readonly publicKey: string }>
+  | Event<'NeighbourRemoved', Named>
+  | Event<'NeighbourNewsRead', OfNeighbour & { readonly bulletin: Bulletin }>
+  | Event<'NeighbourWitnessed', OfNeighbour & { readonly checkpoint: Checkpoint }>
+  | Event<'NeighbourHistoryChanged', Named & Conflict>
+  | Event<'NeighbourMissed', Named & { readonly trouble: Trouble }>
+  | Event<'NeighbourReachedAgain', Named>;
+
+export const neighbourEvents = describeEvents<NeighbourEvent>({
+  NeighbourAdded: { wire: 'neighbours.neighbour-added.v1', visibility: 'public' },
+  NeighbourRemoved: { wire: 'neighbours.neighbour-removed.v1', visibility: 'public' },
+  NeighbourNewsRead: { wire: 'neighbours.neighbour-news-read.v1', visibility: 'public' },
+  NeighbourWitnessed: { wire: 'neighbours.neighbour-witnessed.v1', visibility: 'public' },
+  NeighbourHistoryChanged: { wire: 'neighbours.neighbour-history-changed.v1', visibility: 'public' },
+  NeighbourMissed: { wire: 'neighbours.neighbour-missed.v1', visibility: 'public' },
+  NeighbourReachedAgain: { wire: 'neighbours.neighbour-reached-again.v1', visibility: 'public' },
+});

@@ -1,0 +1,130 @@
+// A neighbour as its events leave it, who may add and remove one, and what of a visit goes on record.
+import { isDeepStrictEqual } from 'node:util';
+import { communityRejections } from '#community';
+import {
+  accept,
+  decider,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Instant,
+  type Recorded,
+  type Viewer,
+  instantOf,
+} from '#kernel';
+import type { Bulletin } from './bulletin.ts';
+import type { AddNeighbour, RecordNeighbourVisit, RemoveNeighbour } from './neighbour.commands.ts';
+import { neighbourIdOf, type Checkpoint, type NeighbourEvent, type Trouble } from './neighbour.events.ts';
+import { neighbourRejections as rejections } from './rejections.ts';
+
+export interface Neighbour {
+  /** Absent before it is added, and after it is removed. */
+  readonly listed?: { readonly address: string; readonly name: string; readonly publicKey: string } | undefined;
+  readonly bulletin?: Bulletin;
+  /** What the next checkpoint must continue. */
+  readonly kept?: Checkpoint;
+  readonly keptAt?: Instant;
+  readonly trouble?: Trouble | undefined;
+  readonly missedAt?: Instant;
+}
+
+function evolve(state: Neighbour, { type, data, time }: Recorded<NeighbourEvent>): Neighbour {
+  switch (type) {
+    case 'NeighbourAdded':
+      return { ...state, listed: { address: data.address, name: data.name, publicKey: data.publicKey } };
+    case 'NeighbourRemoved':
+      return { ...state, listed: undefined };
+    case 'NeighbourNewsRead':
+      return { ...state, bulletin: data.bulletin };
+    case 'NeighbourWitnessed':
+      return { ...state, kept: data.checkpoint, keptAt: instantOf(time) };
+    // Witnessing goes on from the new history, so that one rewriting is told once, and a second one is caught.
+    case 'NeighbourHistoryChanged':
+      return { ...state, kept: data.after, keptAt: instantOf(time) };
+    case 'NeighbourMissed':
+      return { ...state, trouble: data.trouble, missedAt: instantOf(time) };
+    case 'NeighbourReachedAgain':
+      return { ...state, trouble: undefined };
+    default:
+      return state;
+  }
+}
+
+export const neighbourFold: Fold<NeighbourEvent, Neighbour> = { name: 'neighbour', initial: {}, evolve };
+
+export const mayChooseNeighbours = ({ roles }: Viewer): boolean => roles.includes('steward');
+
+interface Choosing extends Act {
+  readonly viewer: Viewer;
+}
+
+export const choosing = decider<NeighbourEvent, Neighbour>()({
+  ...neighbourFold,
+  decide: {
+    AddNeighbour(
+      { address, name, publicKey }: AddNeighbour,
+      { listed },
+      { viewer, ownKeyName }: Choosing & { readonly ownKeyName: string },
+    ): Decision<NeighbourEvent> {
+      if (!mayChooseNeighbours(viewer)) return refuse(communityRejections.StewardRequired());
+      if (publicKey.startsWith(`${ownKeyName}+`)) return refuse(rejections.OwnAddress());
+      if (listed) return refuse(rejections.AlreadyNeighbour());
+      const neighbour = neighbourIdOf(publicKey);
+      return accept({ type: 'NeighbourAdded', data: { neighbour, name, address, publicKey } });
+    },
+
+    RemoveNeighbour({ neighbour }: RemoveNeighbour, state, { viewer }: Choosing): Decision<NeighbourEvent> {
+      if (!mayChooseNeighbours(viewer)) return refuse(communityRejections.StewardRequired());
+      const named = namedIn(neighbour, state);
+      return named ? accept({ type: 'NeighbourRemoved', data: named }) : refuse(rejections.NoSuchNeighbour());
+    },
+  },
+});
+
+const namedIn = (neighbour: string, { listed, bulletin }: Neighbour) =>
+  listed && { neighbour, name: (bulletin ?? listed).name, address: listed.address };
+
+type Named = NonNullable<ReturnType<typeof namedIn>>;
+
+const isToday = (at: Instant | undefined, now: Instant): boolean => at?.slice(0, 10) === now.slice(0, 10);
+
+/** A changed history is recorded at once. One that has only grown is recorded once a day. */
+function ofHistory({ seen }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
+  const { kept, keptAt } = state;
+  // Another replica may have kept a later checkpoint in the meantime.
+  if (!seen || seen.compared !== kept?.note) return [];
+  const { verdict, checkpoint } = seen;
+  if (kept && (verdict === 'rewritten' || verdict === 'shortened'))
+    return [{ type: 'NeighbourHistoryChanged', data: { ...named, breach: verdict, before: kept, after: checkpoint } }];
+  const isNew = verdict === 'first' || (verdict === 'grown' && !isToday(keptAt, now));
+  return isNew ? [{ type: 'NeighbourWitnessed', data: { neighbour: named.neighbour, checkpoint } }] : [];
+}
+
+/** A neighbour that comes and goes is missed once a day at most. */
+function ofTrouble({ trouble }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
+  if (trouble === state.trouble) return [];
+  if (trouble === undefined) return [{ type: 'NeighbourReachedAgain', data: named }];
+  return isToday(state.missedAt, now) ? [] : [{ type: 'NeighbourMissed', data: { ...named, trouble } }];
+}
+
+function ofNews({ neighbour, bulletin }: RecordNeighbourVisit, state: Neighbour): NeighbourEvent[] {
+  const isNew = bulletin && !isDeepStrictEqual(bulletin, state.bulletin);
+  return isNew ? [{ type: 'NeighbourNewsRead', data: { neighbour, bulletin } }] : [];
+}
+
+export const visiting = decider<NeighbourEvent, Neighbour>()({
+  ...neighbourFold,
+  decide: {
+    /** A visit that finds nothing new records nothing. */
+    RecordNeighbourVisit(visit: RecordNeighbourVisit, state, { now }: Act): Decision<NeighbourEvent> {
+      const named = namedIn(visit.neighbour, state);
+      if (!named) return accept();
+      return accept(
+        ...ofHistory(visit, state, named, now),
+        ...ofNews(visit, state),
+        ...ofTrouble(visit, state, named, now),
+      );
+    },
+  },
+});

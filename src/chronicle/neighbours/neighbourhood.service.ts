@@ -1,0 +1,83 @@
+// Adds neighbours, and visits them every hour. Visits are not obligations: one that finds nothing leaves no event,
+// and nothing else waits for one.
+import { randomUUID } from 'node:crypto';
+import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { communityRejections } from '#community';
+import { Commands, LogReader, Views, type Acting } from '#http';
+import { msOfDuration, Rejection, SYSTEM_ACTOR, type Viewer } from '#kernel';
+import { Outbound } from '#outbound';
+import { CommandExecutor } from '#runtime';
+import { AddNeighbour, RecordNeighbourVisit, type NeighbourAddress } from './neighbour.commands.ts';
+import { neighbourIdOf, neighbourStream } from './neighbour.events.ts';
+import { mayChooseNeighbours, neighbourFold } from './neighbour.ts';
+import { NeighbourAnswer } from './neighbours.schemas.ts';
+import { neighboursView } from './neighbours.view.ts';
+import { visit, whoIsAt } from './visit.ts';
+
+const EVERY = msOfDuration({ hours: 1 });
+/** The first round after a start leaves the service time to catch up. */
+const FIRST_AFTER = msOfDuration({ minutes: 1 });
+
+@Injectable()
+export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutdown {
+  private readonly logger = new Logger(Neighbourhood.name);
+  private timer: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly commands: Commands,
+    private readonly executor: CommandExecutor,
+    private readonly log: LogReader,
+    private readonly outbound: Outbound,
+    private readonly views: Views,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    this.visitIn(FIRST_AFTER);
+  }
+
+  onApplicationShutdown(): void {
+    clearTimeout(this.timer);
+  }
+
+  /** Pays the first visit too, so that the page has something to show. @throws Rejection */
+  async add({ address }: NeighbourAddress, acting: Acting, viewer: Viewer): Promise<NeighbourAnswer> {
+    // Nobody else may make the service contact an address.
+    if (!mayChooseNeighbours(viewer)) throw communityRejections.StewardRequired();
+    const command = Object.assign(new AddNeighbour(), await whoIsAt(this.outbound, address));
+    const done = new NeighbourAnswer(await this.commands.run(command, acting), neighbourIdOf(command.publicKey));
+    await this.visitOne(done.neighbour);
+    return done;
+  }
+
+  /** All at once, so that a slow neighbour delays no other. */
+  async visitAll(): Promise<void> {
+    const { tables } = await this.views.read(neighboursView, { waitFor: this.log.head().position });
+    await Promise.all(Array.from(tables.neighbour.scan({ isListed: true }), ({ key }) => this.visitOne(key)));
+  }
+
+  private visitIn(ms: number): void {
+    this.timer = setTimeout(() => {
+      this.visitIn(EVERY);
+      this.visitAll().catch((error: unknown) => this.failed(error));
+    }, ms).unref();
+  }
+
+  /** Never fails: the next round makes up for it. */
+  private async visitOne(neighbour: string): Promise<void> {
+    try {
+      const { listed, kept } = this.executor.folds.load(neighbourFold, neighbourStream(neighbour)).state;
+      if (!listed) return;
+      const findings = await visit(this.outbound, listed, kept);
+      // A request that our own shutdown cut short says nothing about the neighbour.
+      if (this.outbound.isClosed) return;
+      const command = Object.assign(new RecordNeighbourVisit(), { neighbour, ...findings });
+      await this.executor.execute({ command, actor: SYSTEM_ACTOR, commandId: randomUUID() });
+    } catch (error) {
+      if (!(error instanceof Rejection && error.name === 'NothingToDo')) this.failed(error);
+    }
+  }
+
+  private failed(error: unknown): void {
+    this.logger.warn(`a visit to a neighbour could not be recorded: ${String(error)}`);
+  }
+}

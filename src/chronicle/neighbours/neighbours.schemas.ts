@@ -1,0 +1,76 @@
+// Neighbours and the bulletin as the API describes them.
+import { IsUUID } from 'class-validator';
+import { Acknowledgement, objectOf, rowOf } from '#http';
+import { Doc } from '#validation';
+import { MOST_ITEMS, type Bulletin, type Headline, type Rally } from './bulletin.ts';
+import { BREACHES, TROUBLES, type Checkpoint } from './neighbour.events.ts';
+import type { ConflictFound } from './neighbours.queries.ts';
+import { neighboursView } from './neighbours.view.ts';
+
+const text = (description: string) => ({ type: 'string', description });
+const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
+const latest = (items: object, what: string) => ({
+  type: 'array',
+  items,
+  description: `The latest ${MOST_ITEMS} ${what}, newest first.`,
+});
+
+const headline = objectOf<Headline>({
+  id: text('The protocol’s code, or the story’s id.'),
+  title: text('Its title.'),
+  at: instant('When it came into force, or was published.'),
+});
+
+const rally = objectOf<Rally>({
+  title: text('The rally’s title.'),
+  place: text('Where people should gather.'),
+  until: instant('When the call to rally ends.'),
+});
+
+const news = {
+  name: text('The community’s name.'),
+  rules: latest(headline, 'protocols in force'),
+  stories: latest(headline, 'published stories'),
+  rallies: latest(rally, 'rallies'),
+};
+
+export const bulletin = objectOf<Bulletin>(news);
+
+const checkpoint = objectOf<Checkpoint>({
+  note: text('The checkpoint, as the neighbour signed it.'),
+  size: { type: 'integer', description: 'The number of entries that it covers.' },
+});
+
+const conflict = objectOf<ConflictFound>({
+  foundAt: instant('When this service noticed.'),
+  breach: { enum: BREACHES, description: 'Whether entries were changed, or lost as after restoring a backup.' },
+  before: { ...checkpoint, description: 'The checkpoint that this service had kept.' },
+  after: { ...checkpoint, description: 'The checkpoint that does not continue it.' },
+});
+
+export const neighbourRow = rowOf(
+  neighboursView.tables.neighbour,
+  {
+    ...news,
+    key: { format: 'uuid', description: 'The neighbour’s id here.' },
+    isListed: 'False once a steward has removed it.',
+    address: 'Where its service is.',
+    publicKey: 'The key that it showed when it was added.',
+    checkpoint: { ...checkpoint, description: 'Its latest checkpoint that this service has kept, if any.' },
+    keptAt: 'When that checkpoint was kept.',
+    trouble: { enum: TROUBLES, description: 'Why it cannot be read; null if it can.' },
+    troubleSince: 'When that trouble was first recorded.',
+  },
+  { conflicts: latest(conflict, 'changes to its history') },
+);
+
+export class NeighbourAnswer extends Acknowledgement {
+  @Doc('The neighbour’s id. It is the same whenever this community is added.')
+  @IsUUID()
+  readonly neighbour: string;
+
+  constructor(done: Acknowledgement, neighbour: string) {
+    super(done);
+    this.neighbour = neighbour;
+  }
+}

@@ -1,0 +1,182 @@
+// The one page with all neighbours' rallies, rules and stories.
+import type { ComponentChildren } from 'preact';
+import { msOf } from '#kernel';
+import { mayChooseNeighbours, type Headline, type NeighbourSeen } from '../index.ts';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Breach, hostOf, recentConflict, Standing, TheirLink } from './parts.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly neighbours: readonly NeighbourSeen[];
+}
+
+function Rallies({ visit, neighbours }: Props) {
+  const { rallies } = visit.words.guardians;
+  const running = neighbours
+    .flatMap((neighbour) => neighbour.rallies.map((rally) => ({ neighbour, ...rally })))
+    .filter(({ until }) => visit.now < until)
+    .toSorted((a, b) => msOf(a.until) - msOf(b.until));
+  return running.length === 0 ? null : (
+    <section>
+      <h2>{rallies.title}</h2>
+      <ul class="news">
+        {running.map(({ neighbour, title, place, until }) => (
+          <li>
+            <TheirLink neighbour={neighbour} path="/rallies">
+              {title}
+            </TheirLink>
+            <span>
+              {neighbour.name} · {rallies.on(place, visit.deadline(until))}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface HeadlinesProps extends Props {
+  readonly kind: 'rules' | 'stories';
+  readonly pathOf: (id: string) => `/${string}`;
+  readonly action?: (neighbour: NeighbourSeen, headline: Headline) => ComponentChildren;
+  readonly children?: ComponentChildren;
+}
+
+function Headlines({ visit, neighbours, kind, pathOf, action, children }: HeadlinesProps) {
+  const { title, none } = visit.words.neighbours[kind];
+  const all = neighbours
+    .flatMap((neighbour) => neighbour[kind].map((headline) => ({ neighbour, headline })))
+    .toSorted((a, b) => msOf(b.headline.at) - msOf(a.headline.at));
+  return (
+    <section>
+      <h2>{title}</h2>
+      <ul class="news headlines">
+        {all.map(({ neighbour, headline }) => (
+          <li>
+            <div>
+              <TheirLink neighbour={neighbour} path={pathOf(headline.id)}>
+                {headline.title}
+              </TheirLink>
+              <span>
+                {neighbour.name} · {visit.say.day(headline.at)}
+              </span>
+            </div>
+            {action?.(neighbour, headline)}
+          </li>
+        ))}
+      </ul>
+      {all.length === 0 ? <p class="soft">{none}</p> : children}
+    </section>
+  );
+}
+
+function Rules(props: Props) {
+  const { viewer, isPast, words } = props.visit;
+  const { adopt, whoCan } = words.neighbours.rules;
+  const button = ({ address }: NeighbourSeen, { id, title }: Headline) => (
+    <a
+      class="btn line"
+      href={`/adoption?address=${encodeURIComponent(`${address}/protocols/${id}`)}`}
+      aria-label={`${adopt}: ${title}`}
+    >
+      {adopt}
+    </a>
+  );
+  return (
+    <Headlines
+      {...props}
+      kind="rules"
+      pathOf={(id) => `/protocols/${id}/share`}
+      {...(viewer.member && !isPast && { action: button })}
+    >
+      {!viewer.member && <p class="soft">{whoCan}</p>}
+    </Headlines>
+  );
+}
+
+function Communities({ visit, neighbours }: Props) {
+  return (
+    <section>
+      <h2>{visit.words.neighbours.communities}</h2>
+      <ul class="news">
+        {neighbours.map((neighbour) => (
+          <li>
+            <a href={visit.to(`/neighbours/${neighbour.key}`)}>{neighbour.name}</a>
+            <span>{hostOf(neighbour)}</span>
+            <Standing visit={visit} neighbour={neighbour} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Adding({ visit }: Pick<Props, 'visit'>) {
+  const { title, label, hint, consequence, submit, whoCan } = visit.words.neighbours.add;
+  if (!mayChooseNeighbours(visit.viewer) || visit.isPast) return <p class="soft">{whoCan}</p>;
+  return (
+    <section>
+      <h2>{title}</h2>
+      <PostForm action="/neighbours">
+        <Field visit={visit} name="address" label={label} hint={hint} inputMode="url" autocapitalize="none" required />
+        <p class="consequence">{consequence}</p>
+        <p class="acts">
+          <button class="btn">{submit}</button>
+        </p>
+      </PostForm>
+    </section>
+  );
+}
+
+export function NeighboursPage(props: Props) {
+  const { visit, neighbours } = props;
+  const { title, about, none, look, add } = visit.words.neighbours;
+  const head = (
+    <>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <p class="big">{about}</p>
+      <Mend visit={visit} labels={{ address: add.label }} />
+    </>
+  );
+  if (neighbours.length === 0)
+    return (
+      <div class="slim neighbours">
+        {head}
+        <p>{none}</p>
+        <div class="lead">
+          <Adding visit={visit} />
+        </div>
+      </div>
+    );
+  return (
+    <div class="neighbours">
+      {head}
+      {neighbours.map((neighbour) => {
+        const conflict = recentConflict(visit, neighbour);
+        return (
+          conflict && (
+            <Breach visit={visit} neighbour={neighbour} conflict={conflict}>
+              <p>
+                <a href={visit.to(`/neighbours/${neighbour.key}`)}>{look}</a>
+              </p>
+            </Breach>
+          )
+        );
+      })}
+      <div class="two">
+        <div>
+          <Rallies {...props} />
+          <Rules {...props} />
+          <Headlines {...props} kind="stories" pathOf={(id) => `/stories/${id}`} />
+        </div>
+        <div>
+          <Communities {...props} />
+          <Adding visit={visit} />
+        </div>
+      </div>
+    </div>
+  );
+}

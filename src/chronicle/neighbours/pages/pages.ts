@@ -1,0 +1,20 @@
+// The pages and tasks for neighbouring communities.
+import type { Task } from '#personal/my-page';
+import { allNeighbours, mayChooseNeighbours, neighboursView } from '../index.ts';
+import type { FeaturePages } from '#web/feature-pages.ts';
+import type { Visit } from '#web/visit.ts';
+import { NeighbourPages, removingForm } from './neighbours.controller.ts';
+import { recentConflict } from './parts.tsx';
+
+async function tasks(visit: Visit): Promise<Task[]> {
+  if (!mayChooseNeighbours(visit.viewer)) return [];
+  const { breaches, look } = visit.words.neighbours;
+  return allNeighbours(await visit.read(neighboursView)).flatMap((neighbour) => {
+    const conflict = recentConflict(visit, neighbour);
+    if (!conflict) return [];
+    const [title, href] = [breaches[conflict.breach].title(neighbour.name), `/neighbours/${neighbour.key}`];
+    return { kind: 'neighbours-histories', urgency: 'normal', title, action: look, href };
+  });
+}
+
+export const neighboursPages: FeaturePages = { routes: [NeighbourPages, removingForm], tasks };

@@ -1,0 +1,60 @@
+// What both pages say about a neighbour's history, and how they link to its site.
+import type { ComponentChildren } from 'preact';
+import { after } from '#kernel';
+import type { ConflictFound, NeighbourSeen } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface OfNeighbour {
+  readonly visit: Visit;
+  readonly neighbour: NeighbourSeen;
+}
+
+/** Anybody can choose any name, so pages show this beside it. */
+export const hostOf = ({ address }: NeighbourSeen): string => new URL(address).host;
+
+interface LinkProps {
+  readonly neighbour: NeighbourSeen;
+  readonly path: `/${string}`;
+  readonly children: ComponentChildren;
+}
+
+export const TheirLink = ({ neighbour, path, children }: LinkProps) => (
+  <a href={neighbour.address + path} rel="external nofollow noreferrer">
+    {children}
+  </a>
+);
+
+interface BreachProps extends OfNeighbour {
+  readonly conflict: ConflictFound;
+  readonly children: ComponentChildren;
+}
+
+export function Breach({ visit: { words, say }, neighbour, conflict, children }: BreachProps) {
+  const { title, text } = words.neighbours.breaches[conflict.breach];
+  return (
+    <div class="wrong breach">
+      <h2>{title(neighbour.name)}</h2>
+      <p>{text(say.day(conflict.foundAt), say.number(conflict.before.size))}</p>
+      {children}
+    </div>
+  );
+}
+
+/** How long a changed history is at the top of the page, and on the stewards' Today. The list always tells it. */
+const NEWS = { days: 14 };
+
+export const recentConflict = ({ now }: Visit, { conflicts: [latest] }: NeighbourSeen): ConflictFound | undefined =>
+  latest && now < after(latest.foundAt, NEWS) ? latest : undefined;
+
+/** How the neighbour stands with its witness. */
+export function Standing({ visit: { words, say }, neighbour }: OfNeighbour) {
+  const { trouble, troubleSince, conflicts, checkpoint } = neighbour;
+  const { troubles, standing } = words.neighbours;
+  if (!trouble && !conflicts[0]) return <span>{checkpoint ? standing.intact : standing.unchecked}</span>;
+  return (
+    <>
+      {conflicts[0] && <span class="troubled">{standing.changed(say.day(conflicts[0].foundAt))}</span>}
+      {trouble && troubleSince && <span class="troubled">{troubles[trouble](say.dayAndTime(troubleSince))}</span>}
+    </>
+  );
+}

@@ -1,0 +1,173 @@
+// The forms in which a story is written, and in which a quote is put into one.
+import type { VNode } from 'preact';
+import type { StoryDraft } from '../index.ts';
+import type { Told } from '../services/index.ts';
+import { Editing, Saved } from '#web/kit/editing.tsx';
+import { Field, Mend, NEW, PostForm, SelectOrNew } from '#web/kit/form.tsx';
+import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import type { Visit } from '#web/visit.ts';
+import { markerOf } from './markdown.tsx';
+import { quoteInWords, quoteTitle } from './wording.ts';
+
+export const wordingOf = ({ title, text, claim }: Pick<StoryDraft, 'title' | 'text' | 'claim'>) => ({
+  title,
+  text,
+  claim,
+});
+
+/** A draft's quotes and media, as their writer knows them. */
+export function itemsIn(visit: Visit, { quotes, media }: Told<StoryDraft>): { number: number; label: string }[] {
+  const labelled = [
+    ...quotes.map((one) => ({
+      number: one.number,
+      label: [quoteTitle(visit, one), one.kind === 'protocol' ? [] : quoteInWords(visit, one.original)]
+        .flat()
+        .join(': '),
+    })),
+    ...media.map((one) => ({
+      number: one.number,
+      label: one.state === 'available' ? one.description : visit.words.stories.draft.unavailable,
+    })),
+  ];
+  return labelled.toSorted((a, b) => a.number - b.number);
+}
+
+function Heading({ visit, title }: { readonly visit: Visit; readonly title: string }) {
+  return (
+    <>
+      <p class="when">
+        <a href="/stories">{visit.words.stories.title}</a>
+      </p>
+      <h1>
+        <b>{title}</b>
+      </h1>
+    </>
+  );
+}
+
+export const NotAWriter = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
+  <div class="slim">
+    <Heading visit={visit} title={title} />
+    <WhoWrites visit={visit} />
+  </div>
+);
+
+interface EditorProps {
+  readonly visit: Visit;
+  readonly title: string;
+  readonly draft: Told<StoryDraft> | undefined;
+  readonly namesParties: boolean;
+}
+
+function Markers({ visit, draft }: EditorProps) {
+  const { editing } = visit.words.stories;
+  const items = draft ? itemsIn(visit, draft) : [];
+  if (items.length === 0) return <p class="hint">{editing.quoteLater}</p>;
+  return (
+    <>
+      <p class="hint">{editing.markers}</p>
+      <ul class="story-items">
+        {items.map(({ number, label }) => (
+          <li>
+            <span>
+              <b>{markerOf(number)}</b> {label}
+            </span>
+            <button type="button" class="btn line" data-insert={markerOf(number)} hidden>
+              {editing.insert(markerOf(number))}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+export function EditorPage(props: EditorProps) {
+  const { visit, title, draft, namesParties } = props;
+  const { editing } = visit.words.stories;
+  const { labels } = editing;
+  const claim = draft?.claim;
+  const hasClaim = Boolean(claim) || ['by', 'text', 'source'].some((one) => visit.refused?.typed.get(`claim.${one}`));
+  const field = (name: keyof typeof labels) => ({ visit, name, label: labels[name] });
+  return (
+    <div class="slim">
+      <Heading visit={visit} title={title} />
+      <PostForm action={visit.path} class="story-editor" data-keep>
+        <Mend visit={visit} labels={labels} />
+        <div class="meanwhile" data-restored hidden role="status">
+          <p>{editing.restored}</p>
+          <button type="button" class="btn line">
+            {editing.dropRestored}
+          </button>
+        </div>
+        {draft && (
+          <Editing visit={visit} saved={wordingOf(draft)}>
+            <Saved label={labels.title} text={draft.title} />
+            <Saved label={labels.text} text={draft.text} />
+            {claim && <Saved label={editing.claim} text={[claim.by, claim.text, claim.source].join('\n')} />}
+          </Editing>
+        )}
+        <Field {...field('title')} value={draft?.title} required autocomplete="off" />
+        <Field {...field('text')} hint={editing.markdown} value={draft?.text} rows={12} />
+        <Markers {...props} />
+        <details open={hasClaim}>
+          <summary>{editing.claim}</summary>
+          <p class="hint">{editing.claimHint}</p>
+          <Field {...field('claim.by')} value={claim?.by} autocomplete="off" />
+          <Field {...field('claim.text')} value={claim?.text} rows={3} />
+          <Field {...field('claim.source')} hint={editing.sourceHint} value={claim?.source} autocomplete="off" />
+        </details>
+        <p class="consequence">
+          {editing.consequence} {!namesParties && editing.noNames}
+        </p>
+        <p class="acts">
+          <button class="btn">{editing.save}</button>
+        </p>
+      </PostForm>
+    </div>
+  );
+}
+
+interface QuotingProps {
+  readonly visit: Visit;
+  readonly action: string;
+  readonly card: VNode;
+  /** Drafts first, then published stories. */
+  readonly stories: readonly (readonly [id: string, label: string])[];
+  readonly latestDraft: string | undefined;
+}
+
+export function QuotingPage({ visit, action, card, stories, latestDraft }: QuotingProps) {
+  const { title, about, into, other, newTitle, submit } = visit.words.stories.quoting;
+  return (
+    <div class="slim">
+      <Heading visit={visit} title={title} />
+      <Mend visit={visit} labels={{ story: into, title: newTitle }} />
+      <p class="quote">{about}</p>
+      {card}
+      <PostForm action={action}>
+        <SelectOrNew
+          visit={visit}
+          name="story"
+          label={stories.length === 0 ? newTitle : into}
+          options={stories}
+          value={latestDraft ?? NEW}
+          other={other}
+          newName="title"
+          newLabel={newTitle}
+        />
+        <p class="acts">
+          <button class="btn">{submit}</button>
+        </p>
+      </PostForm>
+    </div>
+  );
+}
+
+export const NotQuotable = ({ visit, why, isByRule }: { visit: Visit; why: string; isByRule: boolean }) => (
+  <div class="slim">
+    <Heading visit={visit} title={visit.words.stories.quoting.title} />
+    <p class="big">{why}</p>
+    {isByRule && <a href="/charter#publicity">{visit.words.media.seeRule}</a>}
+  </div>
+);

@@ -1,0 +1,44 @@
+// Published stories as an Atom feed. It carries summaries only: readers keep what a feed gives them, and a picture
+// that is withdrawn later must not be among it.
+import type { Visit } from '#web/visit.ts';
+import { FEED_PATH, type Summarised } from './list.page.tsx';
+
+export const ATOM = 'application/atom+xml; charset=utf-8';
+
+/** XML cannot hold these characters, even escaped. */
+const forXml = (text: string): string => text.replaceAll(/[\p{Cc}\uFFFE\uFFFF]/gu, ' ');
+
+/** The library declares an entry's title and summary to be HTML. */
+const asHtml = (text: string): string =>
+  forXml(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+
+const changedAt = ({ corrections, publishedAt }: Summarised): string => corrections.at(-1)?.at ?? publishedAt;
+
+export async function feedOf(visit: Visit, site: string, stories: readonly Summarised[]): Promise<string> {
+  const { Feed } = await import('feed');
+  const { community, words, say } = visit;
+  const name = forXml(community?.name ?? 'Biolithic');
+  const feed = new Feed({
+    id: `${site}/stories`,
+    title: `${words.stories.title} – ${name}`,
+    link: `${site}/stories`,
+    feedLinks: { atom: site + FEED_PATH },
+    author: { name },
+    generator: false,
+    updated: new Date(stories.map(changedAt).toSorted().at(-1) ?? visit.now),
+  });
+  for (const story of stories) {
+    const corrections = story.corrections.map(({ at, note }) => `${words.stories.corrected(say.full(at))} ${note}`);
+    const author = story.byline === null ? undefined : visit.open(story.byline);
+    feed.addItem({
+      id: `urn:uuid:${story.key}`,
+      title: asHtml(story.title),
+      link: `${site}/stories/${story.key}`,
+      description: asHtml([story.summary, ...corrections].join(' ')),
+      published: new Date(story.publishedAt),
+      date: new Date(changedAt(story)),
+      ...(author !== undefined && { author: [{ name: forXml(author) }] }),
+    });
+  }
+  return feed.atom1();
+}

@@ -1,0 +1,108 @@
+// The list of stories, with the ways to everything else that the community tells the public.
+import type { ComponentChildren, VNode } from 'preact';
+import { mayWrite } from '../../media/index.ts';
+import { publishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';
+import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import type { Visit } from '#web/visit.ts';
+import { bylineOf } from './story.tsx';
+
+export const FEED_PATH = '/stories.atom';
+const MOST_ON_TODAY = 3;
+
+export type Summarised = PublishedStory & { readonly summary?: string };
+
+function Stories({ visit, stories }: { readonly visit: Visit; readonly stories: readonly Summarised[] }) {
+  return (
+    <ul class="news stories">
+      {stories.map((story) => (
+        <li>
+          <a href={visit.to(`/stories/${story.key}`)}>{story.title}</a>
+          {story.summary && <p>{story.summary}</p>}
+          <span class="small">
+            {bylineOf(visit, story)}
+            {story.corrections.length > 0 && ` · ${visit.words.stories.list.corrected}`}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export async function storiesOnToday(visit: Visit): Promise<VNode | null> {
+  const { rows } = publishedStories(await visit.read(storiesView), { limit: MOST_ON_TODAY });
+  const { title, list } = visit.words.stories;
+  return rows.length === 0 ? null : (
+    <section>
+      <h2>{title}</h2>
+      <Stories visit={visit} stories={rows} />
+      <p class="foot">
+        <a href={visit.to('/stories')}>{list.all}</a>
+      </p>
+    </section>
+  );
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly stories: readonly Summarised[];
+  readonly next: string | undefined;
+  readonly drafts: readonly StoryDraft[];
+  readonly seesTotals: boolean;
+  readonly live: ComponentChildren;
+}
+
+export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Props) {
+  const { words } = visit;
+  const { title, list, editing, totals } = words.stories;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <p class="quote">{list.about}</p>
+      {!visit.isPast &&
+        (mayWrite(visit) ? (
+          <p class="acts">
+            <a class="btn" href="/stories/new">
+              {editing.new}
+            </a>
+          </p>
+        ) : (
+          visit.viewer.member && <WhoWrites visit={visit} />
+        ))}
+      <p class="foot">
+        <a href={visit.to('/live')}>{words.live.list.all}</a>
+        <a href={visit.to('/documentaries')}>{words.documentaries.title}</a>
+        {seesTotals && <a href={visit.to('/totals')}>{totals.title}</a>}
+        <a href={visit.to('/neighbours')}>{words.neighbours.title}</a>
+        <a href={FEED_PATH}>{list.feed}</a>
+      </p>
+      <div class="lead">
+        {live}
+        {drafts.length > 0 && (
+          <section>
+            <h2>{list.drafts}</h2>
+            <ul class="news">
+              {drafts.map((draft) => (
+                <li>
+                  <a href={visit.to(`/stories/${draft.key}/draft`)}>{draft.title}</a>
+                  <span>{list.saved(visit.when(draft.savedAt))}</span>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+        <section>
+          <h2>{list.published}</h2>
+          {stories.length === 0 && <p class="soft">{list.none}</p>}
+          <Stories visit={visit} stories={stories} />
+        </section>
+      </div>
+      {next !== undefined && (
+        <a class="btn line" href={visit.to(`/stories?cursor=${encodeURIComponent(next)}`)}>
+          {words.readable.next}
+        </a>
+      )}
+    </div>
+  );
+}

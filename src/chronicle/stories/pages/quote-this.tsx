@@ -1,0 +1,23 @@
+// The way from a vote, protocol, total or refusal into a draft.
+import { mayWrite } from '../../media/index.ts';
+import type { Reference } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+export function quotingPath({ kind, subject, material, position }: Reference): string {
+  const query = new URLSearchParams({ kind, subject, ...(material && { material }), position: String(position) });
+  return `/stories/quote?${query.toString()}`;
+}
+
+type Props = { readonly visit: Visit; readonly position?: number } & Omit<Reference, 'position'>;
+
+/** For writers only. By default it quotes the moment that the page shows, also a past one. */
+export function QuoteThis({ visit, position = visit.position, ...what }: Props) {
+  if (!mayWrite(visit)) return null;
+  return (
+    <p class="acts no-print">
+      <a class="btn line" href={quotingPath({ ...what, position })}>
+        {visit.words.stories.quoting.title}
+      </a>
+    </p>
+  );
+}

@@ -1,0 +1,129 @@
+// A quote as a card: what the record showed at its moment, what has changed since, and where to check it.
+import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
+import type { ToldQuote } from '../services/index.ts';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { excerpt } from '#web/kit/excerpt.ts';
+import type { Visit } from '#web/visit.ts';
+import { amountOf, changeSince, exactFigure, quoteTitle, voteState } from './wording.ts';
+
+const CHOICES = ['yes', 'no', 'abstain'] as const;
+
+/** Only outside parties are named, and only if the charter releases their names. */
+export function inPublic(visit: Visit, namesParties: boolean): Visit {
+  const { people, words } = visit;
+  return visit.naming((id) => {
+    if (!isOutsideParty(people, id)) return people.party.get(id) ? words.stories.quote.facility : words.people.member;
+    return (namesParties && people.party.get(id)?.name) || words.stories.quote.outsider;
+  });
+}
+
+function Vote({ visit, vote }: { readonly visit: Visit; readonly vote: QuotedVote }) {
+  const { words, say } = visit;
+  const { counts, roll, ballots, elected } = vote;
+  const width = (votes: number): string => `${((100 * votes) / Math.max(roll, 1)).toFixed(2)}%`;
+  return (
+    <>
+      {counts && (
+        <>
+          <svg aria-hidden="true">
+            <rect class="abstain" width={width(ballots)} height="100%" />
+            <rect class="no" width={width(counts.yes + counts.no)} height="100%" />
+            <rect class="yes" width={width(counts.yes)} height="100%" />
+          </svg>
+          <dl>
+            {CHOICES.map((choice) => (
+              <div>
+                <dt>{words.roll[choice]}</dt>
+                <dd>{say.number(counts[choice])}</dd>
+              </div>
+            ))}
+          </dl>
+        </>
+      )}
+      {elected !== null && <p class="figure">{words.stories.quote.chosen(elected)}</p>}
+      <p>
+        {words.stories.quote.turnout(say.number(ballots), say.number(roll))} {voteState(visit, vote)}.
+      </p>
+    </>
+  );
+}
+
+function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: QuotedRefusal }) {
+  const { words, say } = visit;
+  const { quote } = words.stories;
+  const { isOffer, partyName, quantity, materialName, at, rules, finding } = refusal;
+  return (
+    <>
+      <p class="figure">{amountOf(visit, quantity, materialName)}</p>
+      <p>
+        {(isOffer ? quote.offered : quote.asked)(partyName, say.day(at))}{' '}
+        {rules.length > 0 && quote.refusedUnder(say.list(rules.map(({ title }) => words.people.said(title))))}{' '}
+        {finding !== null && quote.findings[finding]}
+      </p>
+    </>
+  );
+}
+
+function Shown({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quoted }) {
+  if (quoted.kind === 'vote') return <Vote visit={visit} vote={quoted} />;
+  if (quoted.kind === 'refusal') return <Refusal visit={visit} refusal={quoted} />;
+  if (quoted.kind === 'total') return <p class="figure">{exactFigure(visit, quoted.figure)}</p>;
+  const { words, say } = visit;
+  return (
+    <>
+      {quoted.clauses.length === 0 && <p>{words.people.said(excerpt(quoted.prose))}</p>}
+      {quoted.clauses.map((clause) => (
+        <p>{clauseInWords(visit, clause)}</p>
+      ))}
+      <p>
+        {words.stories.quote.inForceSince(say.day(quoted.enactedAt))}{' '}
+        {quoted.clausesSuspended > 0 && words.stories.since.suspended(quoted.clausesSuspended)}
+      </p>
+    </>
+  );
+}
+
+/** A refusal's own page names people and lots, so it leads to the rule that refused. */
+function pageOf({ subject }: ToldQuote, quoted: Quoted): string {
+  if (quoted.kind === 'refusal') return quoted.rules[0]?.path ?? '/totals';
+  return { vote: `/proposals/${subject}`, protocol: `/protocols/${subject}`, total: '/totals' }[quoted.kind];
+}
+
+interface Props {
+  /** From `inPublic`, after it has read `protocolStatus`: clauses need that for their names. */
+  readonly visit: Visit;
+  readonly quote: ToldQuote;
+  readonly id?: string;
+  readonly link?: (path: string) => string;
+}
+
+export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
+  const { words, say } = visit;
+  const { original, latest, at, position, kind } = quote;
+  const { since, quote: text } = words.stories;
+  const change = original && changeSince(visit, original, latest);
+  return (
+    <figure class="quoted" id={id}>
+      <figcaption>
+        <b>{quoteTitle(visit, quote)}</b>
+        <span>{text.asOf(`${say.full(at)}, ${say.time(at)}`, say.number(position))}</span>
+      </figcaption>
+      {original ? <Shown visit={visit} quoted={original} /> : <p>{text.withheld}</p>}
+      {original && (
+        <div class="since">
+          {change ? (
+            <p>
+              <b>{since.title}</b> {change}
+            </p>
+          ) : (
+            <p>{since.nothing}</p>
+          )}
+          <a href={link(`${pageOf(quote, original)}?asOf=${position}`)}>
+            {kind === 'refusal' ? text.openRule : text.open}
+          </a>
+          {change && kind !== 'refusal' && <a href={link(visit.to(pageOf(quote, original)))}>{text.openNow}</a>}
+        </div>
+      )}
+    </figure>
+  );
+}

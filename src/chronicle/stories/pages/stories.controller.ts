@@ -1,0 +1,94 @@
+// What everybody can read: stories, their feed, and the totals that they quote.
+import { Controller, Get } from '@nestjs/common';
+import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type Html } from '#http';
+import { maySee } from '#kernel';
+import { mediumPath } from '../../media/index.ts';
+import { publishedStories, publishedStory, storiesView, storyDrafts, type PublishedStory } from '../index.ts';
+import { StoryTeller } from '../services/index.ts';
+import { liveSection } from '../../live/pages/section.tsx';
+import { Pages } from '#web/pages.ts';
+import { Histories } from '#history/record/pages/histories.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { ATOM, feedOf } from './feed.ts';
+import { FEED_PATH, ListPage, type Summarised } from './list.page.tsx';
+import { StoryPage } from './story.page.tsx';
+import { openingOf, storyBody, summaryOf } from './story.tsx';
+import { TotalsPage } from './totals.page.tsx';
+
+const ON_A_PAGE = 20;
+
+@Controller()
+export class StoryPages {
+  constructor(
+    private readonly histories: Histories,
+    private readonly pages: Pages,
+    private readonly site: PublicUrl,
+    private readonly teller: StoryTeller,
+  ) {}
+
+  @Page('stories')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, query, words } = visit;
+    const tables = await visit.read(storiesView);
+    const { rows, next } = publishedStories(tables, { limit: ON_A_PAGE, after: query['cursor'] || undefined });
+    const main = ListPage({
+      visit,
+      stories: await this.summarised(visit, rows),
+      next,
+      drafts: storyDrafts(tables, viewer),
+      seesTotals: maySee(viewer, ['community']) || (await this.teller.publicity()).totals,
+      live: await liveSection(visit),
+    });
+    return this.pages.show(visit, { title: words.stories.title, section: 'stories', feed: FEED_PATH, main });
+  }
+
+  @Page('stories/:story')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const id = visit.params['story'] ?? '';
+    const published = publishedStory(await visit.read(storiesView), id) ?? notFound('story', id);
+    const story = await this.teller.tell(published, visit.position, visit.say.language);
+    const url = `${this.site.url}/stories/${id}`;
+    const [picture] = story.media.flatMap((one) => (one.state === 'available' && one.kind === 'picture' ? one : []));
+    return this.pages.show(visit, {
+      title: story.title,
+      section: 'stories',
+      scripts: ['share'],
+      feed: FEED_PATH,
+      preview: {
+        url,
+        description: summaryOf(visit, story),
+        ...(picture && { picture: { url: this.site.url + mediumPath(picture.medium), alt: picture.description } }),
+      },
+      replay: await this.histories.replay(visit, id),
+      main: StoryPage({ visit, id, url, body: await storyBody(visit, story) }),
+    });
+  }
+
+  @Get('stories.atom')
+  @Public()
+  @Describes('Published stories as a feed', `In Atom format: the latest ${ON_A_PAGE}, with their corrections.`)
+  @Answers({ type: 'string' }, 'one', { mediaType: 'application/atom+xml' })
+  async feed(@Reading() _: Reading, @Visiting() visit: Visit) {
+    const { rows } = publishedStories(await visit.read(storiesView), { limit: ON_A_PAGE });
+    return answer(visit.position, await feedOf(visit, this.site.url, await this.summarised(visit, rows)), ATOM);
+  }
+
+  @Page('totals')
+  async totals(@Visiting() visit: Visit): Promise<Html> {
+    const totals = await this.teller.totals(visit.viewer, visit.position);
+    const main = TotalsPage({ visit, totals, isPublic: (await this.teller.publicity()).totals });
+    return this.pages.show(visit, { title: visit.words.stories.totals.title, section: 'stories', main });
+  }
+
+  /** Works out only the quotes that a summary shows. */
+  private summarised(visit: Visit, stories: readonly PublishedStory[]): Promise<Summarised[]> {
+    const summarised = async (story: PublishedStory): Promise<Summarised> => {
+      const opening = openingOf(story);
+      const quotes = story.quotes.filter(({ number }) => opening?.numbers.includes(number));
+      const told = await this.teller.tell({ ...story, quotes }, visit.position, visit.say.language);
+      return { ...story, summary: summaryOf(visit, told, opening) };
+    };
+    return Promise.all(stories.map(summarised));
+  }
+}

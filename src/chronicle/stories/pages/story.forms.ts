@@ -1,0 +1,46 @@
+// The forms with which a draft is published, published as a correction, or discarded.
+import { notFound } from '#http';
+import { defined } from '#kernel';
+import { CorrectStory, DiscardStoryDraft, PublishStory } from '../commands/index.ts';
+import { storiesView, storyDraft, type StoryDraft } from '../index.ts';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
+
+export async function theDraft(visit: Visit): Promise<StoryDraft & { readonly href: string }> {
+  const id = visit.params['story'] ?? '';
+  const draft = storyDraft(await visit.read(storiesView), visit.viewer, id) ?? notFound('story', id);
+  return { ...draft, href: `/stories/${id}/draft` };
+}
+
+const ofPublishing = {
+  section: 'stories',
+  subject: theDraft,
+  /** The link on the preview says which version was read there. */
+  hidden: (draft: StoryDraft, { query }: Visit) => ({ since: Number(query['since']) || draft.since }),
+  next: ({ story }: { readonly story: string }) => `/stories/${story}`,
+} as const;
+
+const publishingForm = commandForm(PublishStory, {
+  ...ofPublishing,
+  path: 'stories/:story/publication',
+  text: (words) => words.stories.publishing,
+  initial: (_, visit) => defined({ byline: visit.nameOf(visit.viewer.person ?? '') }),
+  sample: () => ({}),
+});
+
+const correctingForm = commandForm(CorrectStory, {
+  ...ofPublishing,
+  path: 'stories/:story/corrections',
+  text: (words) => words.stories.correcting,
+  sample: () => ({ note: '?' }),
+});
+
+const discardingForm = commandForm(DiscardStoryDraft, {
+  path: 'stories/:story/discarding',
+  section: 'stories',
+  subject: theDraft,
+  text: (words) => words.stories.discarding,
+  next: () => '/stories',
+});
+
+export const storyForms = [publishingForm, correctingForm, discardingForm];

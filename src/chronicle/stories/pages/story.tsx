@@ -1,0 +1,164 @@
+// A story as its readers see it. It has no forms and needs no script, so it can leave the service as it is.
+import type { ComponentChildren, VNode } from 'preact';
+import { protocolStatus } from '#governance';
+import type { Claim, PublishedStory, StoryDraft } from '../index.ts';
+import type { Told } from '../services/index.ts';
+import { excerpt } from '#web/kit/excerpt.ts';
+import { Written } from '#web/kit/written.tsx';
+import { Medium } from '../../media/pages/medium.tsx';
+import type { Visit } from '#web/visit.ts';
+import { isParagraph, passagesOf, plainText, rendered, type Passage } from './markdown.tsx';
+import { inPublic, QuoteCard } from './quote.tsx';
+import { isCount, quoteInWords, quoteTitle } from './wording.ts';
+
+type ToldStory = Told<PublishedStory> | Told<StoryDraft>;
+
+/** For a copy outside the service. */
+interface Addresses {
+  /** The address of one of the service's pages. */
+  readonly link?: (path: string) => string;
+  /** The address of a medium's file. */
+  readonly file?: (medium: string) => string;
+}
+
+const has = (items: readonly { readonly number: number }[], number: number): boolean =>
+  items.some((one) => one.number === number);
+
+/** False for a passage of markers alone: that shows only their cards and pictures. */
+const hasWords = (passage: Passage, { quotes, media }: Pick<StoryDraft, 'quotes' | 'media'> | ToldStory): boolean =>
+  !isParagraph(passage) || plainText(passage, (number) => (has([...quotes, ...media], number) ? '' : undefined)) !== '';
+
+/** The first paragraph, which lists, feeds and link previews show. */
+export const openingOf = (story: PublishedStory | ToldStory): Passage | undefined =>
+  passagesOf(story.text).find((passage) => isParagraph(passage) && hasWords(passage, story));
+
+export function summaryOf(visit: Visit, story: ToldStory, opening = openingOf(story)): string {
+  const inWords = (number: number): string | undefined => {
+    const quote = story.quotes.find((one) => one.number === number);
+    if (quote) return quoteInWords(visit, quote.original);
+    return has(story.media, number) ? '' : undefined;
+  };
+  return opening ? excerpt(plainText(opening, inWords), 280) : '';
+}
+
+export function bylineOf(
+  visit: Visit,
+  { byline, publishedAt }: Pick<PublishedStory, 'byline' | 'publishedAt'>,
+): string {
+  const [name, day] = [byline === null ? undefined : visit.open(byline), visit.say.full(publishedAt)];
+  return name === undefined ? day : visit.words.stories.by(name, day);
+}
+
+function Corrections({
+  visit,
+  story,
+  link,
+}: {
+  readonly visit: Visit;
+  readonly story: Told<PublishedStory>;
+  readonly link: (path: string) => string;
+}) {
+  const { corrected, before } = visit.words.stories;
+  return (
+    <>
+      {story.corrections.toReversed().map(({ note, at, position }) => (
+        <p class="correction">
+          <b>{corrected(visit.say.day(at))}</b> <Written as="span">{note}</Written>{' '}
+          <a href={link(`/stories/${story.key}?asOf=${position - 1}`)}>{before}</a>
+        </p>
+      ))}
+    </>
+  );
+}
+
+function ClaimAndRecord({
+  visit,
+  claim,
+  children,
+}: {
+  readonly visit: Visit;
+  readonly claim: Claim;
+  readonly children: ComponentChildren;
+}) {
+  const { claims, shows } = visit.words.stories.claim;
+  return (
+    <div class="answer">
+      <div class="claim">
+        <h2>{claims(claim.by)}</h2>
+        <blockquote>
+          <Written>{visit.words.people.said(claim.text)}</Written>
+        </blockquote>
+        {claim.source !== undefined && <Written class="source">{claim.source}</Written>}
+      </div>
+      <div class="shown">
+        <h2>{shows}</h2>
+        {children}
+      </div>
+    </div>
+  );
+}
+
+/**
+ * A quote or medium appears after the passage that first has its marker. Of those without a marker, the first medium
+ * leads the story, quotes go beside the claim if there is one, and the rest follow the text.
+ */
+export async function storyBody(reader: Visit, story: ToldStory, addresses: Addresses = {}): Promise<VNode> {
+  const { link = (path: string) => path, file } = addresses;
+  const { key, quotes, media, claim } = story;
+  const visit = inPublic(reader, story.namesParties);
+  if (quotes.some(({ kind }) => kind === 'protocol')) await visit.read(protocolStatus);
+  const anchor = (number: number): string => `quote-${key}-${number}`;
+  const items = new Map<number, VNode>([
+    ...quotes.map((one) => [one.number, QuoteCard({ visit, quote: one, id: anchor(one.number), link })] as const),
+    ...media.map(
+      (one) => [one.number, <Medium visit={reader} shown={one} {...(file && { src: file(one.medium) })} />] as const,
+    ),
+  ]);
+  const marker = (number: number): ComponentChildren | undefined => {
+    const quote = quotes.find((one) => one.number === number);
+    if (!quote) return items.has(number) ? '' : undefined;
+    return (
+      <a class="cited" href={`#${anchor(number)}`}>
+        {quoteInWords(visit, quote.original)}
+      </a>
+    );
+  };
+  const passages = passagesOf(story.text);
+  const placeOf = (number: number) => passages.find(({ numbers }) => numbers.includes(number));
+  const unplaced = ({ number }: { readonly number: number }): boolean => !placeOf(number);
+  const [lead, ...moreMedia] = media.filter(unplaced).map(({ number }) => items.get(number));
+  const cards = quotes.filter(unplaced).map(({ number }) => items.get(number));
+  return (
+    <article class="story">
+      {'publishedAt' in story && <p class="byline">{bylineOf(visit, story)}</p>}
+      <h1>
+        <b>{story.title}</b>
+      </h1>
+      {'publishedAt' in story && <Corrections visit={visit} story={story} link={link} />}
+      {lead}
+      {claim && (
+        <ClaimAndRecord visit={visit} claim={claim}>
+          {quotes
+            .filter((quote) => !unplaced(quote))
+            .map((quote) => (
+              <p>
+                {!isCount(quote.original) && `${quoteTitle(visit, quote)}: `}
+                {marker(quote.number)}
+              </p>
+            ))}
+          {cards}
+        </ClaimAndRecord>
+      )}
+      <div class="passages">
+        <div class="prose">
+          {passages.map((passage) => [
+            hasWords(passage, story) && rendered(passage, { marker, link }),
+            [...new Set(passage.numbers)].map((number) => placeOf(number) === passage && items.get(number)),
+          ])}
+          {moreMedia}
+        </div>
+      </div>
+      {!claim && cards.length > 0 && <div class="cards">{cards}</div>}
+    </article>
+  );
+}

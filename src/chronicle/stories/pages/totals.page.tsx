@@ -1,0 +1,73 @@
+// The community's totals, each of which a writer can quote.
+import { mayWrite } from '../../media/index.ts';
+import { MASSES, TOTALS, type MaterialTotals, type Total, type Totals } from '../index.ts';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { quotingPath } from './quote-this.tsx';
+import { exactFigure, totalName } from './wording.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly totals: Totals;
+  readonly isPublic: boolean;
+}
+
+function Figures({ visit, totals, isPublic, of }: Props & { readonly of?: MaterialTotals }) {
+  const { quoting } = visit.words.stories;
+  const rows = of
+    ? MASSES.filter((mass) => of[mass].amount !== '0' || mass === 'inStock').map((mass) => [mass, of[mass]] as const)
+    : TOTALS.map((total) => [total, totals[total]] as const);
+  const quoteLink = (subject: Total) => (
+    <a
+      href={quotingPath({ kind: 'total', subject, ...(of && { material: of.material }), position: visit.position })}
+      aria-label={`${quoting.title}: ${totalName(visit, subject, of?.name ?? null)}`}
+    >
+      {quoting.title}
+    </a>
+  );
+  const canQuote = isPublic && mayWrite(visit);
+  return (
+    <dl class="totals">
+      {rows.map(([total, figure]) => (
+        <div>
+          <dt>{totalName(visit, total, null)}</dt>
+          <dd class="figure">{exactFigure(visit, figure)}</dd>
+          {canQuote && <dd class="no-print">{quoteLink(total)}</dd>}
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function TotalsPage(props: Props) {
+  const { visit, totals, isPublic } = props;
+  const { title, totals: words } = visit.words.stories;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/stories')}>{title}</a>
+      </p>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="quote">{words.about}</p>
+      {!isPublic && (
+        <p>
+          {words.notPublic} <a href="/charter#publicity">{visit.words.media.seeRule}</a>
+        </p>
+      )}
+      <div class="lead">
+        <section>
+          <h2>{words.all}</h2>
+          <Figures {...props} />
+        </section>
+        {byName(totals.materials).map((material) => (
+          <section>
+            <h2>{material.name}</h2>
+            <Figures {...props} of={material} />
+          </section>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,181 @@
+// The pages on which a story is written: the editor, the draft, and "Quote this".
+import { Controller } from '@nestjs/common';
+import { protocolStatus } from '#governance';
+import { Acting, checked, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { defined } from '#kernel';
+import { mayWrite } from '../../media/index.ts';
+import {
+  AddStoryMedium,
+  DraftStory,
+  QuoteInStory,
+  QuoteReference,
+  RemoveStoryItem,
+  SaveStoryDraft,
+} from '../commands/index.ts';
+import {
+  obstacleToQuoting,
+  publishedStories,
+  publishedStory,
+  storiesView,
+  storyDrafts,
+  type Reference,
+} from '../index.ts';
+import { StoryTeller, type ToldQuote } from '../services/index.ts';
+import { Forms } from '#web/forms.ts';
+import { refusalText } from '#web/frame/refused.tsx';
+import { NEW } from '#web/kit/form.tsx';
+import { MediumForms } from '../../media/pages/medium-forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { EditorPage, NotAWriter, NotQuotable, QuotingPage, wordingOf } from './editor.page.tsx';
+import { quotingPath } from './quote-this.tsx';
+import { inPublic, QuoteCard } from './quote.tsx';
+import { theDraft } from './story.forms.ts';
+import { DraftPage } from './story.page.tsx';
+import { storyBody } from './story.tsx';
+
+const valid = async <C extends object>(of: new () => C, body: object): Promise<C> =>
+  (await checked(of).transform(body, { type: 'custom' })) as C;
+
+const referenceIn = ({ query: { kind, subject, material, position } }: Visit): Promise<Reference> =>
+  valid(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
+
+/** `saved` tells the browser that it can forget its own copy of the text. */
+const afterSaving = (story: string): string => `/stories/${story}/draft?saved`;
+
+@Controller('stories')
+export class StoryWritingPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly mediumForms: MediumForms,
+    private readonly pages: Pages,
+    private readonly teller: StoryTeller,
+  ) {}
+
+  @Page('new')
+  async start(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const title = visit.words.stories.editing.new;
+    const { names } = await this.teller.publicity();
+    return this.turnAway(visit, title) ?? this.editor({ visit, title, draft: undefined, namesParties: names });
+  }
+
+  @Form('new', 'start')
+  @ForLinkedPersons()
+  create(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, ({ id }) => afterSaving(id as string));
+  }
+
+  @Page(':story/edit')
+  async edit(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { editing, draft: words } = visit.words.stories;
+    const away = this.turnAway(visit, words.edit);
+    if (away) return away;
+    const draft = await this.teller.tell(await theDraft(visit), visit.position, visit.say.language, visit.viewer);
+    const title = publishedStory(await visit.read(storiesView), draft.key) ? editing.correct : words.edit;
+    return this.editor({ visit, title, draft, namesParties: draft.namesParties });
+  }
+
+  @Form(':story/edit', 'edit')
+  @ForLinkedPersons()
+  async save(
+    @Visiting() visit: Visit,
+    @Command(SaveStoryDraft) command: SaveStoryDraft,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const saved = wordingOf(await theDraft(visit));
+    return this.forms.edit(command, acting, afterSaving(command.story), { visit, saved });
+  }
+
+  @Page(':story/draft')
+  async draft(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const draft = await this.teller.tell(await theDraft(visit), visit.position, visit.say.language, visit.viewer);
+    const tables = await visit.read(storiesView);
+    const main = DraftPage({
+      visit,
+      draft,
+      body: await storyBody(visit, draft),
+      isPublished: publishedStory(tables, draft.key) !== undefined,
+      hasChanges: tables.draft.get(draft.key) !== undefined,
+      allowsPictures: (await this.teller.publicity()).pictures,
+    });
+    return this.pages.show(visit, { title: draft.title, section: 'stories', scripts: ['draft'], main });
+  }
+
+  @Form(':story/draft/media', 'draft')
+  @ForLinkedPersons()
+  async illustrate(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
+    const { key: story, href } = await theDraft(visit);
+    const medium = await this.mediumForms.take(visit, acting);
+    return this.forms.carryOut(await valid(AddStoryMedium, { story, medium }), acting, href);
+  }
+
+  @Form(':story/draft/items/:number/removal', 'draft')
+  @ForLinkedPersons()
+  remove(@Command(RemoveStoryItem) command: RemoveStoryItem, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/stories/${command.story}/draft`);
+  }
+
+  @Page('quote')
+  async quoting(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { title, published } = visit.words.stories.quoting;
+    const away = this.turnAway(visit, title);
+    if (away) return away;
+    const reference = await referenceIn(visit);
+    const publicity = await this.teller.publicity();
+    const alone = { quotes: [{ ...reference, number: 1 }], media: [] };
+    const quote = (await this.teller.tell(alone, visit.position, visit.say.language)).quotes[0] as ToldQuote;
+    const obstacle = obstacleToQuoting(reference, { publicity, isOnRecord: quote.original !== null });
+    if (obstacle) {
+      const main = NotQuotable({
+        visit,
+        why: refusalText(visit, obstacle),
+        isByRule: obstacle.name === 'TotalsNotPublic',
+      });
+      return this.pages.show(visit, { title, section: 'stories', status: obstacle.status, main });
+    }
+    const tables = await visit.read(storiesView);
+    const drafts = storyDrafts(tables, visit.viewer);
+    const stories = new Map([
+      ...drafts.map((draft) => [draft.key, draft.title] as const),
+      ...publishedStories(tables).rows.map((story) => [story.key, published(story.title)] as const),
+    ]);
+    const seen = inPublic(visit, publicity.names);
+    await seen.read(protocolStatus);
+    const card = QuoteCard({ visit: seen, quote });
+    const main = QuotingPage({
+      visit,
+      action: quotingPath(reference),
+      card,
+      stories: [...stories],
+      latestDraft: drafts[0]?.key,
+    });
+    return this.pages.show(visit, { title, section: 'stories', main });
+  }
+
+  @Form('quote', 'quoting')
+  @ForLinkedPersons()
+  async quote(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
+    const quote = await referenceIn(visit);
+    const story = visit.sent('story');
+    const command =
+      story === NEW
+        ? await valid(DraftStory, { title: visit.sent('title') || undefined, quote })
+        : await valid(QuoteInStory, { ...quote, story });
+    return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id as string}/edit`);
+  }
+
+  /** A refused form always comes back, so that nothing typed is lost. */
+  private turnAway(visit: Visit, title: string): Html | SeeOther | undefined {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    if (visit.isPast) return new SeeOther(visit.to('/stories'));
+    if (mayWrite(visit) || visit.refused) return undefined;
+    return this.pages.show(visit, { title, section: 'stories', status: 403, main: NotAWriter({ visit, title }) });
+  }
+
+  private editor(props: Parameters<typeof EditorPage>[0]): Html {
+    const { visit, title } = props;
+    return this.pages.show(visit, { title, section: 'stories', scripts: ['draft'], main: EditorPage(props) });
+  }
+}

@@ -1,0 +1,170 @@
+// What a quote shows. It is always what a visitor may know, whoever reads it, so authors see what they publish.
+import { casesView } from '#history/cases';
+import { communityView, PUBLIC, type Clause, type NoticeLanguage, type Outcome, type Publicity } from '#community';
+import { materialCustody, type DecidingBarrier, type DecidingClause } from '#custody';
+import { defenceLog } from '#defence/defence-log';
+import {
+  decidedIn,
+  proposalFor,
+  protocolStatus,
+  withNames,
+  type Certificate,
+  type Finding,
+  type Measure,
+} from '#governance';
+import { quantityOf, type Instant, type Quantity } from '#kernel';
+import type { Reference } from './story.events.ts';
+import { figureIn, isOutsideParty, TOTALS, totalsOf, type ReadView, type Total, type Totals } from './totals.ts';
+
+export interface QuotedVote {
+  readonly kind: 'vote';
+  readonly title: string;
+  /** The proposal's state. */
+  readonly state: string;
+  readonly outcome: Outcome;
+  readonly roll: number;
+  /** Including abstentions. */
+  readonly ballots: number;
+  /** Null in a vote between options. */
+  readonly counts: { readonly yes: number; readonly no: number; readonly abstain: number } | null;
+  /** The title of the option that won. */
+  readonly elected: string | null;
+}
+
+export interface QuotedProtocol {
+  readonly kind: 'protocol';
+  readonly title: string;
+  readonly prose: string;
+  readonly clauses: readonly Clause[];
+  /** The proposal that enacted this text. */
+  readonly proposal: string;
+  readonly enactedAt: Instant;
+  readonly clausesSuspended: number;
+}
+
+export interface QuotedTotal {
+  readonly kind: 'total';
+  readonly total: Total;
+  readonly materialName: string | null;
+  readonly figure: Quantity | number;
+}
+
+export interface QuotedRefusal {
+  readonly kind: 'refusal';
+  /** A sale or another offer was refused, not a request. */
+  readonly isOffer: boolean;
+  readonly at: Instant;
+  /** Who would have got it. Null unless it is an outside party, and the charter releases their names. */
+  readonly partyName: string | null;
+  readonly materialName: string;
+  readonly quantity: Quantity;
+  /** The protocols and barriers that refused it. */
+  readonly rules: readonly { readonly title: string; readonly path: string }[];
+  /** What the judges found, if somebody brought a case against the refusal. */
+  readonly finding: Finding | null;
+}
+
+export type Quoted = QuotedVote | QuotedProtocol | QuotedTotal | QuotedRefusal;
+
+/** Votes and protocols are public anyway. */
+export const isReleased = ({ kind }: Pick<Reference, 'kind'>, { totals }: Publicity): boolean =>
+  totals || kind === 'vote' || kind === 'protocol';
+
+async function vote(
+  { subject }: Reference,
+  read: ReadView,
+  language?: NoticeLanguage,
+): Promise<QuotedVote | undefined> {
+  const nameless = withNames(await read(protocolStatus), () => undefined, language);
+  const row = proposalFor(nameless, PUBLIC, subject);
+  const certificate = row?.certificate as Certificate | null | undefined;
+  if (!row || !certificate || 'unopened' in certificate) return undefined;
+  const { title, prose, state, elected } = row;
+  const { outcome, roll, abstain } = certificate;
+  const result = { kind: 'vote', title, state, outcome, roll } as const;
+  if ('election' in certificate) {
+    const winner = elected === null ? null : decidedIn({ title, prose, measure: row.measure as Measure }, elected);
+    return { ...result, ballots: certificate.ballots + abstain, counts: null, elected: winner?.title ?? null };
+  }
+  const { yes, no } = certificate;
+  return { ...result, ballots: yes + no + abstain, counts: { yes, no, abstain }, elected: null };
+}
+
+async function protocol({ subject }: Reference, read: ReadView): Promise<QuotedProtocol | undefined> {
+  const row = (await read(protocolStatus)).protocol.get(subject);
+  if (!row) return undefined;
+  const { title, prose, proposal, enactedAt, suspended } = row;
+  const [clauses, clausesSuspended] = [row.clauses as readonly Clause[], (suspended as readonly unknown[]).length];
+  return { kind: 'protocol', title, prose, clauses, proposal, enactedAt, clausesSuspended };
+}
+
+/** A story's quotes share their readers, so each moment is added up once. */
+const addedUp = new WeakMap<ReadView, Promise<Totals>>();
+
+async function total({ subject, material }: Reference, read: ReadView): Promise<QuotedTotal | undefined> {
+  const name = TOTALS.find((one) => one === subject);
+  if (name === undefined) return undefined;
+  const adding = addedUp.get(read) ?? totalsOf(read);
+  addedUp.set(read, adding);
+  const totals = await adding;
+  const figure = figureIn(totals, name, material);
+  const materialName = totals.materials.find((one) => one.material === material)?.name ?? null;
+  return figure === undefined ? undefined : { kind: 'total', total: name, materialName, figure };
+}
+
+async function refusal(
+  { subject }: Reference,
+  read: ReadView,
+  { names }: Publicity,
+): Promise<QuotedRefusal | undefined> {
+  const { attempt, deniedOffer } = await read(defenceLog);
+  const row = attempt.get(subject) ?? deniedOffer.get(subject);
+  if (!row) return undefined;
+  const isOffer = 'intendedReceiver' in row;
+  const party = isOffer ? row.intendedReceiver : row.party;
+  const [people, custody, { milestone }, cases] = await Promise.all([
+    read(communityView),
+    read(materialCustody),
+    read(protocolStatus),
+    read(casesView),
+  ]);
+  const deciding = new Map([
+    ...(row.clauses as readonly DecidingClause[]).map(({ protocol: code }) => [code, `/protocols/${code}`] as const),
+    ...(row.barriers as readonly DecidingBarrier[]).map(({ barrier }) => [barrier, `/barriers/${barrier}`] as const),
+  ]);
+  const rules = [...deciding].flatMap(([about, path]) => {
+    const named = [...milestone.scan({ about })].findLast(({ since }) => since < row.since);
+    return named ? [{ title: named.title, path }] : [];
+  });
+  const ruled = [...cases.case.scan({ subject })].findLast(({ state }) => state === 'upheld' || state === 'rejected');
+  return {
+    kind: 'refusal',
+    isOffer,
+    at: row.at,
+    partyName: (names && isOutsideParty(people, party) && people.party.get(party)?.name) || null,
+    materialName: custody.material.get(row.material)?.name ?? row.material,
+    quantity: quantityOf(row),
+    rules,
+    finding: (ruled?.state as Finding | undefined) ?? null,
+  };
+}
+
+/** Undefined if it is not released, or if there is nothing to quote at the moment that `read` is bound to. */
+export async function quoted(
+  reference: Reference,
+  read: ReadView,
+  publicity: Publicity,
+  language?: NoticeLanguage,
+): Promise<Quoted | undefined> {
+  if (!isReleased(reference, publicity)) return undefined;
+  switch (reference.kind) {
+    case 'vote':
+      return vote(reference, read, language);
+    case 'protocol':
+      return protocol(reference, read);
+    case 'total':
+      return total(reference, read);
+    case 'refusal':
+      return refusal(reference, read, publicity);
+  }
+}

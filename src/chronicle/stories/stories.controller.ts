@@ -1,0 +1,174 @@
+// Routes for stories, their drafts, and the totals that they quote.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { eachShown } from '#community';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  notFound,
+  Paging,
+  PathId,
+  Public,
+  Reading,
+  Rejects,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { publishedStories, publishedStory, storyDraft, storyDrafts, type PublishedStory } from './stories.queries.ts';
+import { draftRow, storyRow, toldDraft, toldStory, totalsSchema } from './stories.schemas.ts';
+import { storiesView } from './stories.view.ts';
+import { StoryTeller } from './story-teller.service.ts';
+import {
+  AddStoryMedium,
+  CorrectStory,
+  DiscardStoryDraft,
+  DraftStory,
+  PublishStory,
+  QuoteInStory,
+  RemoveStoryItem,
+  SaveStoryDraft,
+} from './story.commands.ts';
+
+const NOT_WRITING = ['NotAChronicler', 'NoSuchStory'];
+const NOT_QUOTABLE = ['TotalsNotPublic', 'NothingToQuote', 'PositionBeyondHead'];
+const NOT_READY = ['StoryChangedMeanwhile', 'StoryWithoutText', 'ClaimWithoutQuote'];
+
+const StoryId = () => PathId('story', 'The story’s id.');
+
+@Controller()
+export class StoriesController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly teller: StoryTeller,
+  ) {}
+
+  @Post('stories')
+  @ForLinkedPersons()
+  @Describes('Draft a story', 'For chroniclers, or stewards while there is no chronicler. A draft is not public.')
+  @Rejects('NotAChronicler', ...NOT_QUOTABLE)
+  draft(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('stories/:story/draft')
+  @ForLinkedPersons()
+  @Describes(
+    'Save a story’s draft',
+    'Replaces its title, text and claim. Changes to a published story wait in its draft until you correct it.',
+  )
+  @Rejects(...NOT_WRITING)
+  save(@Command(SaveStoryDraft) command: SaveStoryDraft, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('stories/:story/draft/quotes')
+  @ForLinkedPersons()
+  @Describes('Quote something in a draft', 'It gets the next number. Its figures are read from the log, never sent.')
+  @Rejects(...NOT_WRITING, ...NOT_QUOTABLE, 'StoryFull')
+  quote(@Command(QuoteInStory) command: QuoteInStory, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('stories/:story/draft/media')
+  @ForLinkedPersons()
+  @Describes('Add a picture, sound or film to a draft', 'It gets the next number.')
+  @Rejects(...NOT_WRITING, 'PicturesNotPublic', 'NoSuchMedium', 'MediumNotDescribed', 'StoryFull')
+  illustrate(@Command(AddStoryMedium) command: AddStoryMedium, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete('stories/:story/draft/items/:number')
+  @ForLinkedPersons()
+  @Describes('Remove a quote or medium from a draft')
+  @Rejects(...NOT_WRITING, 'NoSuchStoryItem')
+  remove(@Command(RemoveStoryItem) command: RemoveStoryItem, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete('stories/:story/draft')
+  @ForLinkedPersons()
+  @Describes('Discard a story’s draft', 'A published story stays as it was published.')
+  @Rejects(...NOT_WRITING, 'StoryUnchanged')
+  discard(@Command(DiscardStoryDraft) command: DiscardStoryDraft, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('stories/:story/publication')
+  @ForLinkedPersons()
+  @Describes('Publish a story', 'Its text stays public for good. It can be corrected, but not removed.')
+  @Rejects(...NOT_WRITING, ...NOT_READY, 'StoryAlreadyPublished')
+  publish(@Command(PublishStory) command: PublishStory, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('stories/:story/corrections')
+  @ForLinkedPersons()
+  @Describes('Correct a story', 'Publishes its draft with a note. The earlier version can be read with `asOf`.')
+  @Rejects(...NOT_WRITING, ...NOT_READY, 'StoryNotPublished', 'StoryUnchanged')
+  correct(@Command(CorrectStory) command: CorrectStory, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('stories')
+  @Public()
+  @Describes('Published stories', 'The most recently published first.')
+  @Answers(storyRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
+    const { position, tables } = await this.views.read(storiesView, at);
+    const page = eachShown(publishedStories(tables, { after: cursor, limit }), (story) => this.signed(story));
+    return answer(position, page);
+  }
+
+  @Get('stories/:story')
+  @Public()
+  @Describes('One story, with its quotes as they were and as they are')
+  @Answers(toldStory)
+  async one(@StoryId() id: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(storiesView, at);
+    const story = publishedStory(tables, id) ?? notFound('story', id);
+    const { quotes } = await this.teller.tell(story, position);
+    return answer(position, { ...this.signed(story), quotes });
+  }
+
+  @Get('story-drafts')
+  @ForLinkedPersons()
+  @Describes('Drafts of stories', 'For chroniclers, stewards and auditors. The most recently changed first.')
+  @Answers(draftRow, 'page')
+  async drafts(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(storiesView, at);
+    return answer(position, { rows: storyDrafts(tables, viewer) });
+  }
+
+  @Get('stories/:story/draft')
+  @ForLinkedPersons()
+  @Describes('A story’s draft', 'For chroniclers, stewards and auditors.')
+  @Answers(toldDraft)
+  async oneDraft(@StoryId() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(storiesView, at);
+    const draft = storyDraft(tables, viewer, id) ?? notFound('story', id);
+    return answer(position, { ...draft, quotes: (await this.teller.tell(draft, position)).quotes });
+  }
+
+  @Get('totals')
+  @Public()
+  @Describes('The community’s totals', 'For members, and for everybody if the charter makes totals public.')
+  @Answers(totalsSchema)
+  @Rejects('TotalsNotPublic')
+  async totals(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position } = await this.views.read(storiesView, at);
+    return answer(position, await this.teller.totals(viewer, position));
+  }
+
+  private signed(story: PublishedStory): PublishedStory {
+    return { ...story, byline: story.byline && (this.secrets.open(story.byline) ?? null) };
+  }
+}

@@ -1,0 +1,19 @@
+// The wiring for stories.
+import { Global, Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { StoriesController } from './stories.controller.ts';
+import { storiesRegistry } from './stories.registry.ts';
+import { StoryTeller } from './story-teller.service.ts';
+import * as handlers from './story.handlers.ts';
+
+@Global()
+@Module({
+  ...featureModule({
+    ...storiesRegistry,
+    controllers: [StoriesController],
+    handlers: Object.values(handlers),
+    providers: [StoryTeller],
+  }),
+  exports: [StoryTeller],
+})
+export class StoriesModule {}

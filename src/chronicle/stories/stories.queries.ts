@@ -1,0 +1,34 @@
+// Reading stories. Published ones are everybody's; drafts are for chroniclers, stewards and auditors.
+import { paging, type PageOf } from '#community';
+import { maySee, type Viewer } from '#kernel';
+import type { Page, ReaderOf } from '#runtime';
+import type { Correction, storiesView } from './stories.view.ts';
+import { DRAFT_READERS, type Claim, type Items } from './story.events.ts';
+
+export type StoryTables = ReaderOf<typeof storiesView.tables>;
+type RowIn<T extends keyof StoryTables> = NonNullable<ReturnType<StoryTables[T]['get']>> &
+  Items & { readonly claim: Claim | null };
+
+export type StoryDraft = RowIn<'draft'>;
+export type PublishedStory = RowIn<'story'> & { readonly corrections: readonly Correction[] };
+
+export const publishedStory = ({ story }: StoryTables, id: string) => story.get(id) as PublishedStory | undefined;
+
+/** The most recently published first. */
+export const publishedStories = ({ story }: StoryTables, page: PageOf = {}) =>
+  story.list({ order: 'newest', ...paging(page) }) as Page<PublishedStory>;
+
+export const readsDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
+
+/** A published story without changes is its own draft, ready to be corrected. */
+export function storyDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {
+  if (!readsDrafts(viewer)) return undefined;
+  const [draft, published] = [tables.draft.get(id) as StoryDraft | undefined, publishedStory(tables, id)];
+  if (draft || !published) return draft;
+  const { key, since, title, text, claim, quotes, media, publishedAt, corrections } = published;
+  return { key, since, title, text, claim, quotes, media, savedAt: corrections.at(-1)?.at ?? publishedAt };
+}
+
+/** The most recently changed first. */
+export const storyDrafts = ({ draft }: StoryTables, viewer: Viewer): StoryDraft[] =>
+  readsDrafts(viewer) ? ([...draft.scan()] as StoryDraft[]).toSorted((a, b) => b.since - a.since) : [];

@@ -1,0 +1,11 @@
+// What worker threads need for stories.
+import type { Registered } from '#runtime';
+import { storiesView } from './stories.view.ts';
+import { storyEvents } from './story.events.ts';
+
+export const storiesRegistry: Registered = {
+  events: [storyEvents],
+  views: [storiesView],
+  processes: [],
+  inquiries: [],
+};

@@ -1,0 +1,148 @@
+// Stories and totals as the API describes them.
+import { CLAUSES } from '#governance/commands';
+import { FINDINGS } from '#governance';
+import { listOf, textOrNull, objectOf, rowOf } from '#http';
+import { UNITS, type Quantity } from '#kernel';
+import type { QuotedProtocol, QuotedRefusal, QuotedTotal, QuotedVote } from './quotes.ts';
+import { storiesView, type Correction } from './stories.view.ts';
+import type { ToldQuote } from './story-teller.service.ts';
+import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
+import { TOTALS, type MaterialTotals, type Totals } from './totals.ts';
+
+const text = (description: string) => ({ type: 'string', description });
+const integer = (description: string) => ({ type: 'integer', description });
+const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
+const kind = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
+const quantity = (description: string) => ({
+  ...objectOf<Quantity>({ amount: text('An exact decimal.'), unit: { enum: UNITS, description: 'Its unit.' } }),
+  description,
+});
+
+const masses = {
+  takenIn: quantity('What was taken in since the founding.'),
+  made: quantity('What facilities have made since the founding.'),
+  handedOut: quantity('What has passed to outside parties, less what came back.'),
+  inStock: quantity('What is on the books, less what outside parties own.'),
+};
+
+export const totalsSchema = objectOf<Totals>({
+  ...masses,
+  refusals: integer('The number of requests that a protocol or a barrier has refused.'),
+  deniedOffers: integer('The number of sales and other offers that a protocol or a barrier has refused.'),
+  materials: listOf(
+    objectOf<MaterialTotals>({ material: text('The material’s code.'), name: text('Its name.'), ...masses }),
+    'The same masses for each material.',
+  ),
+});
+
+const counts = objectOf<NonNullable<QuotedVote['counts']>>({
+  yes: integer('Votes for.'),
+  no: integer('Votes against.'),
+  abstain: integer('Abstentions.'),
+});
+
+const vote = objectOf<QuotedVote>({
+  kind: kind('vote'),
+  title: text('The proposal’s title.'),
+  state: text('The proposal’s state.'),
+  outcome: text('The outcome on its certificate.'),
+  roll: integer('How many people could vote.'),
+  ballots: integer('How many voted, including abstentions.'),
+  counts: { anyOf: [counts, { type: 'null' }], description: 'The result; null in a vote between options.' },
+  elected: textOrNull('The title of the option that won, if any.'),
+});
+
+const protocol = objectOf<QuotedProtocol>({
+  kind: kind('protocol'),
+  title: text('The protocol’s title.'),
+  prose: text('Its reasons, as its proposers wrote them.'),
+  clauses: listOf({ oneOf: Object.values(CLAUSES) }, 'Its clauses, as `/protocols` gives them.'),
+  proposal: text('Id of the proposal that enacted this text.'),
+  enactedAt: instant('When this text came into force.'),
+  clausesSuspended: integer('How many of its clauses are suspended.'),
+});
+
+const total = objectOf<QuotedTotal>({
+  kind: kind('total'),
+  total: { enum: TOTALS, description: 'Which of the figures in `/totals` it is.' },
+  materialName: textOrNull('The material’s name; null for all materials.'),
+  figure: { anyOf: [quantity('A mass.'), { type: 'integer' }], description: 'A mass, or a number of refusals.' },
+});
+
+const refusal = objectOf<QuotedRefusal>({
+  kind: kind('refusal'),
+  isOffer: { type: 'boolean', description: 'Whether a sale or another offer was refused, rather than a request.' },
+  at: instant('When it was refused.'),
+  partyName: textOrNull(
+    'Who would have got it; null unless it is an outside party and the charter releases their names.',
+  ),
+  materialName: text('The material’s name.'),
+  quantity: quantity('How much was asked for or offered.'),
+  rules: listOf(
+    objectOf<QuotedRefusal['rules'][number]>({ title: text('The rule’s title.'), path: text('Its page.') }),
+    'The protocols and barriers that refused it.',
+  ),
+  finding: { enum: [...FINDINGS, null], description: 'The ruling on a complaint about the refusal, if any.' },
+});
+
+const quotedOrNull = (description: string) => ({
+  anyOf: [vote, protocol, total, refusal, { type: 'null' }],
+  description,
+});
+
+const number = integer('The number that stands for it in the text, in square brackets.');
+const reference = {
+  number,
+  kind: { enum: QUOTE_KINDS, description: 'What kind of thing is quoted.' },
+  subject: text('A proposal’s id, a protocol’s code, the name of a total, or a refused request’s id.'),
+  position: integer('The log position that it is quoted at.'),
+};
+const narrowed = { material: text('The material that a total is narrowed to.') };
+
+const toldQuote = objectOf<ToldQuote, 'material'>(
+  {
+    ...reference,
+    at: instant('The time of that position.'),
+    original: quotedOrNull('What it showed at that position; null while the charter does not release it.'),
+    latest: quotedOrNull('What it shows at the moment that is read; null if it is not released, or gone.'),
+  },
+  narrowed,
+);
+
+const claim = objectOf<Claim, 'source'>(
+  { by: text('Who made the claim.'), text: text('What they said.') },
+  { source: text('Where and when they said it.') },
+);
+
+const content = {
+  key: { format: 'uuid', description: 'The story’s id.' },
+  title: 'The story’s title.',
+  text: 'The story in Markdown. `[1]` stands for the quote or medium with that number.',
+  claim: { ...claim, description: 'The outside claim that the story answers, if any.' },
+  quotes: listOf(objectOf<Quote, 'material'>(reference, narrowed), 'What it quotes. Read the story for the figures.'),
+  media: listOf(
+    objectOf<StoryMedium>({ number, medium: text('Its hash. `/media` has its description and its file.') }),
+    'Its pictures, sound and film.',
+  ),
+};
+const told = { quotes: listOf(toldQuote, 'Its quotes, as a visitor may see them.') };
+
+const published = {
+  ...content,
+  byline: 'The name that its author chose to show, if any.',
+  publishedAt: 'When it was first published.',
+  corrections: listOf(
+    objectOf<Correction>({
+      note: text('What was wrong, and what has changed.'),
+      at: instant('When it was corrected.'),
+      position: integer('Read the story as of the position before this one to get the earlier version.'),
+    }),
+    'Its corrections, oldest first.',
+  ),
+};
+const drafted = { ...content, savedAt: 'When it was last changed.' };
+
+export const storyRow = rowOf(storiesView.tables.story, published);
+export const toldStory = rowOf(storiesView.tables.story, { ...published, ...told });
+export const draftRow = rowOf(storiesView.tables.draft, drafted);
+export const toldDraft = rowOf(storiesView.tables.draft, { ...drafted, ...told });

@@ -1,0 +1,73 @@
+// Stories. Drafts have a table of their own, so that nothing that reads the published ones can come across them.
+import { instantOf, type Instant, type Recorded } from '#kernel';
+import { temporal, view, type Row, type RowsOf } from '#runtime';
+import { without, type Items, type StoryEvent, type Wording } from './story.events.ts';
+
+export interface Correction {
+  readonly note: string;
+  readonly at: Instant;
+  /** The story as it read before is the one as of the position before this. */
+  readonly position: number;
+}
+
+const content = { title: 'text', text: 'text', claim: 'json?', quotes: 'json', media: 'json' } as const;
+
+const tables = {
+  /** Unpublished stories, and corrections that are being written. */
+  draft: temporal({ ...content, savedAt: 'instant' }),
+  story: temporal({
+    ...content,
+    /** Encrypted. */
+    byline: 'text?',
+    publishedAt: 'instant',
+    /** Oldest first. */
+    corrections: 'json',
+  }),
+};
+
+type Rows = RowsOf<typeof tables>;
+
+const columnsOf = ({ title, text, claim }: Wording) => ({ title, text, claim: claim ?? null });
+
+/** The first change to a published story opens a draft of its correction. */
+function changeDraft(
+  { data: { story }, time }: Recorded<StoryEvent>,
+  rows: Rows,
+  change: (items: Items) => Partial<Row<typeof content>>,
+): void {
+  const draft = rows.draft.current(story);
+  const { title, text, claim, quotes, media } = draft ?? (rows.story.current(story) as Row<typeof content>);
+  const changed = { title, text, claim, quotes, media, ...change({ quotes, media } as Items) };
+  rows.draft[draft ? 'change' : 'open'](story, { ...changed, savedAt: instantOf(time) });
+}
+
+export const storiesView = view<StoryEvent>()({
+  name: 'stories',
+  version: 1,
+  tables,
+  project: {
+    StoryDrafted: ({ data, time }, rows) =>
+      rows.draft.open(data.story, { ...columnsOf(data), quotes: [], media: [], savedAt: instantOf(time) }),
+    StoryDraftSaved: (event, rows) => changeDraft(event, rows, () => columnsOf(event.data)),
+    QuoteAdded: (event, rows) => changeDraft(event, rows, ({ quotes }) => ({ quotes: [...quotes, event.data.quote] })),
+    StoryMediumAdded(event, rows) {
+      const { number, medium } = event.data;
+      changeDraft(event, rows, ({ media }) => ({ media: [...media, { number, medium }] }));
+    },
+    StoryItemRemoved: (event, rows) => changeDraft(event, rows, (items) => without(items, event.data.number)),
+    StoryDraftDiscarded: ({ data }, rows) => rows.draft.close(data.story),
+    StoryPublished({ data, time }, rows) {
+      const { story, quotes, media, byline = null } = data;
+      const publishedAt = instantOf(time);
+      rows.draft.close(story);
+      rows.story.open(story, { ...columnsOf(data), quotes, media, byline, publishedAt, corrections: [] });
+    },
+    StoryCorrected({ data, time, position }, rows) {
+      const { story, quotes, media, note } = data;
+      const earlier = rows.story.cell(story, 'corrections') as readonly Correction[];
+      const corrections = [...earlier, { note, at: instantOf(time), position }];
+      rows.draft.close(story);
+      rows.story.change(story, { ...columnsOf(data), quotes, media, corrections });
+    },
+  },
+});

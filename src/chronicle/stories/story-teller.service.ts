@@ -1,0 +1,80 @@
+// Fills a story's references with what they point at. Today's charter decides what is released, for past moments too.
+import { Injectable } from '@nestjs/common';
+import { communityShown, communityView, PUBLIC, publicityOf, type NoticeLanguage, type Publicity } from '#community';
+import { LogReader, timeOfPosition, Views } from '#http';
+import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
+import type { ShownMedium } from '../media/index.ts';
+import { MediaLibrary } from '../media/services/index.ts';
+import { PRESENT } from '#runtime';
+import { quoted, type Quoted } from './quotes.ts';
+import { storyRejections } from './rejections.ts';
+import type { PublishedStory, StoryDraft } from './stories.queries.ts';
+import type { Items, Quote } from './story.events.ts';
+import { totalsOf, type ReadView, type Totals } from './totals.ts';
+
+export interface ToldQuote extends Quote {
+  /** The time of its position. */
+  readonly at: Instant;
+  /** Null while the charter does not release it. */
+  readonly original: Quoted | null;
+  /** The same thing at the moment that is read. Null as well if it is gone, as a repealed protocol is. */
+  readonly latest: Quoted | null;
+}
+
+export type ToldMedium = ShownMedium & { readonly number: number };
+
+export type Told<S extends Items = PublishedStory | StoryDraft> = Omit<S, keyof Items> & {
+  readonly quotes: readonly ToldQuote[];
+  readonly media: readonly ToldMedium[];
+  /** Whether outside parties may be named. */
+  readonly namesParties: boolean;
+};
+
+@Injectable()
+export class StoryTeller {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly library: MediaLibrary,
+  ) {}
+
+  async publicity(): Promise<Publicity> {
+    const { tables } = await this.views.read(communityView, PRESENT);
+    return publicityOf(communityShown(tables));
+  }
+
+  /** @throws Rejection TotalsNotPublic */
+  async totals(viewer: Viewer, position: number): Promise<Totals> {
+    if (!maySee(viewer, ['community']) && !(await this.publicity()).totals) throw storyRejections.TotalsNotPublic();
+    return totalsOf(this.readerAt(position));
+  }
+
+  /** @param viewer only for a draft, whose media are not public yet */
+  async tell<S extends Items>(
+    story: S,
+    position: number,
+    language?: NoticeLanguage,
+    viewer = PUBLIC,
+  ): Promise<Told<S>> {
+    const publicity = await this.publicity();
+    const moments = [position, ...story.quotes.map((quote) => quote.position)];
+    const readers = new Map(moments.map((moment) => [moment, this.readerAt(moment)]));
+    const quotedAt = async (quote: Quote, moment: number) =>
+      (await quoted(quote, readers.get(moment) as ReadView, publicity, language)) ?? null;
+    const quotes = story.quotes.map(async (quote) => ({
+      ...quote,
+      original: await quotedAt(quote, quote.position),
+      latest: await quotedAt(quote, position),
+      at: instantOf(timeOfPosition(this.log)(quote.position)),
+    }));
+    const told = await Promise.all(quotes);
+    const ids = story.media.map(({ medium }) => medium);
+    const shown = await this.library.find(ids, viewer);
+    const media = story.media.map(({ number, medium }) => ({ number, ...(shown.get(medium) as ShownMedium) }));
+    return { ...story, quotes: told, media, namesParties: publicity.names };
+  }
+
+  private readerAt(position: number): ReadView {
+    return async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
+  }
+}

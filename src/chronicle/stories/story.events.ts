@@ -1,0 +1,83 @@
+// The events of a story. Only publishing and correcting are public, and each holds the whole story as it then reads.
+import { describeEvents, type Audience, type Event } from '#kernel';
+
+export const storyStream = (id: string): string => `story-${id}`;
+
+export const QUOTE_KINDS = ['vote', 'protocol', 'total', 'refusal'] as const;
+export type QuoteKind = (typeof QUOTE_KINDS)[number];
+
+/** Points at something on record, at one moment. It never holds a figure. */
+export interface Reference {
+  readonly kind: QuoteKind;
+  /** A proposal's id, a protocol's code, the name of a total, or a refused request's id. */
+  readonly subject: string;
+  /** Narrows a total to one material. */
+  readonly material?: string;
+  readonly position: number;
+}
+
+export interface Quote extends Reference {
+  /** `[1]` in the text stands for number 1. Quotes and media share the numbers, and none is used twice. */
+  readonly number: number;
+}
+
+export interface StoryMedium {
+  readonly number: number;
+  readonly medium: string;
+}
+
+/** What somebody outside has said, as the author reports it. */
+export interface Claim {
+  readonly by: string;
+  readonly text: string;
+  /** Where and when it was said. */
+  readonly source?: string;
+}
+
+export interface Wording {
+  readonly title: string;
+  /** Markdown. */
+  readonly text: string;
+  readonly claim?: Claim;
+}
+
+export interface Items {
+  readonly quotes: readonly Quote[];
+  readonly media: readonly StoryMedium[];
+}
+
+export const without = ({ quotes, media }: Items, number: number): Items => ({
+  quotes: quotes.filter((one) => one.number !== number),
+  media: media.filter((one) => one.number !== number),
+});
+
+export type Content = Wording & Items;
+
+interface OfStory {
+  readonly story: string;
+}
+
+export type StoryEvent =
+  | Event<'StoryDrafted', OfStory & Wording>
+  | Event<'StoryDraftSaved', OfStory & Wording>
+  | Event<'QuoteAdded', OfStory & { readonly quote: Quote }>
+  | Event<'StoryMediumAdded', OfStory & StoryMedium>
+  | Event<'StoryItemRemoved', OfStory & { readonly number: number }>
+  | Event<'StoryDraftDiscarded', OfStory>
+  /** The byline is encrypted, so that it goes when its author is erased. */
+  | Event<'StoryPublished', OfStory & Content & { readonly byline?: string }>
+  | Event<'StoryCorrected', OfStory & Content & { readonly note: string }>;
+
+export const DRAFT_READERS: readonly Audience[] = [{ role: 'chronicler' }, { role: 'steward' }];
+const visibility = () => DRAFT_READERS;
+
+export const storyEvents = describeEvents<StoryEvent>({
+  StoryDrafted: { wire: 'stories.story-drafted.v1', visibility },
+  StoryDraftSaved: { wire: 'stories.draft-saved.v1', visibility },
+  QuoteAdded: { wire: 'stories.quote-added.v1', visibility },
+  StoryMediumAdded: { wire: 'stories.medium-added.v1', visibility },
+  StoryItemRemoved: { wire: 'stories.item-removed.v1', visibility },
+  StoryDraftDiscarded: { wire: 'stories.draft-discarded.v1', visibility },
+  StoryPublished: { wire: 'stories.story-published.v1', visibility: 'public' },
+  StoryCorrected: { wire: 'stories.story-corrected.v1', visibility: 'public' },
+});

@@ -1,0 +1,83 @@
+// The community's totals at one moment. They name no party, person or place, and count only what was weighed.
+import { communityView, type CommunityTables } from '#community';
+import { materialCustody } from '#custody';
+import { ledgerView } from '#custody/ledger';
+import { defenceLog } from '#defence/defence-log';
+import { add, negated, type Quantity } from '#kernel';
+import type { ReaderOf, Tables, View } from '#runtime';
+
+/** Reads views, all at the same position. */
+export type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
+
+export const MASSES = ['takenIn', 'made', 'handedOut', 'inStock'] as const;
+export type Mass = (typeof MASSES)[number];
+
+export const TOTALS = [...MASSES, 'refusals', 'deniedOffers'] as const;
+export type Total = (typeof TOTALS)[number];
+
+/** In kilograms. All but `inStock` count from the founding on, so a period's figure is the difference of two moments. */
+export type Masses = Readonly<Record<Mass, Quantity>>;
+
+export interface MaterialTotals extends Masses {
+  readonly material: string;
+  readonly name: string;
+}
+
+export interface Totals extends Masses {
+  /** Requests that a protocol or a barrier has refused. */
+  readonly refusals: number;
+  /** Sales and other offers that one of them has refused. */
+  readonly deniedOffers: number;
+  readonly materials: readonly MaterialTotals[];
+}
+
+const kilograms = (amount: string): Quantity => ({ amount, unit: 'KGM' });
+const ZERO = kilograms('0');
+const NOTHING: Masses = { takenIn: ZERO, made: ZERO, handedOut: ZERO, inStock: ZERO };
+
+/** Carriers and external parties. Members and facilities belong to the community. */
+export const isOutsideParty = ({ party }: CommunityTables, id: string): boolean =>
+  (party.get(id)?.kind ?? 'facility') !== 'facility';
+
+/** It does not ask who is reading: check that the charter releases totals before showing them to a visitor. */
+export async function totalsOf(read: ReadView): Promise<Totals> {
+  const [people, custody, ledger, defence] = await Promise.all([
+    read(communityView),
+    read(materialCustody),
+    read(ledgerView),
+    read(defenceLog),
+  ]);
+  const sums = new Map<string, Masses>();
+  let all = NOTHING;
+  const count = ({ material, unit }: { material: string; unit: string }, mass: Mass, amount: Quantity): void => {
+    if (unit !== 'KGM' || amount.amount === '0') return;
+    const plus = (sum: Masses): Masses => ({ ...sum, [mass]: add(sum[mass], amount) });
+    sums.set(material, plus(sums.get(material) ?? NOTHING));
+    all = plus(all);
+  };
+  for (const account of ledger.account.scan()) {
+    count(account, 'takenIn', kilograms(account.intake));
+    count(account, 'made', kilograms(account.made));
+    if (!isOutsideParty(people, account.owner)) continue;
+    count(account, 'handedOut', add(kilograms(account.received), negated(kilograms(account.given))));
+  }
+  for (const row of custody.stock.scan()) count(row, 'inStock', kilograms(row.amount));
+  for (const row of custody.outside.scan({ claim: 'owned' })) count(row, 'inStock', negated(kilograms(row.amount)));
+  return {
+    ...all,
+    refusals: [...defence.attempts.scan()].reduce((sum, row) => sum + row.all, 0),
+    deniedOffers: [...defence.deniedOffer.scan()].length,
+    materials: [...sums].map(([material, masses]) => ({
+      material,
+      name: custody.material.get(material)?.name ?? material,
+      ...masses,
+    })),
+  };
+}
+
+/** A mass, or a number of refusals. Undefined for a material without totals, and for refusals of one material. */
+export function figureIn(totals: Totals, total: Total, material?: string): Quantity | number | undefined {
+  if (material === undefined) return totals[total];
+  const mass = MASSES.find((one) => one === total);
+  return mass && totals.materials.find((one) => one.material === material)?.[mass];
+}

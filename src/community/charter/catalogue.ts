@@ -1,0 +1,45 @@
+// The catalogue of materials: one stream per code. What lots are of and clauses are about.
+import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
+import type { ProposedName } from './renaming.ts';
+
+export type MaterialCode = string;
+
+export const materialStream = (material: MaterialCode): string => `material-${material}`;
+
+/** Either a code of the European list of waste (six digits, `*` = hazardous) or a class of product. */
+type MaterialRegistered = Event<
+  'MaterialRegistered',
+  { readonly material: MaterialCode; readonly name: string } & (
+    | { readonly wasteCode: string; readonly productClass?: never }
+    | { readonly productClass: string; readonly wasteCode?: never }
+  )
+>;
+
+export type MaterialEvent =
+  | MaterialRegistered
+  | Event<'MaterialRenamed', { readonly material: MaterialCode; readonly name: string }>
+  /** A protocol names the material, so the new name waits for a second steward. */
+  | Event<'MaterialRenameProposed', { readonly material: MaterialCode; readonly name: string }>
+  | Event<'MaterialRenameDropped', { readonly material: MaterialCode }>;
+
+export const materialEvents = describeEvents<MaterialEvent>({
+  MaterialRegistered: { wire: 'custody.material-registered.v1', visibility: 'public' },
+  MaterialRenamed: { wire: 'custody.material-renamed.v1', visibility: 'public' },
+  MaterialRenameProposed: { wire: 'custody.material-rename-proposed.v1', visibility: 'community' },
+  MaterialRenameDropped: { wire: 'custody.material-rename-dropped.v1', visibility: 'community' },
+});
+
+export type Material =
+  | { readonly status: 'absent' }
+  | { readonly status: 'registered'; readonly name: string; readonly proposedName?: ProposedName };
+
+function evolve(state: Material, event: Recorded<MaterialEvent>): Material {
+  if (event.type === 'MaterialRegistered' || event.type === 'MaterialRenamed')
+    return { status: 'registered', name: event.data.name };
+  if (state.status === 'absent') return state;
+  if (event.type === 'MaterialRenameProposed')
+    return { ...state, proposedName: { name: event.data.name, by: event.actor } };
+  return event.type === 'MaterialRenameDropped' ? { status: 'registered', name: state.name } : state;
+}
+
+export const material: Fold<MaterialEvent, Material> = { name: 'material', initial: { status: 'absent' }, evolve };

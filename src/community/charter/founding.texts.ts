@@ -1,0 +1,76 @@
+// Founding a community.
+import { count, first, nth, spelled } from '#web/words/en/grammar.ts';
+import type { Steps } from '../people/texts.ts';
+
+export const founding = {
+  few: spelled,
+  nothing: 'There is no community here yet',
+  whoBegins: 'Whoever started this service has a link to set one up. It is in the terminal where the service runs.',
+  another: 'This command prints another link:',
+  eachStart: 'Each start of the service prints another link.',
+  start: 'Start a community',
+  yours: 'You set it up, but you do not own it. Everybody has one vote.',
+  name: 'Name of the community',
+  founder: 'Your name',
+  charter: 'What you all agree on',
+  charterText: 'What we reclaim is ours to decide on.',
+  /** Between the two stands the place whose time it is. */
+  rest: (founders: string, language: string): readonly [string, string] => [
+    `${first(founders)} founders, ${language}, `,
+    ' time',
+  ],
+  founders: 'Founders, counting you',
+  foundersHint: 'At least three.',
+  language: 'Language',
+  timeZone: 'Time zone',
+  howToDecide: 'How will you decide?',
+  changeLater: 'You can change every rule later, by a vote.',
+  presets: {
+    small: {
+      name: 'A small group',
+      about:
+        'Voting begins at once and lasts three days. When everybody has voted, a steward can close the vote early. Meetings can decide by a show of hands, and emergency sessions are allowed.',
+    },
+    town: {
+      name: 'A town',
+      about:
+        'Members have three days to read a proposal and seven to vote, online or on paper. Counting the papers takes up to two more days. Emergency sessions are allowed.',
+    },
+  },
+  adjust: 'Adjust these rules',
+  keepers: 'The founders are keepers too',
+  keepersHint: 'Keepers weigh material in, and sell it or hand it over.',
+  publicity: 'What may you show the public?',
+  publicityHint:
+    'In stories, reports and live pages. The public record always lists the outside parties you register. Where material is stored is never published.',
+  readRules: 'Read the rules',
+  nextSteps: 'See the next steps',
+  begin: 'Start the community',
+  next: 'What comes next',
+  steps: [
+    ['You invite the others', 'They open a link, or scan a code.'],
+    ['All founders agree to the text above', 'With that, the community begins.'],
+    ['You invite everybody else', 'From then on, only votes change the rules.'],
+  ] as Steps,
+  needs: (name: string, missing: number): readonly [string, string] => [
+    `${name} needs`,
+    `${spelled(missing)} more ${count(missing, 'founder', 'founders')}.`,
+  ],
+  invite: (i: number) => `Invite the ${nth(i)}`,
+  subject: (name: string) => `Found ${name} with us`,
+  oneEach: (day: string) => `It lets one person in, once, until ${day}.`,
+  isOver: 'This invitation expired before anybody used it.',
+  offerAnew: 'Make a new link',
+  replace: 'Went to the wrong person? Make a new link',
+  begins: (founders: string) => `The community begins when all ${founders} of you have agreed.`,
+  tryIt: 'To try it yourself as a second person, open the link in a private window. You stay signed in here.',
+  youToo: 'You have not agreed yet',
+  agree: 'I agree',
+  begun: (founders: string, name: string): readonly [string, string] => [
+    `All ${founders} founders are in.`,
+    `${name} has begun.`,
+  ],
+  inviteAll: 'Invite everybody else',
+  wait: (founders: string) => `You have agreed. The community begins when all ${founders} founders have.`,
+  visitor: 'Its founders are agreeing on these words. Come back when it has begun.',
+};

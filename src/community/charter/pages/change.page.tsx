@@ -1,0 +1,53 @@
+// The form that proposes a change to one rule.
+import type { CommunityShown, Rules } from '#community';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { ruleInWords } from './sentences.ts';
+import { labelsOf, SettingFields, type RulesForm } from './settings.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly community: CommunityShown;
+  readonly rule: keyof Rules;
+  readonly form: RulesForm;
+}
+
+function ChangeForm({ visit, community, rule, form }: Props) {
+  const { change, rules } = visit.words.charter;
+  return (
+    <PostForm action={visit.path}>
+      <Mend visit={visit} labels={{ ...labelsOf(visit, form), title: change.title, prose: change.why }} />
+      <input type="hidden" name="writtenAgainst:number" value={community.charterRevision} />
+      <section>
+        <h2>{change.instead}</h2>
+        <SettingFields visit={visit} form={form} />
+      </section>
+      <Field visit={visit} name="title" label={change.title} value={change.titled(rules[rule])} required />
+      <Field visit={visit} name="prose" label={change.why} rows={3} required />
+      <p class="consequence">{change.consequence}</p>
+      <div class="acts">
+        <button class="btn">{change.submit}</button>
+        <a href={`/charter#${rule}`}>{visit.words.form.cancel}</a>
+      </div>
+    </PostForm>
+  );
+}
+
+export function RuleChangePage(props: Props) {
+  const { visit, community, rule } = props;
+  const { charter } = visit.words;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href="/charter">{charter.title}</a>
+      </p>
+      <h1>
+        <b>{charter.rules[rule]}</b>
+      </h1>
+      <p class="rule-now">
+        <b>{charter.change.now}</b> {ruleInWords(visit, community.rules, rule)}
+      </p>
+      {visit.viewer.member ? <ChangeForm {...props} /> : <p class="big">{charter.change.membersOnly}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,25 @@
+// What a proposal would change in the rules.
+import { changed, FOUNDING_RULES } from '#community';
+import type { Measure } from '#governance';
+import type { Visit } from '#web/visit.ts';
+import { isRule, ruleInWords } from './sentences.ts';
+
+export interface RuleChange {
+  readonly rule: string;
+  /** The rule at the moment that is being read. */
+  readonly was: string;
+  readonly becomes: string;
+}
+
+export function rulesInWords(visit: Visit, measure: Measure): readonly RuleChange[] {
+  if (measure.kind !== 'change-rules') return [];
+  const present = visit.community?.rules ?? FOUNDING_RULES;
+  const proposed = changed(present, measure.rules);
+  return Object.keys(measure.rules)
+    .filter(isRule)
+    .map((rule) => ({
+      rule: visit.words.charter.rules[rule],
+      was: ruleInWords(visit, present, rule),
+      becomes: ruleInWords(visit, proposed, rule),
+    }));
+}

@@ -1,0 +1,64 @@
+// Pages of the charter: read it, and propose a change to one of its rules.
+import { Body, Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { DraftProposal } from '#governance/commands';
+import { Acting, checked, ForLinkedPersons, notFound, SeeOther, typedIn, type Html } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { RuleChangePage } from './change.page.tsx';
+import { CharterPage } from './charter.page.tsx';
+import { isRule } from './sentences.ts';
+import { readSettings, settingsOf } from './settings.tsx';
+import { withSuggestions } from './usual.ts';
+
+const validation = checked(DraftProposal);
+
+const communityOf = ({ community }: Visit) => community ?? notFound('community', 'community');
+
+function ruleIn(visit: Visit) {
+  const community = communityOf(visit);
+  const name = visit.params['rule'] ?? '';
+  const rule = isRule(name) ? name : notFound('rule', name);
+  const form = { name: 'rules', settings: settingsOf(rule), rules: withSuggestions(community.rules) };
+  return { community, rule, form };
+}
+
+@Controller('charter')
+export class CharterPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  charter(@Visiting() visit: Visit): Html {
+    const main = CharterPage({ visit, community: communityOf(visit) });
+    return this.pages.show(visit, { title: visit.words.charter.title, section: 'decisions', main });
+  }
+
+  @Page('rules/:rule')
+  change(@Visiting() visit: Visit): Html | SeeOther {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    if (visit.isPast) return new SeeOther(visit.to('/charter'));
+    const subject = ruleIn(visit);
+    const title = visit.words.charter.rules[subject.rule];
+    return this.pages.show(visit, { title, section: 'decisions', main: RuleChangePage({ visit, ...subject }) });
+  }
+
+  @Form('rules/:rule', 'change')
+  @ForLinkedPersons()
+  async propose(
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+    @Body() { title, prose, writtenAgainst }: Partial<DraftProposal> = {},
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const { community, form } = ruleIn(visit);
+    const rules = readSettings(form, new Map(typedIn(request)), visit.say.language, community.rules);
+    const draft = { title, prose, writtenAgainst, measure: { kind: 'change-rules', rules } };
+    const command = (await validation.transform(draft, { type: 'custom' })) as DraftProposal;
+    return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}`);
+  }
+}

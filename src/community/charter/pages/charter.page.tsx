@@ -1,0 +1,44 @@
+// The charter: what everybody agreed on, and the rules in sentences.
+import type { CommunityShown, Rules } from '#community';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { ruleInWords } from './sentences.ts';
+
+export const RULE_GROUPS = {
+  deciding: ['sponsors', 'reading', 'voting', 'decision', 'earlyClose', 'showOfHands', 'emergency'],
+  ballots: ['privacy', 'canvass', 'delegation', 'objections', 'lateSwing', 'outage'],
+  aftermath: ['contest', 'disputes', 'timelock', 'veto'],
+  members: ['admission', 'membershipBeforeFreeze', 'roleMinimum', 'invitation', 'token'],
+  yard: ['largeDifference', 'corroborations', 'holds'],
+  chronicle: ['publicity'],
+} as const satisfies Record<string, readonly (keyof Rules)[]>;
+
+export function CharterPage({ visit, community }: { readonly visit: Visit; readonly community: CommunityShown }) {
+  const { charter } = visit.words;
+  const mayPropose = visit.viewer.member && !visit.isPast;
+  return (
+    <div class="charter">
+      <h1>
+        <b>{charter.of(community.name)}</b>
+      </h1>
+      <Written class="big">“{community.charterText}”</Written>
+      <p class="soft">{charter.howToChange}</p>
+      {(Object.keys(RULE_GROUPS) as (keyof typeof RULE_GROUPS)[]).map((group) => (
+        <section>
+          <h2>{charter.groups[group]}</h2>
+          {RULE_GROUPS[group].map((rule) => (
+            <div class="rule" id={rule}>
+              <h3 id={`${rule}-name`}>{charter.rules[rule]}</h3>
+              <p>{ruleInWords(visit, community.rules, rule)}</p>
+              {mayPropose && (
+                <a href={`/charter/rules/${rule}`} aria-describedby={`${rule}-name`}>
+                  {charter.propose}
+                </a>
+              )}
+            </div>
+          ))}
+        </section>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,132 @@
+// Founding a community: the first founder begins it, and invites the others; with the last one who agrees it is in force.
+import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { changed, foundingShown, INVITATION_KEY, joinPath } from '#community';
+import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '#community/commands';
+import {
+  Acting,
+  checked,
+  Command,
+  Commands,
+  ForIdentified,
+  ForLinkedPersons,
+  LogReader,
+  Obligations,
+  OpenIdIssuer,
+  PublicUrl,
+  Secrets,
+  SeeOther,
+  typedIn,
+  type Html,
+} from '#http';
+import { defined, derivedId } from '#kernel';
+import { readSettings } from '../settings.tsx';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { Begin, Begun, Forming, NothingYet, type Seat } from './founding.page.tsx';
+import { PRESETS } from './presets.ts';
+import { reachedAt } from '#community/people/pages/reach.ts';
+
+const PATH = '/founding';
+const validation = checked(FoundCommunity);
+
+@Controller()
+export class FoundingPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly obligations: Obligations,
+    private readonly log: LogReader,
+    private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+    @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
+  ) {}
+
+  @Page('founding')
+  async founding(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { founding } = visit.words;
+    const title = founding.start;
+    const shown = foundingShown(visit.people, visit.viewer);
+    if (shown)
+      return this.pages.show(visit, {
+        title: '',
+        section: 'people',
+        alone: true,
+        scripts: ['share'],
+        main: Forming({ visit, shown, seats: this.seatsFor(visit) }),
+      });
+    const { founders = [] } = visit.community ?? {};
+    if (visit.viewer.person !== undefined && founders.includes(visit.viewer.person))
+      return this.pages.show(visit, {
+        title: '',
+        section: 'people',
+        main: Begun({ visit, founders: founders.length }),
+      });
+    if (visit.community) return new SeeOther('/');
+    if (visit.viewer.person === undefined)
+      return this.pages.show(visit, {
+        title: '',
+        main: NothingYet({ visit, isByAccount: this.account !== undefined }),
+      });
+    return this.pages.show(visit, {
+      title,
+      alone: true,
+      scripts: ['zone'],
+      main: Begin({ visit, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone }),
+    });
+  }
+
+  @Form('founding', 'founding')
+  @ForIdentified()
+  async found(
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+    @Body() { preset, publicity, small: _small, town: _town, ...fields }: Record<string, unknown> = {},
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const form = PRESETS.find(({ name }) => name === preset);
+    const chosen = form && changed(form.rules, readSettings(form, new Map(typedIn(request)), visit.say.language));
+    const rules = { ...chosen, ...defined({ publicity }) };
+    await this.commands.run(await validation.transform({ ...fields, rules }, { type: 'custom' }), acting);
+    // Who writes the words agrees to them.
+    return this.agreed({ ...acting, commandId: derivedId(acting.commandId, 'acceptance') });
+  }
+
+  @Form('founding/acceptance', 'founding')
+  @ForLinkedPersons()
+  accept(@Command(AcceptCharter) _: AcceptCharter, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.agreed(acting);
+  }
+
+  @Form('founding/invitations/:invitation/replacement', 'founding')
+  @ForLinkedPersons()
+  replace(
+    @Command(ReplaceFounderInvitation) command: ReplaceFounderInvitation,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+
+  private async agreed(acting: Acting): Promise<SeeOther> {
+    const { position } = await this.commands.run(new AcceptCharter(), acting);
+    // The last acceptance makes members of the founders.
+    await this.obligations.settled(position);
+    await this.visits.shown(this.log.head());
+    return new SeeOther(PATH);
+  }
+
+  private seatsFor(visit: Visit): Seat[] {
+    const open = foundingShown(visit.people, visit.viewer)?.open ?? [];
+    const site = reachedAt(visit.origin, this.site);
+    return open.map(({ invitation, expiresAt }) => ({
+      invitation,
+      expiresAt,
+      url: site + joinPath(this.secrets.key(INVITATION_KEY), invitation),
+    }));
+  }
+}

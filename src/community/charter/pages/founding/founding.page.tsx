@@ -1,0 +1,234 @@
+// From nothing to a community in force: the form that begins it, and the founders who are still missing.
+import type { FoundingShown } from '#community';
+import { labelsOf } from '../settings.tsx';
+import { Checkbox, Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { languages, nameOfLanguage, placeOf, timeZones } from '#web/kit/locales.ts';
+import { Written } from '#web/kit/written.tsx';
+import { LinkToHand } from '#community/people/pages/link.tsx';
+import { Steps } from '#community/people/pages/steps.tsx';
+import { Presets } from './presets.page.tsx';
+import { PRESETS } from './presets.ts';
+import { PublicityChoice } from './publicity.tsx';
+
+const FOUNDERS = 3;
+
+/** @param isByAccount people sign in with accounts that they have elsewhere */
+export function NothingYet({ visit, isByAccount }: { readonly visit: Visit; readonly isByAccount: boolean }) {
+  const { founding } = visit.words;
+  return (
+    <>
+      <h1>
+        <b>{founding.nothing}</b>
+      </h1>
+      <p class="big">{founding.whoBegins}</p>
+      {isByAccount ? (
+        <p class="soft">{founding.eachStart}</p>
+      ) : (
+        <p class="soft">
+          {founding.another} <code>biolithic sign-in --first-founder</code>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function Begin({ visit, timeZone }: { readonly visit: Visit; readonly timeZone: string }) {
+  const { founding } = visit.words;
+  const { language } = visit.say;
+  const [before, after] = founding.rest(founding.few(FOUNDERS), nameOfLanguage(language));
+  const labels = {
+    name: founding.name,
+    founderName: founding.founder,
+    charterText: founding.charter,
+    founders: founding.founders,
+  };
+  return (
+    <div class="slim">
+      <h1>
+        <b>{founding.start}</b>
+      </h1>
+      <p class="big">{founding.yours}</p>
+      <Mend visit={visit} labels={Object.assign({}, labels, ...PRESETS.map((form) => labelsOf(visit, form)))} />
+      <PostForm action="/founding">
+        <Field visit={visit} name="name" label={labels.name} required />
+        <Field
+          visit={visit}
+          name="founderName"
+          label={labels.founderName}
+          autocomplete="name"
+
+          required
+        />
+        <Field
+          visit={visit}
+          name="charterText"
+          label={labels.charterText}
+          rows={3}
+          value={founding.charterText}
+          required
+        />
+        <Presets visit={visit} />
+        <Checkbox
+          visit={visit}
+          name="foundersAreKeepers:boolean"
+          label={founding.keepers}
+          hint={founding.keepersHint}
+          checked
+        />
+        <PublicityChoice visit={visit} />
+        <details class="rest" open={visit.refused !== undefined}>
+          <summary>
+            {before}
+            <span data-place="">{placeOf(timeZone)}</span>
+            {after}
+          </summary>
+          <Field
+            visit={visit}
+            name="founders:number"
+            label={labels.founders}
+            hint={founding.foundersHint}
+            value={String(FOUNDERS)}
+            type="number"
+            min={3}
+            max={100}
+            required
+          />
+          <Select visit={visit} name="language" label={founding.language} value={language} options={languages()} />
+          <Select
+            visit={visit}
+            name="timeZone"
+            label={founding.timeZone}
+            value={timeZone}
+            options={timeZones(timeZone)}
+          />
+        </details>
+        <div class="acts">
+          <button class="btn wide">{founding.begin}</button>
+        </div>
+      </PostForm>
+      <h2>{founding.next}</h2>
+      <Steps steps={founding.steps} done={0} />
+    </div>
+  );
+}
+
+export interface Seat {
+  readonly invitation: string;
+  readonly expiresAt: string;
+  readonly url: string;
+}
+
+/** The first founder's: each invitation with its code, the first one open. */
+function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
+  const { founding } = visit.words;
+  const { link } = visit.words.joining;
+  const subject = founding.subject(visit.community?.name ?? '');
+  return (
+    <>
+      {seats.map(({ invitation, expiresAt, url }, i) => {
+        const isOver = expiresAt <= visit.now;
+        const card = isOver ? (
+          <p>{founding.isOver}</p>
+        ) : (
+          <LinkToHand visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
+        );
+        const again = (
+          <PostForm action={`/founding/invitations/${invitation}/replacement`}>
+            <input type="hidden" name="lost:boolean" value="true" />
+            <button class="as-link">{isOver ? founding.offerAnew : founding.replace}</button>
+          </PostForm>
+        );
+        const about = !isOver && <p class="soft">{founding.oneEach(visit.say.end.day(expiresAt))}</p>;
+        return i === 0 ? (
+          <>
+            <section class="yours">
+              <h2>{founding.invite(0)}</h2>
+              {card}
+            </section>
+            {about}
+            {again}
+          </>
+        ) : (
+          <details>
+            <summary>{founding.invite(i)}</summary>
+            {card}
+            {about}
+            {again}
+          </details>
+        );
+      })}
+    </>
+  );
+}
+
+/** All have agreed: what its founders do next. */
+export function Begun({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
+  const { founding } = visit.words;
+  const [all, begun] = founding.begun(founding.few(founders), visit.community?.name ?? '');
+  return (
+    <div class="slim">
+      <h1>
+        {all} <b>{begun}</b>
+      </h1>
+      <Steps steps={founding.steps} done={2} />
+      <p class="acts">
+        <a class="btn" href="/">
+          {founding.nextSteps}
+        </a>
+        <a class="btn line" href="/members">
+          {founding.inviteAll}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+export function Forming({
+  visit,
+  shown,
+  seats,
+}: {
+  readonly visit: Visit;
+  readonly shown: FoundingShown;
+  readonly seats: readonly Seat[];
+}) {
+  const { founding } = visit.words;
+  const { name = '', charterText = '' } = visit.community ?? {};
+  const missing = shown.seats - shown.agreed.length;
+  const hasAgreed = visit.viewer.person !== undefined && shown.agreed.includes(visit.viewer.person);
+  const [needs, founders] = founding.needs(name, missing);
+  return (
+    <div class="slim" data-live="page">
+      <h1>
+        {needs} <b>{founders}</b>
+      </h1>
+      <Mend visit={visit} />
+      {shown.isFounder && !hasAgreed && (
+        <section class="yours">
+          <h2>{founding.youToo}</h2>
+          <Written>“{charterText}”</Written>
+          <p>
+            <a href="/charter">{founding.readRules}</a>
+          </p>
+          <PostForm action="/founding/acceptance">
+            <button class="btn wide">{founding.agree}</button>
+          </PostForm>
+        </section>
+      )}
+      {seats.length > 0 && <Seats visit={visit} seats={seats} />}
+      {seats.length === 0 && hasAgreed && <p class="big">{founding.wait(founding.few(shown.seats))}</p>}
+      {!shown.isFounder && (
+        <>
+          <Written class="big">“{charterText}”</Written>
+          <p class="soft">{founding.visitor}</p>
+        </>
+      )}
+      {seats.length > 0 && (
+        <p class="soft">
+          {founding.begins(founding.few(shown.seats))} {founding.tryIt}
+        </p>
+      )}
+    </div>
+  );
+}

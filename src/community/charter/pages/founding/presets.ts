@@ -1,0 +1,35 @@
+// The two sets of rules that founders choose between. The API's defaults are neither: they allow no emergency sessions.
+import { FOUNDING_RULES } from '#community';
+import type { RulesForm, Setting } from '../settings.tsx';
+import { USUAL_EMERGENCY } from '../usual.ts';
+
+/** What founders can adjust at once. Everything else is changed by vote. */
+const settings: readonly Setting[] = [
+  'reading',
+  'voting',
+  'decision.ordinary.quorum',
+  'canvass',
+  'earlyClose',
+  'showOfHands',
+];
+
+export const PRESETS = [
+  {
+    name: 'small',
+    settings,
+    rules: {
+      ...FOUNDING_RULES,
+      reading: {},
+      voting: { days: 3 },
+      earlyClose: true,
+      showOfHands: true,
+      holds: true,
+      emergency: { ...USUAL_EMERGENCY, notice: { hours: 1 } },
+    },
+  },
+  {
+    name: 'town',
+    settings,
+    rules: { ...FOUNDING_RULES, canvass: { days: 2 }, holds: true, emergency: USUAL_EMERGENCY },
+  },
+] as const satisfies readonly RulesForm[];

@@ -1,0 +1,219 @@
+// The charter's rules.
+import type { Publicity } from '../index.ts';
+import { count, first, spelled } from '#web/words/en/grammar.ts';
+
+type Maybe = string | undefined;
+type EmergencyPhrases = Record<'conveners' | 'presence' | 'voting' | 'needs' | 'effect', string> &
+  Record<'notice' | 'every', Maybe>;
+
+export const charter = {
+  title: 'The charter',
+  of: (name: string) => `The charter of ${name}`,
+  howToChange: 'These rules change only by a vote. Any member can propose one.',
+  propose: 'Propose a change',
+  groups: {
+    deciding: 'How we decide',
+    ballots: 'Ballots',
+    aftermath: 'After a vote',
+    members: 'Members',
+    yard: 'Materials and defence',
+    chronicle: 'Stories and the public',
+  },
+  change: {
+    now: 'Now:',
+    instead: 'Your proposal',
+    title: 'Title',
+    titled: (rule: string) => `Rule change: ${rule}`,
+    why: 'Why?',
+    consequence: 'You will see the old and the new rule side by side before you hand it in.',
+    submit: 'Write the draft',
+    membersOnly: 'Only members can propose a change.',
+  },
+  unit: 'Unit',
+  units: { days: 'days', hours: 'hours', minutes: 'minutes', seconds: 'seconds' },
+  zeroIsNone: 'Enter 0 for none.',
+  noLimit: 'Leave empty for no limit.',
+  shareHint: 'Such as 1/3 or 40%.',
+  topicsHint: 'Separated by commas, or empty.',
+  comparison: 'It takes',
+  moreThan: (share: string) => `more than ${share}`,
+  atLeast: (share: string) => `at least ${share}`,
+  privacies: { open: 'open', sealed: 'sealed until the close', secret: 'secret' },
+  needs: (majority: string, quorum: Maybe, turnout: Maybe, floor: Maybe) =>
+    [
+      `${majority} of the yes and no votes`,
+      quorum && `with at least ${quorum} of the voters saying yes or no`,
+      turnout && `with at least ${turnout} of them taking part`,
+      floor && `with at least ${floor} of them saying yes`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+  /** A time or share is undefined where the rule is off. */
+  says: {
+    sponsors: (n: number) =>
+      `A proposal is admitted by one steward, or by ${spelled(n)} ${count(n, 'member', 'members')} besides its author.`,
+    reading: (time: Maybe) =>
+      time
+        ? `Members have ${time} to read the final text before voting begins.`
+        : 'Voting begins as soon as the vote is called.',
+    voting: (time: string) => `Members have at least ${time} to vote.`,
+    decision: (ordinary: string, charter: string) =>
+      `A proposal needs ${ordinary}. A rule change or an expulsion needs ${charter}.`,
+    earlyClose: (isOn: boolean): string =>
+      isOn
+        ? 'Once everybody has voted, a steward can close the vote early: at once if it is open and unanimous, otherwise when the ballots have stopped changing.'
+        : 'Every vote stays open until its closing date.',
+    showOfHands: (isOn: boolean): string =>
+      isOn
+        ? 'A meeting can decide an ordinary proposal by a show of hands, if it was announced three days ahead.'
+        : 'Ordinary meetings discuss, but do not decide.',
+    canvass: (time: Maybe) =>
+      time
+        ? `Members can vote on paper. After the close, officers have ${time} to count the papers.`
+        : 'There are no paper votes.',
+    privacy: (usual: string, persons: string, allowed: string) =>
+      `Ballots are usually ${usual}. Ballots about people are ${persons}.${allowed && ` A proposal may ask for them to be ${allowed}.`}`,
+    trustees: (n: number, time: string) => `It takes ${spelled(n)} trustees to open sealed ballots, within ${time}.`,
+    delegation: (topics: string, cap: number | undefined) =>
+      `Members can let somebody else vote for them.${topics && ` They can choose by topic: ${topics}.`}${cap ? ` Nobody carries more than ${spelled(cap)} other ${count(cap, 'vote', 'votes')}.` : ''}`,
+    noDelegation: 'Nobody can vote for somebody else.',
+    lateSwing: (share: Maybe) =>
+      share
+        ? `If the outcome flips in the last ${share} of the voting time, the vote is extended once by as much.`
+        : 'A vote is not extended when its outcome flips late.',
+    outage: (time: Maybe) =>
+      time
+        ? `If the service is down for more than ${time}, open votes are extended once.`
+        : 'An outage does not extend a vote.',
+    objections: (time: Maybe) =>
+      time
+        ? `Members have ${time} to object to a list of voters or an imported register.`
+        : 'There is no period for objecting to a list of voters.',
+    contest: (close: Maybe, ordinary: Maybe, charter: Maybe) =>
+      [
+        close && `A close result waits ${close}, so that it can be disputed.`,
+        ordinary && `Every ordinary result can be disputed for ${ordinary}.`,
+        charter && `A rule change or an expulsion can be disputed for ${charter}.`,
+      ]
+        .filter(Boolean)
+        .join(' ') || 'No result waits for disputes.',
+    disputes: (n: number, time: string) =>
+      `A dispute is heard by ${spelled(n)} ${count(n, 'arbiter', 'arbiters')}, drawn by lot, with ${time} to rule.`,
+    noDisputes: 'Votes cannot be disputed.',
+    timelock: (ordinary: Maybe, charter: Maybe) =>
+      [
+        ordinary && `An ordinary decision waits ${ordinary} before it takes effect.`,
+        charter && `A rule change or an expulsion waits ${charter} before it takes effect.`,
+      ]
+        .filter(Boolean)
+        .join(' ') || 'A decision takes effect as soon as it is final.',
+    veto: (n: number, time: string, grounds: string, needs: string) =>
+      `${first(spelled(n))} ${count(n, 'guardian', 'guardians')} can stop a decision within ${time}, on these grounds: ${grounds}. Overriding a veto needs ${needs}.`,
+    noVeto: 'Guardians have no veto.',
+    emergency: ({ conveners, notice, every, presence, voting, needs, effect }: EmergencyPhrases) =>
+      `Any ${conveners} can call an emergency session${notice ? ` with ${notice} of notice` : ''}${every ? `, at least ${every} after the last one` : ''}. At least ${presence} of the voters must attend. Those present have ${voting} to vote, and a proposal needs ${needs}. It lasts ${effect}, unless an ordinary vote ratifies it.`,
+    noEmergency: 'There are no emergency sessions.',
+    admission: (n: number) => `It takes ${spelled(n)} ${count(n, 'steward', 'stewards')} to admit a new member.`,
+    membershipBeforeFreeze: (time: Maybe) =>
+      time
+        ? `New members wait ${time} before they can vote.`
+        : 'New members take part in every vote that is called after they join.',
+    roleMinimum: (roles: string) => `These roles always keep a minimum of holders: ${roles}.`,
+    invitation: (time: string) => `An invitation is valid for ${time}.`,
+    token: (time: string) => `A device that is not used stays signed in for up to ${time}.`,
+    publicity: ({ totals, names, pictures }: Publicity) =>
+      [
+        totals ? 'Totals of material may be published.' : 'Totals of material are not published.',
+        names
+          ? 'Outside parties may be named.'
+          : 'Outside parties are not named in stories, but the public record lists them.',
+        pictures
+          ? 'Pictures, sound and film may be published, if the people in them agree.'
+          : 'Pictures, sound and film are not published.',
+        'Where material is stored is never published.',
+      ].join(' '),
+    holds: (isOn: boolean): string =>
+      isOn
+        ? 'During an incident, a keeper or guardian can put the lots at its place on hold for up to 72 hours. Any steward can lift the hold. Repeating it within 30 days needs a vote.'
+        : 'Nobody can put lots on hold during an incident.',
+    corroborations: (n: number) =>
+      `It takes ${spelled(n)} ${count(n, 'witness', 'witnesses')} besides the reporter to confirm sabotage.`,
+    largeDifference: (amount: string) =>
+      `A correction or count of more than ${amount} kilograms, litres or pieces needs a second person.`,
+  },
+  rules: {
+    decision: 'What a vote needs',
+    reading: 'Time to read before a vote',
+    voting: 'Time to vote',
+    lateSwing: 'Final period in which a swing extends the vote',
+    outage: 'Outage that extends a vote',
+    admission: 'Stewards needed to admit a member',
+    largeDifference: 'Most that one person can correct alone (kg, litres or pieces)',
+    membershipBeforeFreeze: 'Time as a member before voting',
+    invitation: 'Time to accept an invitation',
+    token: 'How long people stay signed in',
+    holds: 'Putting lots on hold',
+    publicity: 'What may be public',
+    corroborations: 'Witnesses who confirm sabotage',
+    canvass: 'Time to count paper votes',
+    objections: 'Time to object to a roll',
+    sponsors: 'Members needed to admit a proposal without a steward',
+    emergency: 'Emergency sessions',
+    roleMinimum: 'Minimum number of people in office',
+    privacy: 'Who sees ballots',
+    delegation: 'Delegating a vote',
+    contest: 'Time to dispute a vote',
+    timelock: 'Wait before a decision takes effect',
+    veto: 'Guardians’ veto',
+    disputes: 'Arbiters',
+    earlyClose: 'Closing a vote early',
+    showOfHands: 'Deciding by a show of hands',
+  },
+  /** Fields of the rules that have several. */
+  settings: {
+    'decision.ordinary.quorum': 'Quorum: voters who must say yes or no',
+    'decision.ordinary.threshold': 'Majority: votes that must be yes',
+    'decision.ordinary.turnout': 'Turnout, counting abstentions',
+    'decision.ordinary.floor': 'Share of all voters who must say yes',
+    'decision.charter.quorum': 'Quorum for rule changes and expulsions',
+    'decision.charter.threshold': 'Majority for rule changes and expulsions',
+    'decision.charter.turnout': 'Turnout for rule changes and expulsions',
+    'decision.charter.floor': 'Share of all voters who must say yes to those',
+    'privacy.usual': 'Ballots are usually',
+    'privacy.persons': 'Ballots about people are',
+    'privacy.allowed': 'A proposal may ask for',
+    'privacy.trustees': 'Trustees needed to open sealed ballots',
+    'privacy.release': 'Time for trustees to open them',
+    'delegation.allowed': 'Members can let somebody else vote for them',
+    'delegation.topics': 'Topics',
+    'delegation.cap': 'Most votes that one delegate carries',
+    'contest.close': 'After a close result',
+    'contest.ordinary': 'After every ordinary vote',
+    'contest.charter': 'After a rule change or an expulsion',
+    'disputes.arbiters': 'Arbiters for each dispute',
+    'disputes.ruling': 'Time to rule',
+    'timelock.ordinary': 'For ordinary decisions',
+    'timelock.charter': 'For rule changes and expulsions',
+    'veto.guardians': 'Guardians needed for a veto (0 for no veto)',
+    'veto.window': 'Time to veto',
+    'veto.grounds': 'Grounds for a veto',
+    'veto.override.quorum': 'Quorum to override a veto',
+    'veto.override.threshold': 'Majority to override a veto',
+    'emergency.conveners': 'Who can call one? Tick none to have no emergency sessions.',
+    'emergency.notice': 'Notice',
+    'emergency.presence': 'Voters who must attend',
+    'emergency.voting': 'Time to vote',
+    'emergency.decision.quorum': 'Quorum among those present',
+    'emergency.decision.threshold': 'Majority',
+    'emergency.effect': 'How long a decision lasts unless it is ratified',
+    'emergency.every': 'Shortest gap between two sessions',
+    'publicity.totals': 'Totals of material may be published',
+    'publicity.names': 'Outside parties, such as companies, may be named',
+    'publicity.pictures': 'Pictures, sound and film may be published',
+    'roleMinimum.steward': 'Stewards',
+    'roleMinimum.keeper': 'Keepers',
+    'roleMinimum.guardian': 'Guardians',
+    'roleMinimum.arbiter': 'Arbiters',
+    'roleMinimum.auditor': 'Auditors',
+  },
+};

@@ -1,0 +1,382 @@
+// The community as a view: what it is, who its members are, which parties it deals with, who acts for them, who is invited.
+import { instantOf, type Instant, type Recorded, type Role } from '#kernel';
+import { view, type RowsOf } from '#runtime';
+import type { CharterEvent } from '../charter/charter.events.ts';
+import { communityTables } from './community.rows.ts';
+import type { PersonErased } from '../people/erasure.events.ts';
+import type { InvitationEvent } from '../people/invitation.ts';
+import type { Misconduct } from '../membership/member-suspension.ts';
+import {
+  admissionsAfter,
+  OFFICES,
+  type Admission,
+  type MembershipEvent,
+  type Office,
+} from '../membership/membership.ts';
+import { officeKey } from '../membership/office.ts';
+import { partyProjection } from '../parties/party.projection.ts';
+import type { PartyEvent } from '../parties/party.ts';
+import type { PersonEvent } from '../people/person.ts';
+import type { RegisterEvent } from '../register/register.ts';
+
+/** Key of the one row of `community`. */
+export const SELF = 'self';
+
+/** Key of the first founder's seat, which needs no invitation. */
+export const FIRST_SEAT = 'first';
+
+type Rows = RowsOf<typeof communityTables>;
+
+function taken(rows: Rows, { person, role }: { readonly person: string; readonly role: Office }): void {
+  const roles = rows.member.current(person)?.roles as readonly Role[];
+  rows.member.change(person, { roles: roles.filter((one) => one !== role) });
+  rows.role.close(officeKey(role, person));
+}
+
+const officesOf = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
+  OFFICES.filter((role) => roles.includes(role));
+
+/** The person's admissions after an event that moves it on or off the roll. */
+const admissionsIn = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
+  admissionsAfter((rows.member.current(event.data.person)?.admissions ?? []) as readonly Admission[], event);
+
+/** Closes a row that may be gone already. */
+function closes<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
+  if (table.current(key)) table.close(key);
+}
+
+/** A suspension that waits to be confirmed. Its reasons are sealed. */
+export interface MovedRow {
+  readonly motion: number;
+  readonly by: string;
+  readonly ground: Misconduct;
+  readonly reasons: string;
+  readonly since: Instant;
+  readonly until: Instant;
+  readonly nextUntil: Instant;
+}
+
+const motionsOn = (rows: Rows, person: string) =>
+  (rows.suspension.current(person)?.motions ?? []) as readonly MovedRow[];
+
+type Ended = Recorded<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberExpelled' }>>;
+
+/** Whatever a vote, an emergency or a deadline changes of the charter makes its next revision. */
+const revised = ({ data: { charterRevision } }: { readonly data: { readonly charterRevision: number } }, rows: Rows) =>
+  rows.community.change(SELF, { charterRevision });
+
+function ended(rows: Rows, event: Ended, status: 'left' | 'expelled'): void {
+  const { data, time } = event;
+  rows.member.change(data.person, {
+    status,
+    roles: [],
+    admissions: admissionsIn(rows, event),
+    endedAt: instantOf(time),
+    endsAt: null,
+  });
+  for (const role of officesOf(data)) rows.role.close(officeKey(role, data.person));
+  closes(rows.suspension, data.person);
+  closes(rows.striking, data.person);
+}
+
+export const communityView = view<
+  RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
+>()({
+  name: 'community',
+  version: 15,
+  tables: communityTables,
+  project: {
+    CommunityFounded({ data, time, actor }, rows) {
+      const { community, name, timeZone, language, charterText, rules, founderInvitations } = data;
+      rows.community.open(SELF, {
+        community,
+        name,
+        timeZone,
+        language,
+        charterText,
+        rules,
+        charterRevision: 1,
+        status: 'forming',
+        founders: [],
+        foundedAt: instantOf(time),
+        inForceSince: null,
+      });
+      const issued = { purpose: 'founder', party: null, issuedBy: actor, issuedAt: instantOf(time), several: false };
+      for (const { invitation, expiresAt } of founderInvitations)
+        rows.invitation.open(invitation, { ...issued, expiresAt });
+    },
+    FounderInvitationReplaced({ data, time, actor }, rows) {
+      // Accepted, but the charter was not: then it is gone from here already.
+      closes(rows.invitation, data.replaces);
+      closes(rows.seat, data.replaces);
+      const { invitation, expiresAt } = data;
+      rows.invitation.open(invitation, {
+        purpose: 'founder',
+        party: null,
+        issuedBy: actor,
+        issuedAt: instantOf(time),
+        expiresAt,
+        several: false,
+      });
+    },
+    CharterAccepted({ data }, rows) {
+      const founders = (rows.community.current(SELF)?.founders ?? []) as readonly string[];
+      rows.community.change(SELF, { founders: [...founders, data.person] });
+    },
+    RulesChanged: ({ data: { rules, charterRevision } }, rows) =>
+      rows.community.change(SELF, { rules, charterRevision }),
+    ProtocolEnacted: revised,
+    ProtocolRepealed: revised,
+    ProtocolEnded: revised,
+    BarrierRaised: revised,
+    BarrierLifted: revised,
+    BarrierRestored: revised,
+    BarrierEnded: revised,
+    CommunityInForce: ({ time }, rows) =>
+      rows.community.change(SELF, { status: 'in-force', inForceSince: instantOf(time) }),
+
+    InvitationIssued({ data, time, actor }, rows) {
+      const party = data.purpose === 'representative' ? data.party : null;
+      const { invitation, purpose, expiresAt, several = false } = data;
+      rows.invitation.open(invitation, {
+        purpose,
+        party,
+        issuedBy: actor,
+        issuedAt: instantOf(time),
+        expiresAt,
+        several,
+      });
+    },
+    // Of one that was had by a poster there is no row.
+    InvitationAccepted: ({ data }, rows) => closes(rows.invitation, data.invitation),
+    InvitationRevoked: ({ data }, rows) => rows.invitation.close(data.invitation),
+
+    PersonLinked({ data: { person, name, purpose, invitation = FIRST_SEAT }, time }, rows) {
+      if (purpose === 'founder') rows.seat.open(invitation, { person });
+      if (rows.person.current(person)) rows.person.change(person, { name });
+      else rows.person.open(person, { name, linkedAt: instantOf(time) });
+      rows.naming.add({ person, name });
+    },
+    NameCorrected({ data: { person, name } }, rows) {
+      rows.person.change(person, { name });
+      rows.naming.add({ person, name });
+      rows.nameCorrection.add({ person });
+    },
+    // The indexes of names in memory read this name again, and find that it no longer opens.
+    PersonErased({ data: { person } }, rows) {
+      const name = rows.person.current(person)?.name;
+      if (name !== undefined) rows.naming.add({ person, name });
+      rows.nameCorrection.add({ person });
+      closes(rows.relinking, person);
+    },
+
+    MembershipApplied({ data, time }, rows) {
+      const applied = { status: 'applied', appliedAt: instantOf(time) };
+      if (rows.member.current(data.person)) return rows.member.change(data.person, applied);
+      rows.member.open(data.person, {
+        ...applied,
+        roles: [],
+        as: null,
+        admittedAt: null,
+        admissions: [],
+        admittedBy: null,
+        endedAt: null,
+        gone: null,
+        endsAt: null,
+        onPaper: false,
+      });
+    },
+    ApplicationRefused: ({ data }, rows) => rows.member.change(data.person, { status: 'refused' }),
+    RefusalAppealed: ({ data }, rows) => rows.member.change(data.person, { status: 'applied' }),
+    MemberAdmitted(event, rows) {
+      const {
+        data: { person, roles, as, entered },
+        time: now,
+        actor,
+      } = event;
+      const [admittedBy, time] = [as === 'founder' || entered ? null : actor, entered?.time ?? now];
+      const admitted = {
+        status: 'member',
+        roles,
+        as,
+        admittedAt: instantOf(time),
+        admissions: admissionsIn(rows, event),
+        admittedBy,
+        endedAt: null,
+        gone: null,
+        endsAt: null,
+        onPaper: false,
+      };
+      if (rows.member.current(person)) rows.member.change(person, admitted);
+      else rows.member.open(person, { appliedAt: null, ...admitted });
+      closes(rows.striking, person);
+      for (const role of officesOf(event.data)) {
+        rows.role.open(officeKey(role, person), {
+          role,
+          person,
+          grantedAt: instantOf(time),
+          until: null,
+          proposal: null,
+          resting: false,
+        });
+      }
+    },
+    MembersEntered({ data, time, position }, rows) {
+      const entered = {
+        status: 'member',
+        roles: ['member'],
+        as: 'admitted',
+        appliedAt: null,
+        admittedAt: instantOf(time),
+        admittedBy: null,
+        endedAt: null,
+        gone: null,
+        endsAt: null,
+        onPaper: true,
+      };
+      for (const { person, name } of data.members) {
+        rows.person.open(person, { name, linkedAt: instantOf(time) });
+        rows.member.open(person, { ...entered, admissions: [{ position, time, as: 'admitted' }] });
+      }
+      for (const { person, member } of data.known ?? []) {
+        if (rows.registered.current(person)) rows.registered.change(person, { member });
+        else rows.registered.open(person, { member });
+      }
+      for (const { person, name } of data.renamed ?? []) rows.person.change(person, { name });
+      for (const { person, name } of [...data.members, ...(data.renamed ?? [])]) rows.naming.add({ person, name });
+      if (data.left === 0) closes(rows.import, data.import);
+    },
+    ImportProposed: ({ data }, rows) =>
+      rows.import.open(data.import, {
+        by: [data.by],
+        persons: data.persons,
+        renamed: data.renamed ?? 0,
+        missing: data.missing ?? 0,
+        entersAt: null,
+      }),
+    ImportSupported: ({ data }, rows) =>
+      rows.import.change(data.import, {
+        by: [...((rows.import.current(data.import)?.by ?? []) as readonly string[]), data.by],
+      }),
+    ImportConfirmed: ({ data }, rows) => rows.import.change(data.import, { entersAt: data.entersAt }),
+    ImportRejected: ({ data }, rows) => rows.import.close(data.import),
+    StrikingMoved({ data: { person, by, because } }, rows) {
+      if (rows.striking.current(person)) rows.striking.change(person, { movedBy: by, because });
+      else rows.striking.open(person, { movedBy: by, because });
+    },
+    StrikingConfirmed({ data: { person, because, effectiveAt } }, rows) {
+      // Who is missing on a register was moved by nobody before.
+      closes(rows.striking, person);
+      rows.member.change(person, { gone: because, endsAt: effectiveAt });
+    },
+    StrikingStopped({ data }, rows) {
+      closes(rows.striking, data.person);
+      rows.member.change(data.person, { gone: null, endsAt: null });
+    },
+    MemberLeft: (event, rows) => ended(rows, event, 'left'),
+    MemberExpelled: (event, rows) => ended(rows, event, 'expelled'),
+
+    SuspensionMoved({ data: { person, by, ground, reasons, until, lapsesAt }, position, time }, rows) {
+      const begunAt = instantOf(time);
+      const motions = [
+        ...motionsOn(rows, person).filter((one) => one.by !== by),
+        { motion: position, by, ground, reasons, since: begunAt, until, nextUntil: lapsesAt },
+      ];
+      const moved = {
+        state: 'moved',
+        ground,
+        reasons,
+        by: [by],
+        begunAt,
+        until,
+        nextUntil: lapsesAt,
+        statement: null,
+        lot: null,
+        opinions: [],
+        motions,
+      };
+      if (rows.suspension.current(person)) rows.suspension.change(person, moved);
+      else rows.suspension.open(person, moved);
+    },
+    MemberSuspended({ data, time }, rows) {
+      const { person, by, ground, until, appealUntil } = data;
+      rows.member.change(person, { status: 'suspended' });
+      const { reasons } = motionsOn(rows, person).find((one) => one.by === by[0]) as MovedRow;
+      rows.suspension.change(person, {
+        state: 'suspended',
+        ground,
+        reasons,
+        by,
+        begunAt: instantOf(time),
+        until,
+        nextUntil: appealUntil,
+        motions: [],
+      });
+      for (const role of officesOf(data)) rows.role.change(officeKey(role, person), { resting: true });
+    },
+    SuspensionAppealed({ data: { person, statement, rulingUntil } }, rows) {
+      rows.suspension.change(person, { state: 'appealed', statement, nextUntil: rulingUntil });
+    },
+    JudgesDrawn: ({ data: { person, ...lot } }, rows) => rows.suspension.change(person, { lot }),
+    SuspensionJudged({ data: { person, judge, finding } }, rows) {
+      const before = (rows.suspension.current(person)?.opinions ?? []) as readonly unknown[];
+      rows.suspension.change(person, { opinions: [...before, { judge, finding }] });
+    },
+    SuspensionConfirmed(event, rows) {
+      const { person } = event.data;
+      rows.member.change(person, { admissions: admissionsIn(rows, event) });
+      rows.suspension.change(person, { state: 'confirmed', nextUntil: null });
+    },
+    MemberReinstated(event, rows) {
+      const { person } = event.data;
+      rows.member.change(person, { status: 'member', admissions: admissionsIn(rows, event) });
+      rows.suspension.close(person);
+      for (const role of officesOf(event.data)) rows.role.change(officeKey(role, person), { resting: false });
+    },
+    RoleGranted({ data: { person, role, until = null, proposal }, time }, rows) {
+      const roles = rows.member.current(person)?.roles as readonly Role[];
+      if (!roles.includes(role)) rows.member.change(person, { roles: [...roles, role] });
+      const key = officeKey(role, person);
+      const row = {
+        role,
+        person,
+        grantedAt: instantOf(time),
+        until,
+        proposal,
+        resting: rows.member.current(person)?.status === 'suspended',
+      };
+      if (rows.role.current(key)) rows.role.change(key, row);
+      else rows.role.open(key, row);
+    },
+    RoleRecalled: ({ data }, rows) => taken(rows, data),
+    RoleEnded: ({ data }, rows) => taken(rows, data),
+    RoleLaidDown: ({ data }, rows) => taken(rows, data),
+
+    RelinkingMoved({ data: { person, by, expiresAt, relinking, letterHash }, time }, rows) {
+      const moved = {
+        movedBy: by,
+        movedAt: instantOf(time),
+        expiresAt,
+        claimedBy: [],
+        identity: null,
+        confirmedBy: null,
+        effectiveAt: null,
+        letterHash: letterHash ?? null,
+        letter: letterHash === undefined ? null : relinking,
+      };
+      if (rows.relinking.current(person)) rows.relinking.change(person, moved);
+      else rows.relinking.open(person, moved);
+    },
+    PersonClaimed({ data: { person, identity } }, rows) {
+      const before = (rows.relinking.current(person)?.claimedBy ?? []) as readonly string[];
+      rows.relinking.change(person, { claimedBy: [...before.filter((one) => one !== identity), identity] });
+    },
+    RelinkingConfirmed({ data: { person, identity, by, effectiveAt } }, rows) {
+      rows.relinking.change(person, { identity, confirmedBy: by[1] ?? null, effectiveAt });
+    },
+    RelinkingStopped: ({ data }, rows) => rows.relinking.close(data.person),
+    IdentityReplaced: ({ data }, rows) => rows.relinking.close(data.person),
+
+    ...partyProjection,
+  },
+});

@@ -1,0 +1,85 @@
+// Names beside ids: rows say who their parties and people are, as far as the caller may know.
+import { Injectable, Logger } from '@nestjs/common';
+import { answer, Secrets, timedAnswer, Views, type Answer } from '#http';
+import type { Viewer } from '#kernel';
+import { KeyFileDamaged, KeyMissing, SealBroken, type Page } from '#runtime';
+import { nameOfAnybody } from './community.queries.ts';
+import { communityView } from './community.view.ts';
+
+type Ids<K extends string> = Readonly<Record<K, string | null>>;
+type Named<R> = R & { readonly names: Readonly<Record<string, string>> };
+
+/** Schema of `names`, for rows whose `columns` hold ids. */
+export const namesOf = (columns: readonly string[]): object => ({
+  type: 'object',
+  description:
+    'The names behind the ids in this row. A name is left out if the caller may not know it, or if it is erased or unreadable.',
+  properties: Object.fromEntries(
+    columns.map((column) => [column, { type: 'string', description: `The name behind \`${column}\`.` }]),
+  ),
+});
+
+/** What a representative sees ends with their term, and no event marks that moment. */
+const answerFor = ({ linked, member }: Viewer): typeof timedAnswer => (linked && !member ? timedAnswer : answer);
+
+@Injectable()
+export class Names {
+  private readonly logger = new Logger(Names.name);
+
+  constructor(
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+  ) {}
+
+  /** Gives a function that adds `names` to a row. Each name is decrypted once. */
+  async adding<K extends string>(
+    position: number,
+    viewer: Viewer,
+    columns: readonly K[],
+  ): Promise<<R extends Ids<K>>(row: R) => Named<R>> {
+    const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const known = new Map<string, string | undefined>();
+    const entryOf = (column: K, id: string | null): [K, string][] => {
+      if (id === null) return [];
+      if (!known.has(id))
+        known.set(
+          id,
+          nameOfAnybody(tables, id, viewer, (sealed) => this.open(sealed)),
+        );
+      const name = known.get(id);
+      return name === undefined ? [] : [[column, name]];
+    };
+    return (row) => ({ ...row, names: Object.fromEntries(columns.flatMap((column) => entryOf(column, row[column]))) });
+  }
+
+  async answerRow<K extends string>(
+    position: number,
+    viewer: Viewer,
+    columns: readonly K[],
+    row: Ids<NoInfer<K>>,
+  ): Promise<Answer> {
+    const named = await this.adding(position, viewer, columns);
+    return answerFor(viewer)(position, named(row));
+  }
+
+  async answerPage<K extends string>(
+    position: number,
+    viewer: Viewer,
+    columns: readonly K[],
+    page: Page<Ids<NoInfer<K>>>,
+  ): Promise<Answer> {
+    const named = await this.adding(position, viewer, columns);
+    return answerFor(viewer)(position, { ...page, rows: page.rows.map(named) });
+  }
+
+  /** One lost or damaged key must not take a whole list down. The service's output says what to restore. */
+  private open(sealed: string): string | undefined {
+    try {
+      return this.secrets.open(sealed);
+    } catch (error) {
+      if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged || error instanceof SealBroken)) throw error;
+      this.logger.warn(`a name was left out: ${error.message}`);
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,48 @@
+// Who asks: what the log says of a person now, and what may be shown to it.
+import type { Event, Fold, Instant, Viewer } from '#kernel';
+import { CHARTER_STREAM, charter } from '../charter/charter.ts';
+import { holdsRole, isBarred, isMember, membership, memberStream } from '../membership/membership.ts';
+import { appointmentOf, isExternal, isKnown, party, partyStream, type KnownParty } from '../parties/party.ts';
+import { isLinked, partiesOf, person, personStream } from '../people/person.ts';
+
+/** Who asks, and is no stranger. */
+export type Somebody = Viewer & { readonly person: string };
+
+export const PUBLIC: Viewer = { linked: false, member: false, roles: [], parties: [] };
+
+/** Reads a stream's fold as it stands now. */
+export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
+
+/** Registered parties that a person acts for now. */
+export const representedBy = (id: string, load: LoadNow, now: Instant): readonly KnownParty[] =>
+  partiesOf(load(person, personStream(id))).flatMap((one) => {
+    const of = load(party, partyStream(one));
+    return isKnown(of) && appointmentOf(of, id, now) ? of : [];
+  });
+
+export function viewerOf(id: string | undefined, load: LoadNow, now: Instant): Viewer {
+  if (id === undefined) return PUBLIC;
+  const known = load(person, personStream(id));
+  const standing = load(membership, memberStream(id));
+  const parties: string[] = [];
+  let until: Instant | undefined;
+  for (const one of partiesOf(known)) {
+    const of = load(party, partyStream(one));
+    const appointment = appointmentOf(of, id, now);
+    if (!appointment || (isBarred(standing) && !isExternal(of))) continue;
+    parties.push(one);
+    if (until === undefined || appointment.until < until) until = appointment.until;
+  }
+  if (holdsRole(standing, 'keeper')) {
+    const self = load(charter, CHARTER_STREAM);
+    if (self.status !== 'absent') parties.push(self.community);
+  }
+  return {
+    person: id,
+    linked: isLinked(known),
+    member: isMember(standing),
+    roles: isMember(standing) ? standing.roles : [],
+    parties,
+    ...(until === undefined ? {} : { until }),
+  };
+}

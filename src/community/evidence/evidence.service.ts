@@ -1,0 +1,78 @@
+// Stores an upload, puts it on record as evidence, and hands it out again.
+import { buffer } from 'node:stream/consumers';
+import { Injectable, StreamableFile } from '@nestjs/common';
+import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
+import { Rejection, type Viewer } from '#kernel';
+import { downloadOf, isCleanable } from './evidence-types.ts';
+import { receiveEvidence } from './evidence-upload.ts';
+import { FileEvidence } from './evidence.commands.ts';
+import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
+import { withoutMetadata } from './picture.ts';
+
+interface Filing {
+  readonly hash: string;
+  readonly size: number;
+  readonly mediaType: string;
+  readonly position: number;
+}
+
+/** A file as the defence log lists it: its key is the hash. */
+type FileOnRecord = Pick<Filing, 'size' | 'mediaType'> & { readonly key: string };
+
+@Injectable()
+export class EvidenceFiles {
+  constructor(
+    private readonly commands: Commands,
+    private readonly log: LogReader,
+    private readonly blobs: Blobs,
+    private readonly limit: EvidenceLimit,
+  ) {}
+
+  /** For members. @throws Rejection */
+  async file(file: FileContent, acting: Acting, viewer: Viewer): Promise<Filing> {
+    // Before a byte is stored; the decision judges again.
+    if (!viewer.member) throw evidenceRejections.MayNotFileEvidence();
+    return this.fileWith(new FileEvidence(), file, acting);
+  }
+
+  /** If anyone has filed the same content before, returns that first filing. @throws Rejection */
+  async fileWith(blank: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
+    const { hash, size } = await receiveEvidence(this.blobs, file, this.limit.bytes);
+    const command: FileEvidence = Object.assign(blank, { hash, size, mediaType: file.mediaType });
+    try {
+      const filed = await this.commands.run(command, acting);
+      const { mediaType } = filed.dataOf<EvidenceEvent>('EvidenceFiled');
+      return { hash, size, mediaType, position: filed.position };
+    } catch (error) {
+      if (error instanceof Rejection && error.name === 'EvidenceAlreadyFiled') return this.firstFiling(hash);
+      throw error;
+    }
+  }
+
+  /** @throws Rejection EvidenceStoreUnavailable */
+  async original({ key: hash, mediaType }: FileOnRecord): Promise<StreamableFile> {
+    const { content, size } = await this.stored(hash);
+    return new StreamableFile(content, { ...downloadOf(hash, mediaType), length: size });
+  }
+
+  /** A copy without its GPS position. @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable */
+  async picture(file: FileOnRecord): Promise<StreamableFile> {
+    const picture = isCleanable(file) && withoutMetadata(await buffer((await this.stored(file.key)).content));
+    if (!picture) throw evidenceRejections.PictureNotCleanable();
+    return new StreamableFile(picture.bytes, { type: picture.type });
+  }
+
+  private async stored(hash: string) {
+    const stored = await this.blobs.get(hash);
+    if (!stored) throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 60 });
+    return stored;
+  }
+
+  /** Read from the log, so that it is there even while views lag. */
+  private firstFiling(hash: string): Filing {
+    const filed = this.log.readStream(evidenceStream(hash)).find((event) => !event.void);
+    if (!filed) throw new Error(`evidence ${hash} is filed and has no filing`);
+    const { size, mediaType } = filed.data as EvidenceEvent['data'];
+    return { hash, size, mediaType, position: filed.position };
+  }
+}

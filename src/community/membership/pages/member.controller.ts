@@ -1,0 +1,83 @@
+// One member: who that is, and what others can do about their roles and their membership.
+import { Controller } from '@nestjs/common';
+import {
+  appointmentsShown,
+  devicesLost,
+  memberShown,
+  possibleWithMember,
+  rolesShown,
+  strikingShown,
+  suspensionShown,
+} from '#community';
+import { ConfirmStriking, LayDownRole, MoveStriking, StopStriking } from '../../commands/index.ts';
+import { membersOnly } from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { Disclosures } from '../../services/index.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { MemberPage } from './member.page.tsx';
+import { isPending } from '../../people/pages/pending-claim.ts';
+
+const pageOf = ({ person }: { readonly person: string }): string => `/members/${person}`;
+
+@Controller()
+export class MemberStandingPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly disclosures: Disclosures,
+  ) {}
+
+  @Page('members/:person')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const { people, viewer, open, now, params } = visit;
+    // Who could not lay down a role comes back to their own.
+    const id = params['person'] ?? viewer.person ?? '';
+    if (viewer.person !== id) membersOnly(viewer);
+    const member = memberShown(people, viewer, open, id) ?? notFound('member', id);
+    const striking = strikingShown(people, viewer, id);
+    const suspension = suspensionShown(people, viewer, () => undefined, id);
+    const isLost = devicesLost(people, viewer, 200).some((lost) => lost.person === id && isPending(lost, now));
+    // Both are confidential, so the reader goes on record as in the API.
+    if (suspension?.state === 'moved') await this.disclosures.record(viewer, 'suspension', [id]);
+    if (isLost) await this.disclosures.record(viewer, 'relinking', [id]);
+    const main = MemberPage({
+      visit,
+      member,
+      striking,
+      suspension,
+      isLost,
+      roles: rolesShown(people, viewer, open, { person: id }).rows,
+      parties: appointmentsShown(people, viewer, id, now),
+      possible: possibleWithMember(people, viewer, id, striking),
+    });
+    return this.pages.show(visit, { title: visit.name(id), section: 'people', main });
+  }
+
+  @Form('members/:person/striking', 'one')
+  @ForLinkedPersons()
+  strike(@Command(MoveStriking) command: MoveStriking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('members/:person/striking/confirmation', 'one')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmStriking) command: ConfirmStriking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('members/:person/striking/end', 'one')
+  @ForLinkedPersons()
+  stop(@Command(StopStriking) command: StopStriking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  /** One's own. */
+  @Form('roles/:role/resignation', 'one')
+  @ForLinkedPersons()
+  layDown(@Command(LayDownRole) command: LayDownRole, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf({ person: acting.actor }));
+  }
+}

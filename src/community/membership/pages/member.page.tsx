@@ -1,0 +1,326 @@
+// One member, in sentences: what they are and do here, how they came, and what the reader can do about it.
+import {
+  OFFICES,
+  WAYS_GONE,
+  type AppointmentShown,
+  type HolderShown,
+  type MemberShown,
+  type PossibleWithMember,
+  type StrikingShown,
+  type SuspensionShown,
+} from '#community';
+import type { Instant } from '#kernel';
+import { ErasureLink } from '#personal/erasure/pages/erasure.page.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { Steps } from '#web/kit/steps.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface MemberSeen {
+  readonly visit: Visit;
+  readonly member: MemberShown;
+  readonly roles: readonly HolderShown[];
+  readonly parties: readonly AppointmentShown[];
+  readonly striking: StrikingShown | undefined;
+  /** Without its reasons, which its own page tells. */
+  readonly suspension: SuspensionShown | undefined;
+  /** Whether the reader is to know that every device is lost. */
+  readonly isLost: boolean;
+  readonly possible: PossibleWithMember;
+}
+
+/** Whether the member is still here: said by stewards, for others to confirm or stop. */
+function Gone({ visit, member: { person }, striking, possible }: MemberSeen) {
+  const {
+    words: {
+      standing: { striking: words },
+    },
+    isPast,
+  } = visit;
+  if (!striking) return null;
+  const name = visit.name(person);
+  const { by, because, endsAt } = striking;
+  const isAsked = !isPast && possible.confirmStriking;
+  return (
+    <section class={isAsked ? 'yours' : undefined}>
+      <h2>{endsAt === null ? words.title(name) : words.ends(name, visit.deadline(endsAt))}</h2>
+      <p>{by === null ? words.confirmed(because) : words.moved(visit.name(by), name, because)}</p>
+      {by !== null && <p>{words.next}</p>}
+      {!isPast && (
+        <div class="acts">
+          {isAsked && (
+            <PostForm action={`/members/${person}/striking/confirmation`}>
+              <button class="btn">{words.confirm(name)}</button>
+            </PostForm>
+          )}
+          {possible.stopStriking && (
+            <PostForm action={`/members/${person}/striking/end`}>
+              <button class="btn line">{words.stop(name)}</button>
+            </PostForm>
+          )}
+        </div>
+      )}
+    </section>
+  );
+}
+
+const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+
+function Role({
+  visit,
+  role: { role, person, grantedAt, until, proposal, resting },
+}: {
+  readonly visit: Visit;
+  readonly role: HolderShown;
+}) {
+  const {
+    words: {
+      standing: { member: words },
+      joining: { members, mine },
+    },
+    say,
+    isPast,
+    viewer,
+  } = visit;
+  const title = capital(mine.roles[role]);
+  const term = [words.since(say.day(grantedAt)), ...(until === null ? [] : [words.until(say.end.day(until))])].join(
+    ', ',
+  );
+  return (
+    <li>
+      <b>{title}</b>
+      <span>
+        {members.roles[role][1]} {resting && words.resting}
+      </span>
+      <span>
+        {proposal === null ? (
+          capital(term)
+        ) : (
+          <>
+            <a class="quietly" href={visit.to(`/proposals/${proposal}`)}>
+              {words.byVote}
+            </a>
+            , {term}
+          </>
+        )}
+      </span>
+      {person === viewer.person && !isPast && !resting && (
+        <PostForm action={`/roles/${role}/resignation`}>
+          <button class="as-link" aria-label={words.layDownOf(title)}>
+            {words.layDown}
+          </button>
+        </PostForm>
+      )}
+    </li>
+  );
+}
+
+function Does({ visit, member, roles, parties }: MemberSeen) {
+  const {
+    words: {
+      standing: { member: words },
+    },
+    say,
+  } = visit;
+  if (member.status !== 'member' && member.status !== 'suspended') return null;
+  return (
+    <section>
+      <h2>{words.does}</h2>
+      {roles.length === 0 && <p>{words.plain}</p>}
+      <ul class="news">
+        {roles
+          .toSorted((a, b) => OFFICES.indexOf(a.role) - OFFICES.indexOf(b.role))
+          .map((role) => (
+            <Role visit={visit} role={role} />
+          ))}
+        {parties.map(({ party, name, until }) => (
+          <li>
+            {words.actsFor} <a href={visit.to(`/parties/${party}`)}>{name}</a>
+            <span>{words.until(say.end.day(until))}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** When the person asked to join, was let in, and left. */
+function Story({ visit, member: { status, as, appliedAt, admittedAt, admittedBy, endedAt } }: MemberSeen) {
+  const { member: words } = visit.words.standing;
+  const entered =
+    as === 'founder' ? words.founded : admittedBy === null ? words.registered : words.letInBy(visit.name(admittedBy));
+  const steps: readonly (readonly [at: Instant | null, text: string])[] = [
+    [appliedAt, words.asked],
+    [admittedAt, entered],
+    [endedAt, status === 'expelled' ? words.left.expelled : words.left.left],
+  ];
+  const passed = steps
+    .flatMap(([at, text]) => (at === null ? [] : [{ at, text, isAhead: false }]))
+    .toSorted((a, b) => (a.at < b.at ? -1 : 1));
+  return passed.length === 0 ? null : (
+    <section>
+      <h2>{words.story}</h2>
+      <Steps visit={visit} steps={passed} />
+    </section>
+  );
+}
+
+function Propose({ visit, member: { person }, roles }: MemberSeen) {
+  const { standing, joining } = visit.words;
+  const { member: words } = standing;
+  const about = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
+  return (
+    <details>
+      <summary>{words.vote}</summary>
+      <p>{words.voteHow}</p>
+      <p>
+        <a class="btn" href={about('grant-role')}>
+          {words.grant}
+        </a>
+      </p>
+      <ul class="news">
+        {roles.map(({ role }) => (
+          <li>
+            <a href={`${about('recall-role')}&role=${role}`}>{words.recall(joining.mine.roles[role])}</a>
+          </li>
+        ))}
+        <li>
+          <a href={about('expel-member')}>{words.expel}</a>
+        </li>
+      </ul>
+    </details>
+  );
+}
+
+/** Members with an account correct their own names, on their own page. */
+const mayCorrectName = ({ viewer, people }: Visit, person: string): boolean =>
+  viewer.roles.includes('steward') && people.member.get(person)?.onPaper === true;
+
+function Acts(seen: MemberSeen) {
+  const {
+    visit,
+    member: { person },
+    possible,
+  } = seen;
+  const { member: words } = visit.words.standing;
+  return (
+    <section class="fold">
+      {possible.propose && <Propose {...seen} />}
+      {mayCorrectName(visit, person) && (
+        <details>
+          <summary>{words.misspelt}</summary>
+          <p>{words.misspeltHow}</p>
+          <p>
+            <a class="btn line" href={`/persons/${person}/name`}>
+              {visit.words.membership.rename.title}
+            </a>
+          </p>
+        </details>
+      )}
+      {possible.suspend && (
+        <details>
+          <summary>{words.suspend}</summary>
+          <p>{words.suspendHow}</p>
+          <p>
+            <a class="btn line" href={`/members/${person}/suspension`}>
+              {words.suspendAct}
+            </a>
+          </p>
+        </details>
+      )}
+      {possible.relink && (
+        <details>
+          <summary>{words.lost}</summary>
+          <p>{words.lostHow}</p>
+          <PostForm action={`/persons/${person}/relinking`}>
+            <div class="acts">
+              <button class="btn line">{words.lostAct}</button>
+            </div>
+          </PostForm>
+        </details>
+      )}
+      {possible.strike && (
+        <details>
+          <summary>{words.gone}</summary>
+          <p>{words.goneHow}</p>
+          <PostForm action={`/members/${person}/striking`}>
+            <div class="acts">
+              {WAYS_GONE.map((way) => (
+                <button class="btn line" name="because" value={way}>
+                  {words.ways[way]}
+                </button>
+              ))}
+            </div>
+          </PostForm>
+        </details>
+      )}
+    </section>
+  );
+}
+
+export function MemberPage(seen: MemberSeen) {
+  const {
+    visit,
+    member: { person, status, roles },
+    suspension,
+    isLost,
+    possible,
+  } = seen;
+  const {
+    words: {
+      standing: { member: words, suspension: suspended },
+      joining: { members, mine },
+    },
+    say,
+    viewer,
+    isPast,
+  } = visit;
+  const name = visit.name(person);
+  const canAct = !isPast && (possible.propose || possible.suspend || possible.strike || possible.relink);
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/members')}>{members.back}</a>
+      </p>
+      <h1>
+        {visit.nameFirst(person)}{' '}
+        <b>{status === 'member' ? words.is(say.list(roles.map((role) => mine.roles[role]))) : words.state[status]}</b>
+      </h1>
+      {person === viewer.person && (
+        <p>
+          {words.you} <a href="/my-page">{words.yourPage}</a>
+        </p>
+      )}
+      <Mend visit={visit} />
+      {possible.admit && !isPast && (
+        <p class="acts">
+          <a class="btn" href="/members">
+            {words.decide}
+          </a>
+        </p>
+      )}
+      <div class="two">
+        <div>
+          <Gone {...seen} />
+          {suspension && (
+            <section>
+              <p>
+                <a href={visit.to(`/members/${person}/suspension`)}>{suspended.see(name)}</a>
+              </p>
+            </section>
+          )}
+          {isLost && (
+            <section>
+              <p>
+                <a href={visit.to('/relinkings')}>{words.isLost}</a>
+              </p>
+            </section>
+          )}
+          <Does {...seen} />
+          {canAct && <Acts {...seen} />}
+          <ErasureLink visit={visit} person={person} />
+        </div>
+        <Story {...seen} />
+      </div>
+    </>
+  );
+}

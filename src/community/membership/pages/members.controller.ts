@@ -1,0 +1,147 @@
+// Members, applications and invitations.
+import { Controller, Req } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import type { FastifyRequest } from 'fastify';
+import { invitationShown, INVITATION_KEY, joinPath, SELF, type InvitationEvent } from '#community';
+import { AdmitMember, InviteMember, RefuseApplication, RevokeInvitation } from '../../commands/index.ts';
+import { MemberController } from '../../routes/index.ts';
+import {
+  Acting,
+  callerOf,
+  Command,
+  ForLinkedPersons,
+  notFound,
+  Post,
+  PublicUrl,
+  Secrets,
+  SeeOther,
+  type Html,
+} from '#http';
+import { derivedId, Rejection } from '#kernel';
+import { reachNobody } from '#personal/notices';
+import { Forms } from '#web/forms.ts';
+import { searchIn } from '#web/kit/find.tsx';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { OneInvitation, Poster, ToAct } from '../../people/pages/invitation.page.tsx';
+import { AdmitSeveral } from './members.commands.ts';
+import { formerMembers, membersIn, peopleFound } from './members.ts';
+import { ForMembers, MembersPage } from './members.page.tsx';
+import { FormerMembers, PeopleFound } from './members.lists.tsx';
+import { reachedAt } from '../../people/pages/reach.ts';
+
+type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
+
+const PATH = '/members';
+
+@Controller()
+export class MemberPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
+    private readonly modules: ModuleRef,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+    private readonly post: Post,
+  ) {}
+
+  @Page('members')
+  async members(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.people.community.get(SELF)?.status !== 'in-force' && !visit.isPast) return new SeeOther('/founding');
+    const { viewer, query } = visit;
+    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+      this.pages.show(visit, { title: visit.words.frame.people, section: 'people', main });
+    if (!viewer.member && !viewer.roles.includes('auditor')) return show(ForMembers({ visit }));
+    if (searchIn(visit) !== '') return show(PeopleFound({ visit, page: await peopleFound(visit) }));
+    if (query['status'] === 'left') return show(FormerMembers({ visit, page: await formerMembers(visit) }));
+    const noLetters = reachNobody(this.post.means, viewer) && !visit.isPast;
+    return show(MembersPage({ visit, shown: await membersIn(visit), noLetters }));
+  }
+
+  /** The API's own way: it asks first whether a member by a register has the same name. */
+  @Form('members/:person/admission', 'members')
+  @ForLinkedPersons()
+  async admit(
+    @Command(AdmitMember) command: AdmitMember,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    const members = this.modules.get(MemberController, { strict: false });
+    await this.visits.shown(await members.admit(command, acting, callerOf(request).viewer));
+    return new SeeOther(PATH);
+  }
+
+  /** One applicant who cannot be let in holds up nobody else. The page then comes back with the reason. */
+  @Form('members/admissions', 'members')
+  @ForLinkedPersons()
+  async admitSeveral(
+    @Command(AdmitSeveral) { persons }: AdmitSeveral,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    let refusal: Rejection | undefined;
+    for (const person of persons) {
+      const each = { ...acting, commandId: derivedId(acting.commandId, person) };
+      try {
+        await this.admit(Object.assign(new AdmitMember(), { person }), each, request);
+      } catch (error) {
+        if (!(error instanceof Rejection) || error.status >= 500) throw error;
+        refusal ??= error;
+      }
+    }
+    if (refusal) throw refusal;
+    return new SeeOther(PATH);
+  }
+
+  @Form('members/:person/refusal', 'members')
+  @ForLinkedPersons()
+  async refuse(@Command(RefuseApplication) command: RefuseApplication, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+
+  @Form('invitations', 'members')
+  @ForLinkedPersons()
+  async invite(@Command(InviteMember) command: InviteMember, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(
+      command,
+      acting,
+      (done) => `/invitations/${done.dataOf<Issued>('InvitationIssued').invitation}`,
+    );
+  }
+
+  /** Its code is told to who issued it, and to nobody else. */
+  @Page('invitations/:invitation')
+  async invitation(@Visiting() visit: Visit): Promise<Html> {
+    const { invitation = '' } = visit.params;
+    const shown = invitationShown(visit.people, invitation);
+    if (
+      !shown ||
+      shown.purpose === 'founder' ||
+      shown.issuedBy !== visit.viewer.person ||
+      !visit.viewer.roles.includes('steward')
+    )
+      return notFound('invitation', invitation);
+    const url = reachedAt(visit.origin, this.site) + joinPath(this.secrets.key(INVITATION_KEY), invitation);
+    return this.pages.show(visit, {
+      title: visit.words.joining.join.title,
+      section: 'people',
+      alone: true,
+      scripts: ['share'],
+      main: (shown.several ? Poster : shown.party === null ? OneInvitation : ToAct)({ visit, shown, url }),
+    });
+  }
+
+  @Form('invitations/:invitation/revocation', 'invitation')
+  @ForLinkedPersons()
+  async revoke(
+    @Command(RevokeInvitation) command: RevokeInvitation,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const party = invitationShown(visit.people, command.invitation)?.party ?? null;
+    return this.forms.carryOut(command, acting, party === null ? PATH : `/parties/${party}`);
+  }
+}

@@ -1,0 +1,93 @@
+// People by name: those that a search found, and those who have left.
+import type { Page } from '#runtime';
+import { Find, searchIn } from '#web/kit/find.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** PersonIds. */
+  readonly page: Page<string>;
+}
+
+export const Person = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
+  <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
+);
+
+export const FindPerson = ({ visit }: Pick<Props, 'visit'>) => (
+  <Find visit={visit} path="/members" label={visit.words.joining.members.search} />
+);
+
+/** Leads to the list on the next page, not to what stands above it. */
+export function More({ visit, page: { next }, filter }: Props & { readonly filter?: Record<string, string> }) {
+  if (next === undefined) return null;
+  const address = visit.to(`/members?${new URLSearchParams({ ...filter, cursor: next }).toString()}`);
+  return (
+    <p class="apart">
+      <a href={`${address}#everybody`}>{visit.words.joining.members.more}</a>
+    </p>
+  );
+}
+
+/** What to know about somebody who is not simply a member. */
+function standingOf({ people, say, words }: Visit, person: string): string | undefined {
+  const { standing } = words.joining.members;
+  const { status, endedAt } = people.member.get(person) ?? {};
+  if (status === 'applied' || status === 'suspended') return standing[status];
+  return status === 'left' && endedAt ? standing.left(say.date(endedAt)) : undefined;
+}
+
+const List = ({ visit, page }: Props) => (
+  <ul class="news" id="everybody">
+    {page.rows.map((person) => {
+      const standing = standingOf(visit, person);
+      return (
+        <li>
+          <Person visit={visit} person={person} />
+          {standing && <span>{standing}</span>}
+        </li>
+      );
+    })}
+  </ul>
+);
+
+const Heading = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
+  <>
+    <p class="when">
+      <a href={visit.to('/members')}>{visit.words.joining.members.back}</a>
+    </p>
+    <h1>
+      <b>{title}</b>
+    </h1>
+  </>
+);
+
+export function PeopleFound({ visit, page }: Props) {
+  const search = searchIn(visit);
+  return (
+    <div class="slim">
+      <Heading visit={visit} title={visit.words.joining.members.search} />
+      <FindPerson visit={visit} />
+      <section class="lead">
+        {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody(search)}</p>}
+        <List visit={visit} page={page} />
+        <More visit={visit} page={page} filter={{ search }} />
+      </section>
+    </div>
+  );
+}
+
+export function FormerMembers({ visit, page }: Props) {
+  const { members } = visit.words.joining;
+  return (
+    <>
+      <Heading visit={visit} title={members.left} />
+      <section class="lead">
+        {page.rows.length === 0 && <p>{members.nobodyLeft}</p>}
+        <List visit={visit} page={page} />
+        <More visit={visit} page={page} filter={{ status: 'left' }} />
+        {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/members" filters={['status']} />}
+      </section>
+    </>
+  );
+}

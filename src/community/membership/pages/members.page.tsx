@@ -1,0 +1,301 @@
+// Members: who wants to join, who belongs here, who does what, and how others come in.
+import type { InvitationShown, MemberShown } from '#community';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { NoLetters } from '#web/kit/no-letters.tsx';
+import { compareNames } from '#web/kit/order.ts';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { FindPerson, More, Person } from './members.lists.tsx';
+import type { Members } from './members.ts';
+
+/** For who may not know their names. */
+export function ForMembers({ visit }: { readonly visit: Visit }) {
+  const { members } = visit.words.joining;
+  const isKnown = visit.viewer.person !== undefined;
+  return (
+    <>
+      <h1>
+        {members.hidden[0]} <b>{members.hidden[1]}</b>
+      </h1>
+      <p class="big">{members.howToJoin}</p>
+      <p>
+        <a class="btn line" href={isKnown ? '/my-page' : visit.signInPath}>
+          {isKnown ? visit.words.frame.me : visit.words.frame.signIn}
+        </a>
+      </p>
+    </>
+  );
+}
+
+/** An application, with what a steward can do about it. */
+function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: Visit; readonly person: MemberShown }) {
+  const { members } = visit.words.joining;
+  const name = visit.name(person);
+  const isRefused = visit.refused !== undefined && visit.params['person'] === person;
+  const typed = isRefused ? visit.refused?.typed.get('reasons') : undefined;
+  const hasNamesake = isRefused && visit.refused?.rejection.name === 'NamedAsRegistered';
+  return (
+    <li>
+      <h3>{name}</h3>
+      <p class="soft">{members.since(appliedAt === null ? '' : visit.when(appliedAt))}</p>
+      {isRefused && <Mend visit={visit} labels={{ reasons: members.reasons }} />}
+      <PostForm action={`/members/${person}/admission`}>
+        <label class="tick-box">
+          <input type="checkbox" name="roles[]" value="keeper" />
+          {members.asKeeper}
+        </label>
+        {hasNamesake && (
+          <label class="tick-box">
+            <input type="checkbox" name="member" value="new" required />
+            {members.another(name)}
+          </label>
+        )}
+        <button class="btn">{members.admit(name)}</button>
+      </PostForm>
+      <details open={typed !== undefined}>
+        <summary>{members.refuse}</summary>
+        <PostForm action={`/members/${person}/refusal`}>
+          <label class="field" for={`reasons-${person}`}>
+            {members.reasons}
+          </label>
+          <span class="hint">{members.reasonsHint}</span>
+          <textarea class="f" id={`reasons-${person}`} name="reasons" rows={3} required>
+            {typed}
+          </textarea>
+          <div class="acts">
+            <button class="btn line">{members.refuse}</button>
+          </div>
+        </PostForm>
+      </details>
+    </li>
+  );
+}
+
+function Several({ visit, applicants }: { readonly visit: Visit; readonly applicants: readonly MemberShown[] }) {
+  const { several } = visit.words.joining.members;
+  // After a refusal the ticks are not known any more, and must not let in somebody who was left out.
+  const isTicked = !visit.refused;
+  return (
+    <details>
+      <summary>{several.title}</summary>
+      <p>{several.how}</p>
+      <PostForm action="/members/admissions">
+        {applicants.map(({ person }) => (
+          <label class="tick-box">
+            <input type="checkbox" name="persons[]" value={person} checked={isTicked} />
+            {visit.name(person)}
+          </label>
+        ))}
+        <div class="acts">
+          <button class="btn">{several.admit}</button>
+        </div>
+      </PostForm>
+    </details>
+  );
+}
+
+function Invitation({
+  visit,
+  shown: { invitation, issuedBy, expiresAt, several },
+}: {
+  readonly visit: Visit;
+  readonly shown: InvitationShown;
+}) {
+  const { members } = visit.words.joining;
+  const isOwn = issuedBy === visit.viewer.person;
+  const what = several ? members.poster : members.oneLink;
+  const until = expiresAt <= visit.now ? members.expired : members.until(visit.say.end.day(expiresAt));
+  return (
+    <li>
+      {isOwn ? <a href={`/invitations/${invitation}`}>{what}</a> : <b>{what}</b>}
+      <span>{isOwn ? until : `${visit.name(issuedBy)}, ${until}`}</span>
+    </li>
+  );
+}
+
+function Invite({ visit, invitations }: { readonly visit: Visit; readonly invitations: readonly InvitationShown[] }) {
+  const {
+    joining: { members },
+    register,
+  } = visit.words;
+  const onPaper = visit.people.member.count({ status: 'member', onPaper: true });
+  return (
+    <section>
+      <h2>{members.invite}</h2>
+      <p>{members.inviteHow}</p>
+      <div class="acts">
+        <PostForm action="/invitations">
+          <button class="btn">{members.inviteOne}</button>
+        </PostForm>
+        <PostForm action="/invitations">
+          <input type="hidden" name="several:boolean" value="true" />
+          <button class="btn line">{members.makePoster}</button>
+        </PostForm>
+      </div>
+      <p class="apart">
+        {register.fromPeopleHow} <a href="/register">{register.fromPeople}</a>
+      </p>
+      {onPaper > 0 && (
+        <p>
+          <a href="/register/letters">{register.toLetters}</a>
+        </p>
+      )}
+      {invitations.length > 0 && (
+        <>
+          <h3 class="apart">{members.open}</h3>
+          <ul class="news">
+            {invitations.map((shown) => (
+              <Invitation visit={visit} shown={shown} />
+            ))}
+          </ul>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: Members['offices'] }) {
+  const { members } = visit.words.joining;
+  return (
+    <section>
+      <h2>{members.whoDoes}</h2>
+      {offices.map(({ role, holders }) => (
+        <div class="office">
+          <h3>{members.roles[role][0]}</h3>
+          <p class="soft">{members.roles[role][1]}</p>
+          <ul class="inline">
+            {holders.map(({ person, until, resting }) => (
+              <li>
+                <Person visit={visit} person={person} />
+                {resting
+                  ? ` (${members.resting})`
+                  : until === null
+                    ? ''
+                    : ` ${members.until(visit.say.end.day(until))}`}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </section>
+  );
+}
+
+const inOrder = (visit: Visit, people: readonly MemberShown[]): string[] =>
+  people.map(({ person }) => person).toSorted((a, b) => compareNames(visit.name(a), visit.name(b)));
+
+function Names({ visit, people }: { readonly visit: Visit; readonly people: readonly string[] }) {
+  return (
+    <ul class="names">
+      {people.map((person) => (
+        <li>
+          <Person visit={visit} person={person} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The other pages about people. */
+function Elsewhere({ visit }: { readonly visit: Visit }) {
+  const { unreached } = visit.words.membership;
+  const { members } = visit.words.joining;
+  return (
+    <>
+      <section>
+        <h2>{visit.words.parties.title}</h2>
+        <p>{members.parties(visit.people.party.count())}</p>
+        <p>
+          <a href={visit.to('/parties')}>{members.seeParties}</a>
+        </p>
+      </section>
+      {visit.viewer.roles.some((role) => role === 'steward' || role === 'auditor') && (
+        <section>
+          <h2>{unreached.title}</h2>
+          <p>{unreached.why}</p>
+          <p>
+            <a href={visit.to('/notices')}>{unreached.see}</a>
+          </p>
+        </section>
+      )}
+    </>
+  );
+}
+
+export function MembersPage({
+  visit,
+  shown,
+  noLetters,
+}: {
+  readonly visit: Visit;
+  readonly shown: Members;
+  readonly noLetters: boolean;
+}) {
+  const { members } = visit.words.joining;
+  const mayAct = visit.viewer.roles.includes('steward') && !visit.isPast;
+  const { total, applicants, suspended } = shown;
+  const isElsewhere =
+    visit.refused !== undefined && !applicants.some(({ person }) => person === visit.params['person']);
+  const [who, decide] = members.total(visit.say.number(total), total);
+  return (
+    <>
+      <h1>
+        <b>{who}</b> {decide}
+        {applicants.length > 0 && ` ${members.waiting(members.few(applicants.length), applicants.length)}`}
+      </h1>
+      {isElsewhere && <Mend visit={visit} labels={{ persons: members.several.title }} />}
+      <FindPerson visit={visit} />
+      <div class="two">
+        <div>
+          {noLetters && applicants.length === 0 && <NoLetters visit={visit} />}
+          {applicants.length > 0 &&
+            (mayAct ? (
+              <section class="yours">
+                <h2>{members.letIn}</h2>
+                {applicants.length > 1 && <Several visit={visit} applicants={applicants} />}
+                <ul class="applicants">
+                  {applicants.map((person) => (
+                    <Applicant visit={visit} person={person} />
+                  ))}
+                </ul>
+              </section>
+            ) : (
+              <section>
+                <h2>{members.applied}</h2>
+                <p>{members.aSteward}</p>
+                <Names visit={visit} people={inOrder(visit, applicants)} />
+              </section>
+            ))}
+          <Offices visit={visit} offices={shown.offices} />
+        </div>
+        <div>
+          {mayAct && <Invite visit={visit} invitations={shown.invitations} />}
+          {!mayAct && !visit.isPast && (
+            <section>
+              <h2>{members.invite}</h2>
+              <p>{members.askASteward}</p>
+            </section>
+          )}
+          <Elsewhere visit={visit} />
+        </div>
+      </div>
+      <section>
+        <h2 id="everybody">{members.everybody}</h2>
+        <Names visit={visit} people={shown.members.rows} />
+        <More visit={visit} page={shown.members} />
+        {suspended.length > 0 && (
+          <>
+            <h3 class="apart">{members.suspended}</h3>
+            <Names visit={visit} people={inOrder(visit, suspended)} />
+          </>
+        )}
+        {shown.hasLeft && (
+          <p class="apart">
+            <a href={visit.to('/members?status=left')}>{members.left}</a>
+          </p>
+        )}
+        <SpreadsheetLink visit={visit} list="/members" />
+      </section>
+    </>
+  );
+}

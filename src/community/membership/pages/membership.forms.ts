@@ -1,0 +1,38 @@
+// Forms for your own membership, and for correcting a name.
+import { ApplyAnew, CorrectName, LeaveCommunity } from '../../commands/index.ts';
+import { nameOf } from '#community';
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
+
+const myPage = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
+
+function thePerson({ people, viewer, open, params: { person = '' } }: Visit) {
+  const title = nameOf(people, person, viewer, open) ?? notFound('person', person);
+  return { title, href: person === viewer.person ? '/my-page' : `/members/${person}` };
+}
+
+const resignationForm = commandForm(LeaveCommunity, {
+  path: 'membership/resignation',
+  section: 'people',
+  subject: myPage,
+  text: (words) => words.membership.resign,
+});
+
+const applicationForm = commandForm(ApplyAnew, {
+  path: 'membership/application',
+  section: 'people',
+  subject: myPage,
+  text: (words) => words.membership.apply,
+});
+
+const nameForm = commandForm(CorrectName, {
+  path: 'persons/:person/name',
+  section: 'people',
+  subject: thePerson,
+  text: (words) => words.membership.rename,
+  saved: ({ title }) => ({ name: title }),
+  sample: ({ title }) => ({ name: title }),
+});
+
+export const membershipForms = [resignationForm, applicationForm, nameForm];

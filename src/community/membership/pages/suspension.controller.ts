@@ -1,0 +1,64 @@
+// A member's suspension: moved by one steward, confirmed by another, appealed, judged.
+import { Controller } from '@nestjs/common';
+import { memberShown, possibleWithMember, possibleWithSuspension, suspensionShown } from '#community';
+import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../../commands/index.ts';
+import { membersOnly } from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { Disclosures } from '../../services/index.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { NoSuspension, SuspensionPage } from './suspension.page.tsx';
+
+const pageOf = ({ person }: { readonly person: string }): string => `/members/${person}/suspension`;
+
+@Controller('members/:person/suspension')
+export class SuspensionPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly disclosures: Disclosures,
+  ) {}
+
+  @Page('')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const { people, viewer, open, now, params } = visit;
+    const id = params['person'] ?? '';
+    if (viewer.person !== id) membersOnly(viewer);
+    const member = memberShown(people, viewer, open, id) ?? notFound('member', id);
+    const shown = suspensionShown(people, viewer, open, id);
+    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+      this.pages.show(visit, { title: visit.words.standing.suspension.title, section: 'people', main });
+    if (!shown)
+      return show(NoSuspension({ visit, member, possible: possibleWithMember(people, viewer, id, undefined) }));
+    // As the API does: whoever reads what is told in confidence is on record with it.
+    if (shown.state === 'moved' || shown.reasons !== null || shown.statement !== null)
+      await this.disclosures.record(viewer, 'suspension', [id]);
+    return show(SuspensionPage({ visit, shown, possible: possibleWithSuspension(viewer, shown, now) }));
+  }
+
+  @Form('', 'one')
+  @ForLinkedPersons()
+  move(@Command(MoveSuspension) command: MoveSuspension, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('confirmation', 'one')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmSuspension) command: ConfirmSuspension, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('end', 'one')
+  @ForLinkedPersons()
+  lift(@Command(LiftSuspension) command: LiftSuspension, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('opinions', 'one')
+  @ForLinkedPersons()
+  judge(@Command(JudgeSuspension) command: JudgeSuspension, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+}

@@ -1,0 +1,318 @@
+// A suspension: what is said of whom, what can be done about it until when, and what it means.
+import {
+  APPEAL_FINDINGS,
+  mayConfirm,
+  MISCONDUCT,
+  type MemberShown,
+  type MotionShown,
+  type PossibleWithMember,
+  type PossibleWithSuspension,
+  type SuspensionShown,
+} from '#community';
+import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { endOfTerm } from './terms.ts';
+
+const Back = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
+  <p class="when">
+    <a href={visit.to(`/members/${person}`)}>{visit.words.standing.suspension.back(visit.name(person))}</a>
+  </p>
+);
+
+/** What the stewards say, with their reasons for who may read them. */
+function Said({
+  visit,
+  person,
+  by,
+  ground,
+  reasons,
+}: { readonly visit: Visit; readonly person: string } & Pick<SuspensionShown, 'by' | 'ground' | 'reasons'>) {
+  const {
+    words: {
+      standing: { suspension: words },
+      people,
+    },
+    say,
+  } = visit;
+  return (
+    <>
+      <p>
+        {words.says(say.list(by.map((one) => visit.name(one))), by.length, visit.name(person), words.grounds[ground])}
+      </p>
+      {reasons === null ? (
+        <p class="soft">{words.inConfidence}</p>
+      ) : (
+        <Written class="quote">{people.said(reasons)}</Written>
+      )}
+    </>
+  );
+}
+
+function Motion({
+  visit,
+  shown,
+  motion,
+}: {
+  readonly visit: Visit;
+  readonly shown: SuspensionShown;
+  readonly motion: MotionShown;
+}) {
+  const {
+    words: {
+      standing: { suspension: words },
+    },
+    say,
+    viewer,
+    isPast,
+    now,
+  } = visit;
+  const isAsked = !isPast && mayConfirm(viewer, shown, motion, now);
+  return (
+    <section class={isAsked ? 'yours' : undefined}>
+      <Said visit={visit} person={shown.person} by={[motion.by]} ground={motion.ground} reasons={motion.reasons} />
+      {isAsked && (
+        <PostForm action={`/members/${shown.person}/suspension/confirmation`}>
+          <input type="hidden" name="motion:number" value={motion.motion} />
+          <div class="acts">
+            <button class="btn">{words.confirm(say.end.day(motion.until))}</button>
+          </div>
+        </PostForm>
+      )}
+      <p class="soft apart">{words.confirmUntil(visit.deadline(motion.nextUntil))}</p>
+    </section>
+  );
+}
+
+function Judge({ visit, person }: { readonly visit: Visit; readonly person: string }) {
+  const { suspension: words } = visit.words.standing;
+  return (
+    <section class="yours">
+      <h2>{words.judge}</h2>
+      <PostForm action={`/members/${person}/suspension/opinions`}>
+        <fieldset>
+          {APPEAL_FINDINGS.map((finding) => (
+            <label class="c plain">
+              <span>{words.findings[finding]}</span>
+              <input
+                type="radio"
+                name="finding"
+                value={finding}
+                required
+                checked={visit.refused?.typed.get('finding') === finding}
+              />
+            </label>
+          ))}
+        </fieldset>
+        <Field visit={visit} name="reasons" label={words.reasons} rows={3} required />
+        <button class="btn wide">{words.decide}</button>
+      </PostForm>
+    </section>
+  );
+}
+
+/** What the member says to it, and who decides until when. */
+function Appeal({
+  visit,
+  shown: { person, statement, lot, opinions, nextUntil },
+}: {
+  readonly visit: Visit;
+  readonly shown: SuspensionShown;
+}) {
+  const {
+    words: {
+      standing: { suspension: words },
+      people,
+    },
+    say,
+  } = visit;
+  return (
+    <>
+      {statement !== null && (
+        <section>
+          <h2>{words.answer(visit.name(person))}</h2>
+          <Written class="quote">{people.said(statement)}</Written>
+        </section>
+      )}
+      {lot && (
+        <section>
+          <h2>{words.judges}</h2>
+          {nextUntil !== null && (
+            <p>{words.drawn(say.list(lot.judges.map((judge) => visit.name(judge))), visit.deadline(nextUntil))}</p>
+          )}
+          <ul class="news">
+            {opinions.map(({ judge, finding }) => (
+              <li>{words.found(visit.name(judge), finding)}</li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </>
+  );
+}
+
+/** One that is in force. */
+function InForce({
+  visit,
+  shown,
+  possible,
+}: {
+  readonly visit: Visit;
+  readonly shown: SuspensionShown;
+  readonly possible: PossibleWithSuspension;
+}) {
+  const { suspension: words } = visit.words.standing;
+  const { person, state, nextUntil } = shown;
+  return (
+    <>
+      <section>
+        <Said visit={visit} {...shown} />
+        {state === 'suspended' && nextUntil !== null && (
+          <p>{words.canAppeal(visit.name(person), visit.deadline(nextUntil))}</p>
+        )}
+        {state === 'confirmed' && <p>{words.stands}</p>}
+        {possible.appeal && !visit.isPast && (
+          <p>
+            <a class="btn" href="/my-page">
+              {words.appeal}
+            </a>
+          </p>
+        )}
+        {possible.lift && !visit.isPast && (
+          <PostForm action={`/members/${person}/suspension/end`}>
+            <div class="acts">
+              <button class="btn line">{words.lift}</button>
+            </div>
+          </PostForm>
+        )}
+      </section>
+      <Appeal visit={visit} shown={shown} />
+    </>
+  );
+}
+
+export function SuspensionPage({
+  visit,
+  shown,
+  possible,
+}: {
+  readonly visit: Visit;
+  readonly shown: SuspensionShown;
+  readonly possible: PossibleWithSuspension;
+}) {
+  const {
+    words: {
+      standing: { suspension: words },
+    },
+    say,
+    isPast,
+  } = visit;
+  const { person, state, until, motions } = shown;
+  const name = visit.name(person);
+  const [who, what] =
+    state === 'moved'
+      ? words.should(name)
+      : state === 'appealed'
+        ? words.appeals(name)
+        : words.is(name, say.end.day(until));
+  return (
+    <>
+      <Back visit={visit} person={person} />
+      <h1>
+        {who} <b>{what}</b>
+      </h1>
+      <Mend visit={visit} labels={{ finding: words.judge, reasons: words.reasons }} />
+      <div class="two">
+        <div>
+          {possible.judge && !isPast && <Judge visit={visit} person={person} />}
+          {state === 'moved' ? (
+            motions.map((motion) => <Motion visit={visit} shown={shown} motion={motion} />)
+          ) : (
+            <InForce visit={visit} shown={shown} possible={possible} />
+          )}
+        </div>
+        <section>
+          <h2>{words.what}</h2>
+          <p>{words.meaning}</p>
+        </section>
+      </div>
+    </>
+  );
+}
+
+const TERMS = [7, 14] as const;
+
+/** For a steward, the form that begins one. */
+export function NoSuspension({
+  visit,
+  member: { person, roles },
+  possible,
+}: {
+  readonly visit: Visit;
+  readonly member: MemberShown;
+  readonly possible: PossibleWithMember;
+}) {
+  const {
+    words: {
+      standing: { suspension: words },
+      joining: { mine },
+    },
+    say,
+    viewer,
+    isPast,
+    now,
+  } = visit;
+  const name = visit.name(person);
+  if (!possible.suspend || isPast) {
+    const isOfficer = viewer.roles.includes('steward') && roles.length > 1;
+    return (
+      <>
+        <Back visit={visit} person={person} />
+        <h1>
+          <b>{words.none(name)}</b>
+        </h1>
+        {isOfficer && <p class="big">{words.byVote(name, say.list(roles.map((role) => mine.roles[role])))}</p>}
+      </>
+    );
+  }
+  const [suspend, whom] = words.suspend(name);
+  const terms = TERMS.map(
+    (days) => [endOfTerm(now, { days }), words.days(days, say.end.day(endOfTerm(now, { days })))] as const,
+  );
+  return (
+    <>
+      <Back visit={visit} person={person} />
+      <h1>
+        {suspend} <b>{whom}</b>
+      </h1>
+      <Mend visit={visit} labels={{ ground: words.ground, reasons: words.happened, until: words.howLong }} />
+      <div class="two">
+        <section>
+          <PostForm action={`/members/${person}/suspension`}>
+            <Select
+              visit={visit}
+              name="ground"
+              label={words.ground}
+              options={[['', words.choose], ...MISCONDUCT.map((ground) => [ground, words.done[ground]] as const)]}
+            />
+            <Field visit={visit} name="reasons" label={words.happened} hint={words.happenedHint} rows={4} required />
+            <Select
+              visit={visit}
+              name="until"
+              label={words.howLong}
+              value={terms[0]?.[0]}
+              options={[...terms, ['', words.longest]]}
+            />
+            <div class="acts">
+              <button class="btn">{words.move}</button>
+            </div>
+          </PostForm>
+        </section>
+        <section>
+          <h2>{words.what}</h2>
+          <p>{words.meaning}</p>
+        </section>
+      </div>
+    </>
+  );
+}

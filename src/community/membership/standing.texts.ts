@@ -1,0 +1,212 @@
+// One member: what they are and do here, and what others can do about it.
+import type { AppealFinding, Gone, MembershipState, Misconduct } from '../index.ts';
+import type { ClaimState } from '#governance';
+import { count, first, spelled } from '#web/words/en/grammar.ts';
+
+export const standing = {
+  member: {
+    is: (roles: string) => `is ${roles}.`,
+    state: {
+      applied: 'wants to join.',
+      refused: 'was not let in.',
+      suspended: 'is suspended.',
+      left: 'has left.',
+      expelled: 'was expelled by vote.',
+    } as Readonly<Record<Exclude<MembershipState, 'member'>, string>>,
+    you: 'This is what other members see about you.',
+    yourPage: 'Go to your own page',
+    decide: 'Decide on the application',
+    does: 'Roles here',
+    plain: 'They vote and propose things, as every member does.',
+    byVote: 'Given by vote',
+    since: (day: string) => `since ${day}`,
+    until: (day: string) => `until ${day}`,
+    resting: 'It is on hold while they are suspended.',
+    layDown: 'Step down',
+    layDownOf: (role: string) => `Step down: ${role}`,
+    actsFor: 'Acts for',
+    story: 'Since when',
+    asked: 'Asked to join',
+    founded: 'Founded the community, with others',
+    letInBy: (name: string) => `Let in by ${name}`,
+    registered: 'Became a member through the register',
+    left: { left: 'Left', expelled: 'Expelled by vote' },
+
+    /** Everybody decides on roles. */
+    vote: 'Grant or remove a role',
+    voteHow: 'Everybody votes on it. Explain why, then submit your proposal.',
+    grant: 'Propose a role',
+    recall: (role: string) => `Propose that they stop being ${role}`,
+    expel: 'Propose to expel them',
+    misspelt: 'Their name is wrong',
+    misspeltHow: 'They came by a register and have no account, so a steward corrects it for them.',
+    suspend: 'Suspend them',
+    suspendHow: 'For something that cannot wait for a vote: threats, harassment, theft.',
+    suspendAct: 'See how it works',
+    isLost: 'They have lost every device. Check progress',
+    lost: 'They cannot sign in',
+    lostHow:
+      'They have lost every device, or are a member through the register and never signed in. You get a link for them. Another steward has to recognise them, too.',
+    lostAct: 'Let them back in',
+    gone: 'They have died or moved away',
+    goneHow:
+      'Another steward has to confirm it. Then the membership ends after two weeks, unless they or a steward say otherwise.',
+    ways: { died: 'Died', 'moved-away': 'Moved away' } as Readonly<Record<Gone, string>>,
+    sayGone: 'Report it',
+    stewards: 'What you can do as a steward',
+  },
+
+  striking: {
+    title: (name: string) => `Is ${name} gone?`,
+    moved: (by: string, name: string, because: Gone) =>
+      `${by} says that ${name} has ${because === 'died' ? 'died' : 'moved away'}.`,
+    next: 'If another steward confirms it, the membership ends after two weeks. Until then they, or any steward, can stop that.',
+    confirm: (name: string) => `Yes, ${name} is gone`,
+    stop: (name: string) => `No, ${name} is still here`,
+    ends: (name: string, when: string) => `${name}’s membership ends ${when}`,
+    confirmed: (because: Gone) =>
+      `Two stewards say that they have ${because === 'died' ? 'died' : 'moved away'}. They, or any steward, can stop it until then.`,
+  },
+
+  /** For who has lost every device. */
+  relinking: {
+    title: 'Lost devices',
+    headline: (n: number): readonly [string, string] =>
+      n === 0
+        ? ['Nobody is waiting', 'to be let back in.']
+        : [`${first(spelled(n))} ${count(n, 'member', 'members')}`, `${count(n, 'has', 'have')} lost every device.`],
+    how: 'When somebody has lost every device, open their page among the members. There you can let them back in.',
+    moved: (by: string, name: string) => `${by} has a link for ${name} to sign in again.`,
+    unclaimed: (name: string, day: string) => `${name} has not opened it yet. It works until ${day}.`,
+    recognise: (name: string) => `Have you met ${name}, or spoken to them?`,
+    compare: 'Ask them to read out the number that their new device shows. Confirm only if it is this one:',
+    compareSeveral:
+      'Several devices have opened the link. Ask them to read out the number that theirs shows, and confirm only that one:',
+    confirm: (number: string) => `I recognise them: ${number}`,
+    own: 'Another steward has to recognise them, too.',
+    confirmed: (names: string, name: string, when: string) =>
+      `${names} have recognised ${name}, who can use the new device ${when}. Until then ${name}, or any steward, can stop it.`,
+    stop: 'Stop it',
+    stopFor: (name: string) => `Stop it for ${name}`,
+    showLink: 'Show the link again',
+
+    /** The steward's page with the link. */
+    link: {
+      title: (name: string): readonly [string, string] => ['Let', `${name} back in.`],
+      subject: (name: string) => `Come back to ${name}`,
+      how: 'Make sure that it is them. Let them scan this with their new device, or send the link.',
+      next: 'What happens next',
+      steps: [
+        ['They open the link', 'Their new device then shows a number.'],
+        ['Another steward recognises them', 'By meeting or calling them, and comparing that number.'],
+        ['A week later they are back', 'With their name, roles and votes. Their lost devices are signed out.'],
+      ] as readonly (readonly [string, string])[],
+    },
+
+    /** What the person sees on the new device. */
+    back: {
+      title: (name: string): readonly [string, string] => ['Come back', `to ${name}.`],
+      how: 'A steward has given you this link because you have lost your devices. Use it on the device you will use from now on.',
+      again: 'Did you open the link here before, and has a week passed? Then leave this empty.',
+      accountFirst: 'Sign in first, with the account that you use from now on.',
+      act: 'This is me',
+      waits: ['Now another steward', 'has to recognise you.'] as readonly [string, string],
+      tell: 'Meet or call one, and tell them this number:',
+      later: 'A week after that you are back. Open this page again then.',
+      recognised: (when: string): readonly [string, string] => [
+        'Two stewards have recognised you.',
+        `You are back ${when}.`,
+      ],
+      come: 'Open this page again then, on this device.',
+      over: ['This was stopped,', 'or it took too long.'] as readonly [string, string],
+      ask: 'Ask a steward for a new link.',
+      another: 'This link is for somebody who has lost every device. Let them open it on their new one.',
+    },
+  },
+
+  suspension: {
+    title: 'Suspension',
+    back: (name: string) => `Back to ${name}`,
+    should: (name: string): readonly [string, string] => [`Should ${name}`, 'be suspended?'],
+    is: (name: string, day: string): readonly [string, string] => [`${name} is suspended`, `until ${day}.`],
+    appeals: (name: string): readonly [string, string] => [name, 'appeals against a suspension.'],
+    suspend: (name: string): readonly [string, string] => ['Suspend', `${name}.`],
+    grounds: {
+      'threat-or-violence': 'threatened or hurt somebody',
+      harassment: 'harassed somebody',
+      'taking-of-material': 'took material',
+      impersonation: 'impersonated somebody else',
+      disruption: 'kept others from their work',
+    } as Readonly<Record<Misconduct, string>>,
+    /** The same, to choose from. */
+    done: {
+      'threat-or-violence': 'Threatened or hurt somebody',
+      harassment: 'Harassed somebody',
+      'taking-of-material': 'Took material',
+      impersonation: 'Impersonated somebody else',
+      disruption: 'Kept others from their work',
+    } as Readonly<Record<Misconduct, string>>,
+    says: (who: string, many: number, name: string, what: string) =>
+      `${who} ${count(many, 'says', 'say')} that ${name} ${what}.`,
+    inConfidence: 'The person, officers and judges can read the reasons.',
+    confirmUntil: (when: string) =>
+      `Another steward can confirm it until ${when}. If nobody does, nothing comes of it.`,
+    confirm: (day: string) => `Suspend until ${day}`,
+    see: (name: string) => `About the suspension of ${name}`,
+    what: 'What it means',
+    meaning:
+      'A suspended member has the same access as a visitor. Their roles are on hold, and their material is kept for them. They can still take part in votes that are already open.',
+    canAppeal: (name: string, when: string) => `${name} can appeal until ${when}. Judges drawn by lot then decide.`,
+    appeal: 'Appeal on your page',
+    stands: 'It stands: there was no appeal in time, or the judges have upheld it.',
+    answer: (name: string) => `${name}’s response`,
+    judges: 'The judges',
+    drawn: (names: string, when: string) =>
+      `${names}, drawn by lot, must decide by ${when}. If they do not, the suspension ends.`,
+    found: (name: string, finding: AppealFinding) => `${name}: ${finding === 'upheld' ? 'it is right' : 'it is wrong'}`,
+    judge: 'You are one of the judges',
+    findings: { upheld: 'The suspension is right', overturned: 'It is wrong, and ends' } as Readonly<
+      Record<AppealFinding, string>
+    >,
+    reasons: 'Your reasons',
+    decide: 'Decide',
+    lift: 'End the suspension now',
+    ground: 'What have they done?',
+    choose: 'Choose',
+    happened: 'What happened?',
+    happenedHint: 'Only they, officers and judges can read this.',
+    howLong: 'For how long?',
+    days: (n: number, day: string) =>
+      `${first(n === 7 ? 'a week' : n === 14 ? 'two weeks' : `${spelled(n)} days`)}, until ${day}`,
+    longest: 'As long as possible: 30 days within a year',
+    move: 'Ask another steward to confirm it',
+    byVote: (name: string, roles: string) =>
+      `${name} is ${roles}. Only a vote takes that away, so stewards cannot suspend them.`,
+    none: (name: string) => `${name} is not suspended.`,
+  },
+
+  /** Who is not on the roll of a vote, and says that they should be. */
+  claims: {
+    title: 'Claims to a vote',
+    headline: (n: number): readonly [string, string] =>
+      n === 0
+        ? ['Nobody claims', 'a vote here.']
+        : [`${first(spelled(n))} ${count(n, 'person', 'people')}`, `${count(n, 'claims', 'claim')} a vote.`],
+    how: 'They are not on the roll, and have voted all the same. Such a ballot is kept apart, unread. It counts if two stewards find that they belong on the roll.',
+    until: (when: string) => `Deadline: ${when}. Ballots still undecided then do not count.`,
+    voted: (when: string) => `Voted ${when}`,
+    lost: 'What they wrote was erased.',
+    found: (name: string, isUpheld: boolean, reason: string) =>
+      `${name}: ${isUpheld ? 'it should count' : 'it should not count'}. ${reason}`,
+    why: 'Why?',
+    whyHint: 'Stewards and the person can read this.',
+    uphold: 'Their vote should count',
+    reject: 'It should not',
+    state: {
+      open: 'Two stewards have to agree.',
+      upheld: 'The vote counts.',
+      rejected: 'The vote does not count.',
+      undecided: 'Nobody decided in time, so the vote does not count.',
+    } as Readonly<Record<ClaimState, string>>,
+  },
+};

@@ -1,0 +1,134 @@
+// Parties: who deals with the community from outside, its own facilities, and who acts for each.
+import { Controller } from '@nestjs/common';
+import { kindsRegisteredBy, partyShown, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
+import {
+  InviteRepresentative,
+  RegisterParty,
+  RemoveRepresentative,
+  RetireParty,
+  StrikeOffAffiliate,
+} from '../../commands/index.ts';
+import { materialCustody, requests, summing } from '#custody';
+import { defenceLog, refusedRequests } from '#defence/defence-log';
+import { protocolStatus } from '#governance';
+import { Acting, Command, Commands, ForLinkedPersons, inTurns, notFound, SeeOther, type Html } from '#http';
+import { matching } from '#engine/kernel/search';
+import { Forms } from '#web/forms.ts';
+import { searchIn } from '#web/kit/find.tsx';
+import { byName } from '#web/kit/order.ts';
+import { pageOf } from '#custody/ledger/pages/links.tsx';
+import { reportsOfParty } from '#custody/limits/pages/reports.page.tsx';
+import { stockOf } from '#custody/lots/pages/stock.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { invitationsFor } from './parties.ts';
+import { PartiesPage } from './parties.page.tsx';
+import { PartyPage, type Dealings } from './party.page.tsx';
+
+type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
+type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
+
+const MOST = 200;
+/** Requests on a party's page; the list behind it has the rest. */
+const LAST = 5;
+
+@Controller('parties')
+export class PartyPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const { people, viewer, open, words } = visit;
+    const fits = matching(searchIn(visit));
+    const found = byName(people.party.scan()).filter(({ name, formerNames }) =>
+      fits([name, ...(formerNames as readonly string[])].join(', ')),
+    );
+    const { rows: listed, next } = pageOf(visit, found, MOST);
+    const rows = listed.flatMap(({ key }) => partyShown(people, viewer, open, key) ?? []);
+    return this.pages.show(visit, {
+      title: words.parties.title,
+      section: 'people',
+      main: PartiesPage({ visit, rows, next }),
+    });
+  }
+
+  @Page(':party')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const { people, viewer, open, params } = visit;
+    const id = params['party'] ?? '';
+    const party = partyShown(people, viewer, open, id) ?? notFound('party', id);
+    const main = PartyPage({
+      visit,
+      party,
+      invitations: invitationsFor(people, viewer, id),
+      dealings: await this.dealingsOf(visit, party),
+      mayRetire: await this.mayRetire(visit, party),
+    });
+    return this.pages.show(visit, { title: party.name, section: 'people', main });
+  }
+
+  @Form('', 'all')
+  @ForLinkedPersons()
+  register(@Command(RegisterParty) command: RegisterParty, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(
+      command,
+      acting,
+      (done) => `/parties/${done.dataOf<Registered>('PartyRegistered').party}`,
+    );
+  }
+
+  @Form(':party/invitations', 'one')
+  @ForLinkedPersons()
+  invite(@Command(InviteRepresentative) command: InviteRepresentative, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(
+      command,
+      acting,
+      (done) => `/invitations/${done.dataOf<Issued>('InvitationIssued').invitation}`,
+    );
+  }
+
+  @Form(':party/representatives/:person/end', 'one')
+  @ForLinkedPersons()
+  end(@Command(RemoveRepresentative) command: RemoveRepresentative, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/parties/${command.party}`);
+  }
+
+  @Form(':party/affiliates/:affiliate/end', 'one')
+  @ForLinkedPersons()
+  strikeOff(@Command(StrikeOffAffiliate) command: StrikeOffAffiliate, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/parties/${command.party}`);
+  }
+
+  private async mayRetire({ viewer: { person, roles }, isPast }: Visit, { party, kind }: PartyShown): Promise<boolean> {
+    if (person === undefined || isPast || !kindsRegisteredBy(roles).includes(kind)) return false;
+    return (await this.commands.refusalOf(Object.assign(new RetireParty(), { party }), person)) === undefined;
+  }
+
+  /** What it holds and has asked for; undefined for who may not know. */
+  private async dealingsOf(visit: Visit, { party, representatives }: PartyShown): Promise<Dealings | undefined> {
+    if (!representatives) return undefined;
+    const { viewer } = visit;
+    const [custody, governance, defence] = [
+      await visit.read(materialCustody),
+      await visit.read(protocolStatus),
+      await visit.read(defenceLog),
+    ];
+    const asked = { custodian: party };
+    return {
+      custody,
+      governance,
+      holds:
+        custody.lot.count({ custodian: party }) === 0
+          ? undefined
+          : stockOf(visit, custody, asked, await inTurns(summing(custody, viewer, asked))).heading,
+      requests: requests(custody, viewer, { party, limit: LAST }).rows,
+      refused: refusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
+      reports: await reportsOfParty(visit, party),
+    };
+  }
+}

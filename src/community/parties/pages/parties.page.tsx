@@ -1,0 +1,150 @@
+// All parties: those from outside, and the community's own facilities.
+import { kindsRegisteredBy, type PartyKind, type PartyShown } from '#community';
+import { Find, searchIn } from '#web/kit/find.tsx';
+import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { actingFor } from './parties.ts';
+
+/** A list this short needs no search. */
+const FEW = 10;
+
+/** Who acts for it, for who may know. */
+function whoActs(
+  { words: { parties: words }, say, name, now }: Pick<Visit, 'words' | 'say' | 'name' | 'now'>,
+  party: PartyShown,
+): string | undefined {
+  if (party.standing === 'expelled') return words.expelled;
+  if (!party.representatives || party.standing === 'retired') return undefined;
+  const names = actingFor(party, now).map(({ person }) => name(person));
+  return names.length === 0 ? words.nobodyActs : words.act(say.list(names), names.length);
+}
+
+function List({ visit, rows }: { readonly visit: Visit; readonly rows: readonly PartyShown[] }) {
+  const {
+    words: { parties: words },
+    say,
+    now,
+  } = visit;
+  const told = { words: visit.words, say, now, name: (id: string) => visit.name(id) };
+  return (
+    <ul class="news">
+      {rows.map((one) => (
+        <li>
+          <a href={visit.to(`/parties/${one.party}`)}>{one.name}</a>
+          <span>
+            {[
+              one.formerNames.length > 0 && words.formerly(say.list(one.formerNames)),
+              one.kind === 'carrier' && words.carrier,
+              whoActs(told, one),
+            ]
+              .filter(Boolean)
+              .join('. ')}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Add({ visit }: { readonly visit: Visit }) {
+  const {
+    words: { parties: words },
+    viewer,
+  } = visit;
+  return (
+    <section>
+      <h2>{words.add}</h2>
+      <p>{words.addWhy}</p>
+      <PostForm action="/parties">
+        <Field visit={visit} name="name" label={words.name} autocomplete="off" required />
+        <Select
+          visit={visit}
+          name="kind"
+          label={words.kind}
+          options={kindsRegisteredBy(viewer.roles).map((kind) => [kind, words.kinds[kind]] as const)}
+        />
+        <div class="acts">
+          <button class="btn">{words.enter}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+export function PartiesPage({
+  visit,
+  rows,
+  next,
+}: {
+  readonly visit: Visit;
+  readonly rows: readonly PartyShown[];
+  readonly next: string | undefined;
+}) {
+  const {
+    words: { parties: words, joining, polling, readable },
+    people,
+    viewer,
+    isPast,
+  } = visit;
+  const mayAdd = kindsRegisteredBy(viewer.roles).length > 0 && !isPast;
+  const search = searchIn(visit);
+  const counted = (kind: PartyKind): number =>
+    people.party.count({ kind }) - people.party.count({ kind, standing: 'retired' });
+  const {
+    own = [],
+    others = [],
+    retired = [],
+  } = Object.groupBy(rows, ({ kind, standing }) =>
+    standing === 'retired' ? 'retired' : kind === 'facility' ? 'own' : 'others',
+  );
+  const [who, deal] = words.headline(counted('external') + counted('carrier'));
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/members')}>{joining.members.back}</a>
+      </p>
+      <h1>
+        <b>{who}</b> {deal}
+      </h1>
+      <Mend visit={visit} labels={{ name: words.name, kind: words.kind }} />
+      {(search !== '' || people.party.count() > FEW) && <Find visit={visit} path="/parties" label={words.search} />}
+      <div class={mayAdd ? 'two' : 'lead'}>
+        <div>
+          {rows.length === 0 && <p class="big">{search === '' ? words.none : polling.search.nobody(search)}</p>}
+          {others.length > 0 && (
+            <section>
+              <h2>{words.outside}</h2>
+              <List visit={visit} rows={others} />
+            </section>
+          )}
+          {own.length > 0 && (
+            <section>
+              <h2>{words.own}</h2>
+              <List visit={visit} rows={own} />
+            </section>
+          )}
+          {retired.length > 0 && (
+            <details open={search !== ''}>
+              <summary>{words.retired}</summary>
+              <List visit={visit} rows={retired} />
+            </details>
+          )}
+          {next !== undefined && (
+            <p class="foot">
+              <a
+                href={visit.to(
+                  `/parties?${new URLSearchParams({ ...(search && { search }), cursor: next }).toString()}`,
+                )}
+              >
+                {readable.next}
+              </a>
+            </p>
+          )}
+          {rows.length > 0 && search === '' && <SpreadsheetLink visit={visit} list="/parties" />}
+        </div>
+        {mayAdd && <Add visit={visit} />}
+      </div>
+    </>
+  );
+}

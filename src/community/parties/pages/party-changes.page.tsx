@@ -1,0 +1,102 @@
+// The parts of a party's page that change it: its name, its affiliates, and its standing.
+import { isActiveParty, kindsRegisteredBy, type PartyShown } from '#community';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { possibleAffiliates } from './parties.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly party: PartyShown;
+}
+
+const actsAsSteward = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('steward') && !isPast;
+
+/** A new name that waits for a second steward. */
+export function ProposedName({ visit, party: { party, name, proposedName } }: Props) {
+  if (!proposedName) return null;
+  const { proposed: words } = visit.words.parties;
+  const isAsked = actsAsSteward(visit) && proposedName.by !== visit.viewer.person;
+  return (
+    <section class={isAsked ? 'yours' : undefined}>
+      <h2>{words.title(name, proposedName.name)}</h2>
+      <p>{words.why(visit.name(proposedName.by))}</p>
+      {actsAsSteward(visit) && (
+        <PostForm action={`/parties/${party}/name`}>
+          <div class="acts">
+            {isAsked && (
+              <button class="btn" name="name" value={proposedName.name}>
+                {words.confirm}
+              </button>
+            )}
+            <button class="btn line" name="name" value={name}>
+              {words.keep}
+            </button>
+          </div>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+export function Affiliates({ visit, party }: Props) {
+  const { parties: words } = visit.words;
+  const isSteward = actsAsSteward(visit);
+  const mayDeclare =
+    isSteward && party.kind !== 'facility' && isActiveParty(party) && possibleAffiliates(visit, party).length > 0;
+  if (party.affiliates.length === 0 && !mayDeclare) return null;
+  return (
+    <section>
+      <h2>{words.affiliates}</h2>
+      <p>{party.affiliates.length === 0 ? words.noAffiliates : words.together}</p>
+      <ul class="news">
+        {party.affiliates.map((affiliate) => (
+          <li>
+            <a href={visit.to(`/parties/${affiliate}`)}>{visit.name(affiliate)}</a>
+            {isSteward && (
+              <PostForm action={`/parties/${party.party}/affiliates/${affiliate}/end`}>
+                <button class="as-link" aria-label={words.removeOf(visit.name(affiliate))}>
+                  {words.remove}
+                </button>
+              </PostForm>
+            )}
+          </li>
+        ))}
+      </ul>
+      {mayDeclare && (
+        <p>
+          <a href={`/parties/${party.party}/affiliates`}>{words.declare.title}</a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function Changes({ visit, party, mayRetire }: Props & { readonly mayRetire: boolean }) {
+  const { viewer, isPast } = visit;
+  const { party: id, kind, standing } = party;
+  if (!viewer.member || isPast || standing === 'retired') return null;
+  const { parties: words } = visit.words;
+  const mayCorrect = kindsRegisteredBy(viewer.roles).includes(kind);
+  const isOutsider = kind !== 'facility';
+  const links = [
+    [mayCorrect, `/parties/${id}/name`, words.rename.title],
+    [isOutsider && standing === 'registered', `/proposals/new?kind=ally-party&party=${id}`, words.ally],
+    [isOutsider && isActiveParty(party), `/proposals/new?kind=expel-party&party=${id}`, words.expel],
+    [mayRetire, `/parties/${id}/retirement`, words.mistake],
+  ] as const;
+  return (
+    <section>
+      <h2>{words.changes}</h2>
+      <ul class="news">
+        {links
+          .filter(([isOffered]) => isOffered)
+          .map(([, href, label]) => (
+            <li>
+              <a href={href}>{label}</a>
+            </li>
+          ))}
+      </ul>
+      {!mayCorrect && <p class="soft">{words.askToCorrect}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,51 @@
+// Forms about parties.
+import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../../commands/index.ts';
+import { partyShown, type PartyEvent } from '#community';
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
+import { possibleAffiliates } from './parties.ts';
+
+type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
+
+function theParty({ people, viewer, open, params: { party: id = '' } }: Visit) {
+  const party = partyShown(people, viewer, open, id) ?? notFound('party', id);
+  return { title: party.name, href: `/parties/${id}`, party };
+}
+
+const facilityForm = commandForm(RegisterParty, {
+  path: 'parties/new-facility',
+  section: 'materials',
+  subject: ({ words }) => ({ title: words.parties.own, href: '/facilities' }),
+  hidden: () => ({ kind: 'facility' }),
+  text: (words) => words.parties.addFacility,
+  sample: () => ({ name: '-' }),
+  next: (_, done) => `/facilities/${done.dataOf<Registered>('PartyRegistered').party}`,
+});
+
+const nameForm = commandForm(RenameParty, {
+  path: 'parties/:party/name',
+  section: 'people',
+  subject: theParty,
+  text: (words) => words.parties.rename,
+  saved: ({ party }) => ({ name: party.name }),
+  sample: () => ({ name: '' }),
+});
+
+const retirementForm = commandForm(RetireParty, {
+  path: 'parties/:party/retirement',
+  section: 'people',
+  subject: theParty,
+  text: (words) => words.parties.retire,
+});
+
+const affiliateForm = commandForm(DeclareAffiliate, {
+  path: 'parties/:party/affiliates',
+  section: 'people',
+  subject: theParty,
+  text: (words) => words.parties.declare,
+  pickers: { affiliate: (visit, _, { party }) => possibleAffiliates(visit, party) },
+  sample: ({ party }, visit) => ({ affiliate: possibleAffiliates(visit, party)[0]?.id ?? party.party }),
+});
+
+export const partyForms = [facilityForm, nameForm, retirementForm, affiliateForm];

@@ -1,0 +1,267 @@
+// One party: what it is, who acts for it, what it holds and has asked for.
+import type { VNode } from 'preact';
+import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
+import type { CustodyTables, RequestRow } from '#custody';
+import type { GovernanceTables } from '#governance';
+import { Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { becameOf, whatWasAsked } from '#custody/lots/pages/requests.ts';
+import { summaryPath } from '#defence/siphoning/pages/naming.ts';
+import type { Visit } from '#web/visit.ts';
+import { actingFor, termsFrom, USUAL_TERM } from './parties.ts';
+import { Affiliates, Changes, ProposedName } from './party-changes.page.tsx';
+
+/** What is between a party and the community. */
+export interface Dealings {
+  readonly custody: CustodyTables;
+  readonly governance: GovernanceTables;
+  /** `Meridian holds 4 tonnes in 3 lots.`; undefined where it holds nothing. */
+  readonly holds: Sentence | undefined;
+  /** The newest first. */
+  readonly requests: readonly RequestRow[];
+  /** Whether a rule has ever refused it something. */
+  readonly refused: boolean;
+  /** The reports that it owes or has filed, if any. */
+  readonly reports: VNode | undefined;
+}
+
+interface PartySeen {
+  readonly visit: Visit;
+  readonly party: PartyShown;
+  /** Open ones to act for it. */
+  readonly invitations: readonly InvitationShown[];
+  /** For who may know of them. */
+  readonly dealings: Dealings | undefined;
+  readonly mayRetire: boolean;
+}
+
+function Invite({ visit, party: { party, name } }: Pick<PartySeen, 'visit' | 'party'>) {
+  const {
+    words: { parties: words },
+    say,
+    now,
+  } = visit;
+  const terms = termsFrom(now);
+  return (
+    <PostForm action={`/parties/${party}/invitations`}>
+      <fieldset class="field">
+        <legend>{words.may(name)}</legend>
+        {SCOPES.map((scope) => (
+          <label class="tick-box plain">
+            <input type="checkbox" name="scope[]" value={scope} checked />
+            {words.scopes[scope]}
+          </label>
+        ))}
+      </fieldset>
+      <Select
+        visit={visit}
+        name="until"
+        label={words.howLong}
+        value={terms[USUAL_TERM]}
+        options={terms.map((until, i) => [until, words.terms[i]?.(say.end.day(until)) ?? until] as const)}
+      />
+      <div class="acts">
+        <button class="btn">{words.invite}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+function Invited({ visit, invitations }: Pick<PartySeen, 'visit' | 'invitations'>) {
+  const {
+    words: {
+      parties: words,
+      joining: { members },
+    },
+    say,
+    now,
+    viewer,
+  } = visit;
+  if (invitations.length === 0) return null;
+  return (
+    <>
+      <h3 class="apart">{words.invited}</h3>
+      <ul class="news">
+        {invitations.map(({ invitation, issuedBy, expiresAt }) => {
+          const until = expiresAt <= now ? members.expired : members.until(say.end.day(expiresAt));
+          return (
+            <li>
+              {issuedBy === viewer.person ? (
+                <a href={`/invitations/${invitation}`}>{words.showAgain}</a>
+              ) : (
+                <b>{words.invitedBy(visit.name(issuedBy))}</b>
+              )}
+              <span>{until}</span>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}
+
+function Acting({ visit, party, invitations }: Pick<PartySeen, 'visit' | 'party' | 'invitations'>) {
+  const {
+    words: { parties: words },
+    say,
+    viewer,
+    isPast,
+    now,
+    people,
+  } = visit;
+  const mayAct = viewer.roles.includes('steward') && !isPast;
+  const acting = actingFor(party, now);
+  const mayInvite = mayAct && isActiveParty(party);
+  const isMissing = mayInvite && acting.length === 0 && invitations.every(({ expiresAt }) => expiresAt <= now);
+  const named = (person: string) =>
+    people.member.get(person) ? (
+      <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
+    ) : (
+      <b>{visit.name(person)}</b>
+    );
+  return (
+    <section>
+      <h2>{words.whoActs}</h2>
+      {acting.length === 0 && <p>{party.kind === 'facility' ? words.nobodyRuns : words.nobodyAsks}</p>}
+      {acting.length > 0 && (
+        <ul class="news">
+          {acting.map(({ person, scope, until }) => (
+            <li>
+              {named(person)}
+              <span>{words.mayDo(scope, say.end.day(until))}</span>
+              {mayAct && (
+                <PostForm action={`/parties/${party.party}/representatives/${person}/end`}>
+                  <button class="as-link" aria-label={words.endOf(visit.name(person))}>
+                    {words.end}
+                  </button>
+                </PostForm>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {mayInvite &&
+        (isMissing ? (
+          <Invite visit={visit} party={party} />
+        ) : (
+          <details>
+            <summary>{words.another}</summary>
+            <Invite visit={visit} party={party} />
+          </details>
+        ))}
+      <Invited visit={visit} invitations={invitations} />
+    </section>
+  );
+}
+
+function Held({
+  visit,
+  party: { party },
+  dealings: { holds },
+}: {
+  readonly visit: Visit;
+  readonly party: PartyShown;
+  readonly dealings: Dealings;
+}) {
+  const { parties: words } = visit.words;
+  return (
+    <section>
+      <h2>{words.holds}</h2>
+      {holds === undefined ? (
+        <p>{words.holdsNothing}</p>
+      ) : (
+        <>
+          <p>
+            <Phrase of={holds} />
+          </p>
+          <p>
+            <a href={visit.to(`/lots?custodian=${party}`)}>{words.lots}</a>
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Asked({
+  visit,
+  party: { party },
+  dealings: { custody, governance, requests, refused },
+}: {
+  readonly visit: Visit;
+  readonly party: PartyShown;
+  readonly dealings: Dealings;
+}) {
+  const {
+    words: { parties: words },
+    say,
+  } = visit;
+  return (
+    <section>
+      <h2>{words.asked}</h2>
+      {requests.length === 0 && <p>{refused ? words.askedRefused : words.askedNothing}</p>}
+      <ul class="news">
+        {requests.map((row) => (
+          <li>
+            <a href={visit.to(`/requests/${row.key}`)}>{whatWasAsked(visit, custody, row)}</a>
+            <span>
+              {becameOf(visit, governance, row)}, {say.day(row.requestedAt)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {(requests.length > 0 || refused) && (
+        <p>
+          <a href={visit.to(`/requests?party=${party}`)}>{words.allAsked}</a>
+        </p>
+      )}
+      <p>
+        <a href={visit.to(summaryPath(party))}>{visit.words.siphoning.fromParty}</a>
+      </p>
+    </section>
+  );
+}
+
+export function PartyPage({ visit, party, invitations, dealings, mayRetire }: PartySeen) {
+  const {
+    words: { parties: words },
+    say,
+  } = visit;
+  const { name, kind, standing, registeredAt, formerNames } = party;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/parties')}>{words.back}</a>
+      </p>
+      <h1>
+        {name} <b>{words.is[kind]}</b>
+      </h1>
+      <p class="soft">
+        {words.since(say.date(registeredAt))} {standing !== 'registered' && words.standing[standing]}
+      </p>
+      {formerNames.length > 0 && <p class="soft">{words.formerly(say.list(formerNames))}</p>}
+      <Mend visit={visit} labels={{ scope: words.may(name), until: words.howLong }} />
+      {dealings && standing !== 'retired' && (
+        <div class="two">
+          <div>
+            <ProposedName visit={visit} party={party} />
+            <Held visit={visit} party={party} dealings={dealings} />
+            {kind !== 'facility' && <Asked visit={visit} party={party} dealings={dealings} />}
+            {dealings.reports}
+            <Affiliates visit={visit} party={party} />
+          </div>
+          <div>
+            <Acting visit={visit} party={party} invitations={invitations} />
+            <Changes visit={visit} party={party} mayRetire={mayRetire} />
+          </div>
+        </div>
+      )}
+      {!dealings && (
+        <>
+          <p class="big">{words.forMembers}</p>
+          <Affiliates visit={visit} party={party} />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,127 @@
+// Parties: who deals with the community from outside, and its facilities.
+import type { PartyKind, PartyStanding, Scope } from '../index.ts';
+import { count, first, spelled } from '#web/words/en/grammar.ts';
+
+export const parties = {
+  title: 'Outside parties and facilities',
+  back: 'All outside parties and facilities',
+  headline: (n: number): readonly [string, string] =>
+    n === 0
+      ? ['Nobody from outside', 'deals with us yet.']
+      : [`${first(spelled(n))} outside ${count(n, 'party', 'parties')}`, `${count(n, 'deals', 'deal')} with us.`],
+  none: 'Buyers, carriers and our own facilities can hold material, too. A steward enters them here. Keepers can add buyers.',
+  search: 'Find by name',
+  outside: 'From outside',
+  own: 'Our facilities',
+  carrier: 'Carries material',
+  expelled: 'Expelled by vote',
+  nobodyActs: 'Nobody acts for it',
+  act: (names: string, n: number) => `${names} ${count(n, 'acts', 'act')} for it`,
+
+  add: 'Add one',
+  addWhy: 'Its name will be public. A buyer needs no account: a keeper can record a sale to it.',
+  name: 'Its name',
+  kind: 'What is it?',
+  kinds: {
+    external: 'A buyer or other outsider',
+    carrier: 'A carrier',
+    facility: 'One of our own facilities',
+  } as Readonly<Record<PartyKind, string>>,
+  enter: 'Add it',
+  addFacility: {
+    title: 'Add a facility',
+    fields: { name: { label: 'What is it called?', hint: 'For example: Glass kiln' } },
+    consequence: 'It becomes one of the community’s own facilities. Its name is public.',
+    submit: 'Add the facility',
+  },
+
+  is: { external: 'is from outside.', carrier: 'carries material.', facility: 'is one of our facilities.' } as Readonly<
+    Record<PartyKind, string>
+  >,
+  since: (day: string) => `On our books since ${day}.`,
+  standing: {
+    retired: 'It was entered by mistake, and has been retired.',
+    allied: 'We have voted to make it an ally.',
+    expelled: 'We have voted to expel it: it gets nothing more, and may only hand over what it has.',
+  } as Readonly<Record<Exclude<PartyStanding, 'registered'>, string>>,
+  formerly: (names: string) => `Formerly called ${names}`,
+  retired: 'Entered by mistake',
+  affiliates: 'Affiliates',
+  together: 'Where a rule limits what it may take, these count towards the same limit.',
+  noAffiliates: 'None. If another company belongs with it, the two can be made to share its quotas.',
+  remove: 'Remove',
+  removeOf: (name: string) => `Remove ${name} as an affiliate`,
+  declare: {
+    title: 'Add an affiliate',
+    fields: { affiliate: { label: 'Who belongs with it?' } },
+    consequence:
+      'What the affiliate takes will count towards this party’s quotas. Everybody can see that they are affiliated.',
+    submit: 'Add the affiliate',
+  },
+  changes: 'Change something',
+  ally: 'Propose making it an ally',
+  expel: 'Propose expelling it',
+  mistake: 'Entered by mistake? Retire it',
+  askToCorrect: 'Is its name wrong, or was it entered by mistake? A steward can correct that.',
+  rename: {
+    title: 'Correct its name',
+    fields: { name: { label: 'Its correct name' } },
+    consequence:
+      'The former name stays visible on its page. If a protocol names this party, a second steward has to confirm the change.',
+    submit: 'Save the name',
+  },
+  proposed: {
+    title: (from: string, to: string) => `Should ${from} be called ${to}?`,
+    why: (by: string) => `${by} has proposed this. A protocol names the party, so a second steward has to confirm it.`,
+    act: 'Decide',
+    confirm: 'Confirm the new name',
+    keep: 'Keep the old name',
+  },
+  retire: {
+    title: 'Retire this party',
+    fields: {},
+    consequence: 'It disappears from the lists that people choose from, and stays on record. This cannot be undone.',
+    submit: 'Retire it',
+  },
+  forMembers: 'Only members see who acts for it, and what it holds.',
+
+  whoActs: 'Who acts for it',
+  /** What a representative may do, until a day. */
+  mayDo: (scope: readonly Scope[], day: string) =>
+    `May ${scope.length > 1 ? 'ask for material, take it over and hand it over' : scope.includes('requests') ? 'ask for material' : 'take over and hand over material'}, until ${day}`,
+  nobodyAsks: 'Nobody does, so it cannot ask for material. A keeper can still record a sale or gift to it.',
+  nobodyRuns: 'Nobody in particular. Our keepers work there.',
+  may: (name: string) => `Invite somebody. What may they do for ${name}?`,
+  scopes: { requests: 'Ask for material', transfers: 'Take over and hand over material' } as Readonly<
+    Record<Scope, string>
+  >,
+  howLong: 'For how long?',
+  terms: [
+    (day: string) => `Three months, until ${day}`,
+    (day: string) => `A year, until ${day}`,
+    (day: string) => `Three years, until ${day}`,
+  ],
+  invite: 'Make the invitation',
+  another: 'Invite somebody else',
+  invited: 'Open invitations',
+  showAgain: 'Show the link again',
+  invitedBy: (name: string) => `Made by ${name}`,
+  end: 'End this',
+  endOf: (name: string) => `${name} should no longer represent it`,
+
+  holds: 'What it holds',
+  holdsNothing: 'Nothing.',
+  lots: 'See each lot',
+  asked: 'What it asked for',
+  askedNothing: 'Nothing yet.',
+  askedRefused: 'Everything it asked for was refused by a rule.',
+  allAsked: 'See everything, with what was refused',
+
+  /** The page with its representative's link. */
+  link: {
+    title: (party: string): readonly [string, string] => ['Invite somebody', `to act for ${party}.`],
+    subject: (party: string, name: string) => `Act for ${party} at ${name}`,
+    oneUse: (day: string) => `It lets one person in, once, until ${day}. They can act at once.`,
+    back: (party: string) => `Back to ${party}`,
+  },
+};

@@ -1,0 +1,91 @@
+// The way back in by mail: a link to whoever has confirmed the address that somebody gives. Nobody learns by it whose an address is.
+import { Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { communityShown, communityView, CONTACT_KEY, languageOf, signInPath, type SignInLink } from '#community';
+import { Post, PublicUrl, Secrets, ServiceClock, Views } from '#http';
+import { after, deadlineInWords, instantOf, SIGN_IN_KEY } from '#kernel';
+import { Mailboxes, noticesView, signInLetter } from '#personal/notices';
+import { MailUnavailable, type Letter } from '#runtime';
+import { onwardQuery } from './account.ts';
+
+/** How long a link holds that goes to a mailbox, or to the next device. */
+export const LINK_HOLDS = { minutes: 10 };
+
+/** What a mail server puts off is sent again after these, ms: greylisting lets the second attempt through. Later, the link would have expired. */
+const AGAIN = [30_000, 120_000];
+
+@Injectable()
+export class ComingBack {
+  private readonly mailboxes: Mailboxes;
+
+  constructor(
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly post: Post,
+    private readonly site: PublicUrl,
+    private readonly clock: ServiceClock,
+  ) {
+    this.mailboxes = new Mailboxes(
+      (sealed) => secrets.open(sealed),
+      () => secrets.key(CONTACT_KEY),
+    );
+  }
+
+  /** A link that holds for ten minutes. */
+  linkFor(person: string): SignInLink {
+    return { person, link: randomUUID(), until: after(instantOf(this.clock.now()), LINK_HOLDS) };
+  }
+
+  pathOf(link: SignInLink): string {
+    return signInPath(this.secrets.key(SIGN_IN_KEY), link);
+  }
+
+  /** What an address is known by, for counting how often it was given. */
+  markOf(address: string): string {
+    return this.mailboxes.markOf(address);
+  }
+
+  /** @param wanted the page that the link is to end on */
+  async writeTo(address: string, wanted?: string): Promise<void> {
+    const { tables } = await this.views.read(noticesView);
+    const owners = await this.mailboxes.ownersOf(address, tables);
+    await Promise.all(owners.map(async (person) => this.deliver(await this.letterFor(person, wanted))));
+  }
+
+  /** Its address is the one that is on record, not the one that was typed: and so is the service's, which a request could lie about. */
+  private async letterFor(person: string, wanted?: string): Promise<Letter | undefined> {
+    const [
+      {
+        tables: { contact },
+      },
+      { tables: people },
+    ] = await Promise.all([this.views.read(noticesView), this.views.read(communityView)]);
+    const [row, community, known] = [contact.get(person), communityShown(people), people.person.get(person)];
+    const to = row?.address ? this.secrets.open(row.address) : undefined;
+    if (to === undefined || !community || !known) return undefined;
+    const language = languageOf(row?.language ?? null, community.language);
+    const link = this.linkFor(person);
+    const until = `${deadlineInWords(link.until, community.timeZone, language)} (${community.timeZone})`;
+    const said = signInLetter(language, {
+      community: community.name,
+      name: this.secrets.open(known.name) ?? '',
+      url: this.site.url + this.pathOf(link).replace('#', `${onwardQuery(wanted)}#`),
+      until,
+    });
+    return { id: `sign-in-${link.link}`, to, language, ...said };
+  }
+
+  private async deliver(letter: Letter | undefined): Promise<void> {
+    for (const wait of letter ? [...AGAIN, 0] : []) {
+      const { outcome } = await this.post.send(letter as Letter).catch(putOff);
+      if (outcome !== 'deferred' || wait === 0) return;
+      await sleep(wait, undefined, { ref: false });
+    }
+  }
+}
+
+function putOff(error: unknown): { readonly outcome: 'deferred' } {
+  if (!(error instanceof MailUnavailable)) throw error;
+  return { outcome: 'deferred' };
+}

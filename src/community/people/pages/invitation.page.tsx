@@ -1,0 +1,123 @@
+// An invitation for whoever issued it: the link for one person, or a sheet to be hung up.
+import type { InvitationShown } from '#community';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { Qr } from '#web/kit/qr.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { AsText, LinkToHand, Reach } from './link.tsx';
+
+function Revoke({ visit, invitation }: { readonly visit: Visit; readonly invitation: string }) {
+  return (
+    <PostForm action={`/invitations/${invitation}/revocation`}>
+      <button class="as-link">{visit.words.joining.invitation.revoke}</button>
+    </PostForm>
+  );
+}
+
+interface Invitation {
+  readonly visit: Visit;
+  readonly shown: InvitationShown;
+  readonly url: string;
+}
+
+interface ForOne extends Invitation {
+  readonly title: readonly [string, string];
+  readonly subject: string;
+  readonly oneUse: string;
+  readonly back: readonly [to: string, text: string];
+}
+
+function ForOne({
+  visit,
+  shown: { invitation },
+  url,
+  title: [invite, one],
+  subject,
+  oneUse,
+  back: [to, text],
+}: ForOne) {
+  const { link } = visit.words.joining;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={to}>{text}</a>
+      </p>
+      <h1>
+        {invite} <b>{one}</b>
+      </h1>
+      <Mend visit={visit} />
+      <section class="yours">
+        <LinkToHand visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
+      </section>
+      <p class="soft">{oneUse}</p>
+      <Revoke visit={visit} invitation={invitation} />
+    </div>
+  );
+}
+
+export function OneInvitation(one: Invitation) {
+  const {
+    visit,
+    shown: { expiresAt },
+  } = one;
+  const { invitation: words, members } = visit.words.joining;
+  return (
+    <ForOne
+      {...one}
+      title={words.one}
+      subject={words.subject(visit.community?.name ?? '')}
+      oneUse={words.oneUse(visit.say.end.day(expiresAt))}
+      back={['/members', members.back]}
+    />
+  );
+}
+
+/** For who is to act for a party. */
+export function ToAct(one: Invitation) {
+  const {
+    visit,
+    shown: { expiresAt, party },
+  } = one;
+  const { link: words } = visit.words.parties;
+  const name = visit.name(party ?? '');
+  return (
+    <ForOne
+      {...one}
+      title={words.title(name)}
+      subject={words.subject(name, visit.community?.name ?? '')}
+      oneUse={words.oneUse(visit.say.end.day(expiresAt))}
+      back={[`/parties/${party}`, words.back(name)]}
+    />
+  );
+}
+
+/** Printed, it is the poster, and nothing else. */
+export function Poster({ visit, shown: { invitation, expiresAt }, url }: Invitation) {
+  const { invitation: words, link, members } = visit.words.joining;
+  const { name = '', charterText = '' } = visit.community ?? {};
+  const [join, community] = words.join(name);
+  return (
+    <div class="slim poster">
+      <p class="when no-print">
+        <a href="/members">{members.back}</a>
+      </p>
+      <h1>
+        {join} <b>{community}</b>
+      </h1>
+      <Written class="big">“{charterText}”</Written>
+      <Reach visit={visit} url={url} />
+      <Qr text={url} label={link.label} />
+      <p class="big">{words.scan}</p>
+      <div class="no-print">
+        <Mend visit={visit} />
+        <h2>{words.hangUp}</h2>
+        <p>{words.print}</p>
+        <p class="soft">{words.anybody(visit.say.end.day(expiresAt))}</p>
+        <div class="hand">
+          <AsText visit={visit} url={url} />
+        </div>
+        <Revoke visit={visit} invitation={invitation} />
+      </div>
+    </div>
+  );
+}

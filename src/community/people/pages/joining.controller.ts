@@ -1,0 +1,142 @@
+// Joining by an invitation: from a link or a QR code to a browser that is signed in.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import {
+  ANSWERS_AN_HOUR,
+  communityRejections,
+  communityView,
+  invitationShown,
+  linkingPersons,
+  type InvitationEvent,
+  type InvitationShown,
+  type SignInEvent,
+} from '#community';
+import { AcceptCharter, acceptanceOf, EnterContact, SignIn, type AcceptInvitation } from '../../commands/index.ts';
+import { protocolStatus } from '#governance';
+import {
+  Acting,
+  BrowserSessions,
+  Command,
+  Commands,
+  HourlyLimits,
+  LocalIssuer,
+  LogReader,
+  NOBODY,
+  Obligations,
+  OpenIdIssuer,
+  Post,
+  Public,
+  SeeOther,
+  Views,
+  type Html,
+} from '#http';
+import { derivedId, personIdOf } from '#kernel';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { deviceOf } from './device.ts';
+import { Join } from './joining.commands.ts';
+import { deedsIn, stepsFor, type Offer } from './joining.ts';
+import { Closed, Invited, SomebodyElses } from './joining.page.tsx';
+
+type Accepted = Extract<InvitationEvent, { type: 'InvitationAccepted' }>;
+type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+
+function offerOf(visit: Visit, { invitation, purpose, party, expiresAt }: InvitationShown): Offer {
+  return { invitation, purpose, party: party === null ? undefined : visit.people.party.get(party)?.name, expiresAt };
+}
+
+@Controller()
+export class JoiningPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly obligations: Obligations,
+    private readonly log: LogReader,
+    private readonly issuer: LocalIssuer,
+    private readonly browsers: BrowserSessions,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+    private readonly views: Views,
+    private readonly hourly: HourlyLimits,
+    private readonly post: Post,
+    @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
+  ) {}
+
+  @Page('join/:invitation')
+  async join(@Visiting() visit: Visit): Promise<Html> {
+    const { join } = visit.words.joining;
+    const row = invitationShown(visit.people, visit.params['invitation'] ?? '');
+    // Whose poster it is does not matter to who reads it.
+    const scripts = row?.several ? ['code'] : ['code', 'inviter'];
+    const show = (main: Parameters<Pages['show']>[1]['main'], status = 200): Html =>
+      this.pages.show(visit, {
+        title: join.title,
+        alone: true,
+        scripts,
+        status: visit.refused?.rejection.status ?? status,
+        main,
+      });
+    if (!row || row.expiresAt <= visit.now) return show(Closed({ visit }), 410);
+    const { person, linked } = visit.viewer;
+    // Who has signed in with an account to get here is nobody yet.
+    const name = person === undefined || !linked ? undefined : (visit.nameOf(person) ?? '');
+    if (name !== undefined && row.purpose !== 'representative') return show(SomebodyElses({ visit, name }));
+    const offer = offerOf(visit, row);
+    const deeds = deedsIn(await visit.read(protocolStatus));
+    return show(
+      Invited({
+        visit,
+        offer,
+        deeds,
+        steps: stepsFor(visit, offer.purpose),
+        as: name,
+        isPosted: this.post.means !== 'file',
+        account: person === undefined ? this.account?.name : undefined,
+      }),
+    );
+  }
+
+  @Form('join/:invitation', 'join')
+  @Public()
+  async accept(
+    @Command(Join) { address, ...said }: Join,
+    @Acting() asking: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
+    const isPoster = tables.invitation.get(said.invitation)?.several ?? false;
+    if (isPoster) this.hourly.take('poster', request, ANSWERS_AN_HOUR);
+    const command = acceptanceOf(said, isPoster, asking.commandId);
+    const isNew = asking.actor === NOBODY && this.issuer.enabled;
+    const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${command.invitation}`)) : asking;
+    const { purpose } = await this.linked(command, acting);
+    const device = deviceOf(request.headers['user-agent']);
+    // Each act has a key of its own, which is the same when the form is sent again.
+    const next = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
+    const signedIn = isNew
+      ? await this.commands.run(
+          Object.assign(new SignIn(), { person: acting.actor, ...(device === undefined ? {} : { device }) }),
+          next('sign-in'),
+        )
+      : undefined;
+    if (address !== undefined) await this.commands.run(Object.assign(new EnterContact(), { address }), next('address'));
+    // The words stand above the button.
+    if (purpose === 'founder')
+      await this.obligations.settled((await this.commands.run(new AcceptCharter(), next('charter'))).position);
+    await this.visits.shown(this.log.head());
+    return new SeeOther(
+      purpose === 'founder' ? '/founding' : '/my-page',
+      signedIn && this.browsers.cookie(request, signedIn.dataOf<SignedIn>('SignedIn')),
+    );
+  }
+
+  /** @throws Rejection LinkingDelayed; whatever the invitation is refused with */
+  private async linked(command: AcceptInvitation, acting: Acting): Promise<Accepted['data']> {
+    const ack = await this.commands.run(command, acting);
+    const owed = await this.obligations.settled(ack.position);
+    if (owed.some(({ process, key }) => process === linkingPersons.name && key === command.invitation))
+      throw communityRejections.LinkingDelayed({ retryAfter: 1 });
+    return ack.dataOf<Accepted>('InvitationAccepted');
+  }
+}

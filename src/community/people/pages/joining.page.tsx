@@ -1,0 +1,192 @@
+// Getting in by an invitation: who invites, to what, the words that one agrees to, and one button.
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { leavingPath } from './account.ts';
+import type { Deeds, Offer } from './joining.ts';
+import { Steps, type Step } from './steps.tsx';
+
+/** What the community is, for who does not know it yet. */
+function Strata({ visit, deeds }: { readonly visit: Visit; readonly deeds: Deeds }) {
+  const { join } = visit.words.joining;
+  const rows = [
+    ['community', join.people(visit.say.number(deeds.people))],
+    ['governance', join.decisions(visit.say.number(deeds.decisions), deeds.decisions)],
+  ] as const;
+  return (
+    <ol class="strata">
+      {rows.map(([kind, [number, rest]]) => (
+        <li>
+          <svg aria-hidden="true">
+            <rect width="100%" height="100%" class={`k-${kind}`} />
+            <rect width="100%" height="100%" fill={`url(#c-${kind})`} />
+          </svg>
+          <b>{number}</b> {rest}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** An invitation that lets nobody in: used, replaced, taken back, expired. */
+export function Closed({ visit }: { readonly visit: Visit }) {
+  const { join } = visit.words.joining;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{join.closed}</b>
+      </h1>
+      <p class="big">{join.askAnew}</p>
+      <p class="soft">
+        {join.isIn}{' '}
+        <a href={visit.viewer.person === undefined ? '/sign-in' : '/my-page'}>
+          {visit.viewer.person === undefined ? visit.words.frame.signIn : visit.words.frame.me}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+/** Somebody is signed in here, and can be let in no second time. */
+export function SomebodyElses({ visit, name }: { readonly visit: Visit; readonly name: string }) {
+  const { join } = visit.words.joining;
+  return (
+    <div class="slim">
+      <h1>
+        {join.youAre} <b>{name}.</b>
+      </h1>
+      <p class="big">{join.forAnother}</p>
+      <p>{join.orHere}</p>
+      <p>
+        <a class="btn line" href={visit.community?.status === 'forming' ? '/founding' : '/members'}>
+          {join.back}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+interface InvitedProps {
+  readonly visit: Visit;
+  readonly offer: Offer;
+  readonly deeds: Deeds | undefined;
+  /** What happens when one has joined. */
+  readonly steps: readonly Step[];
+  /** Name of who is signed in already, and accepts under it. */
+  readonly as: string | undefined;
+  /** Issuer of the account that one has to sign in with first. */
+  readonly account: string | undefined;
+  /** Whether letters leave the service at all. */
+  readonly isPosted: boolean;
+}
+
+interface FormProps extends Pick<InvitedProps, 'visit' | 'as' | 'isPosted'> {
+  readonly offer: Offer;
+  readonly class: string;
+}
+
+function Accept({ visit, offer: { invitation, purpose }, as, isPosted, class: look }: FormProps) {
+  const {
+    words: {
+      joining: { join },
+      signIn,
+    },
+  } = visit;
+  return (
+    <PostForm action={`/join/${invitation}`} class={look} data-code="">
+      {as === undefined ? (
+        <Field visit={visit} name="name" label={join.name} autocomplete="name" required />
+      ) : (
+        <>
+          <p>
+            <b>{join.as(as)}</b>
+          </p>
+          <input type="hidden" name="name" value={as} />
+        </>
+      )}
+      {as === undefined && (
+        <Field
+          visit={visit}
+          name="address"
+          label={join.address}
+          hint={isPosted ? join.why : join.whyLater}
+          type="email"
+          autocomplete="email"
+        />
+      )}
+      <Field visit={visit} name="code" label={signIn.code} hint={signIn.codeHint} autocomplete="off" required />
+      <button class="btn wide">{purpose === 'founder' ? join.agree : join.join}</button>
+    </PostForm>
+  );
+}
+
+/** The address has a code that the issuer does not hand back: a script keeps it meanwhile, and without one the link is opened again. */
+export function AccountFirst({
+  visit,
+  to,
+  why,
+  issuer,
+  class: look,
+}: {
+  readonly visit: Visit;
+  readonly to: string;
+  readonly why: string;
+  readonly issuer: string;
+  readonly class: string;
+}) {
+  const { account } = visit.words.signIn;
+  return (
+    <div class={look}>
+      <p>{why}</p>
+      <a class="btn wide" href={leavingPath(to)} data-leaves="">
+        {account.with(issuer)}
+      </a>
+    </div>
+  );
+}
+
+export function Invited({ visit, offer, deeds, steps, as, account, isPosted }: InvitedProps) {
+  const { join } = visit.words.joining;
+  const { invitation, party, expiresAt } = offer;
+  const { name = '', charterText = '' } = visit.community ?? {};
+  const look = `yours${deeds ? ' above' : ''}`;
+  const [you, invited, to] = join.invited(name);
+  const [, invites, toIt] = join.invitedBy(name);
+  const labels = { name: join.name, address: join.address, code: visit.words.signIn.code };
+  return (
+    <div class="slim">
+      <h1 data-unnamed="">
+        {you} <b>{invited}</b> {to}
+      </h1>
+      {/* Who invites is told to who has the code, which a script sends. */}
+      <h1 data-named="" hidden>
+        <span data-inviter="" /> <b>{invites}</b> {toIt}
+      </h1>
+      {party !== undefined && <p class="big">{join.actFor(party)}</p>}
+      <Written class="big">“{charterText}”</Written>
+      <p>
+        <a href="/charter">{join.rules}</a>
+      </p>
+      <Mend visit={visit} labels={labels} />
+      {account === undefined ? (
+        <Accept visit={visit} offer={offer} as={as} isPosted={isPosted} class={look} />
+      ) : (
+        <AccountFirst
+          visit={visit}
+          to={`/join/${invitation}`}
+          why={visit.words.signIn.account.beforeJoining}
+          issuer={account}
+          class={look}
+        />
+      )}
+      {deeds && <Strata visit={visit} deeds={deeds} />}
+      {steps.length > 0 && (
+        <>
+          <h2>{join.next}</h2>
+          <Steps steps={steps} done={0} />
+        </>
+      )}
+      <p class="soft">{join.notYours(visit.say.end.day(expiresAt))}</p>
+    </div>
+  );
+}

@@ -1,0 +1,193 @@
+// Back in after all devices were lost: one steward gives a link, another recognises the person, and a week later the new device is theirs.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { devicesLost, INVITATION_KEY, returnPath, type SignInEvent } from '#community';
+import { ClaimPerson, ConfirmRelinking, MoveRelinking, SignIn, StopRelinking } from '../../commands/index.ts';
+import { membersOnly } from '#governance';
+import {
+  Acting,
+  BrowserSessions,
+  Command,
+  Commands,
+  ForLinkedPersons,
+  LocalIssuer,
+  LogReader,
+  NOBODY,
+  notFound,
+  Obligations,
+  OpenIdIssuer,
+  Public,
+  PublicUrl,
+  Secrets,
+  SeeOther,
+  ServiceClock,
+  type Html,
+} from '#http';
+import { Disclosures, Standing } from '../../services/index.ts';
+import { derivedId, instantOf, personIdOf } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { recognisingIn } from '../../register/pages/recognising.ts';
+import { RecognisingPage } from '../../register/pages/recognising.page.tsx';
+import { deviceOf } from './device.ts';
+import { pendingClaimOf } from './pending-claim.ts';
+import { reachedAt } from './reach.ts';
+import { ComeBack } from './relinking.form.ts';
+import { LinkBack, Relinkings, Return } from './relinking.page.tsx';
+
+type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+
+const PATH = '/relinkings';
+
+/** The member whom the steward has just confirmed, unless they still have to wait. */
+function justConfirmed({ query: { confirmed }, people, viewer }: Visit): string | undefined {
+  if (typeof confirmed !== 'string' || !viewer.roles.includes('steward')) return undefined;
+  return people.member.get(confirmed)?.onPaper === false && !people.relinking.get(confirmed) ? confirmed : undefined;
+}
+
+@Controller()
+export class RelinkingPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly visits: Visits,
+    private readonly pages: Pages,
+    private readonly log: LogReader,
+    private readonly obligations: Obligations,
+    private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
+    private readonly issuer: LocalIssuer,
+    private readonly browsers: BrowserSessions,
+    private readonly standing: Standing,
+    private readonly clock: ServiceClock,
+    private readonly disclosures: Disclosures,
+    @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
+  ) {}
+
+  @Page('relinkings')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const { people, viewer, words } = visit;
+    if (viewer.person === undefined) membersOnly(viewer);
+    const rows = devicesLost(people, viewer, 200);
+    const answers = recognisingIn(visit, { ...viewer, person: viewer.person as string });
+    const told = [...answers.waiting, ...answers.own];
+    await this.disclosures.record(
+      viewer,
+      'relinking',
+      [...rows, ...told].map(({ person }) => person),
+    );
+    const confirmed = justConfirmed(visit);
+    if ((told.length > 0 || confirmed !== undefined) && visit.query['lost'] === undefined) {
+      const main = RecognisingPage({ visit, seen: answers, lost: rows.length, confirmed });
+      return this.pages.show(visit, { title: words.register.recognise.title, section: 'people', main });
+    }
+    return this.pages.show(visit, {
+      title: words.standing.relinking.title,
+      section: 'people',
+      main: Relinkings({ visit, rows }),
+    });
+  }
+
+  /** The link, for the steward who has asked for it. */
+  @Page('persons/:person/relinking')
+  async link(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, params, people, words } = visit;
+    const person = params['person'] ?? '';
+    const isOpen = people.relinking.get(person)?.identity === null && viewer.roles.includes('steward');
+    const path = isOpen
+      ? returnPath(this.log, this.secrets.key(INVITATION_KEY), person, viewer.person as string)
+      : undefined;
+    const url = reachedAt(visit.origin, this.site) + (path ?? notFound('relinking', person));
+    return this.pages.show(visit, {
+      title: words.standing.relinking.title,
+      section: 'people',
+      alone: true,
+      scripts: ['share'],
+      main: LinkBack({ visit, person, url }),
+    });
+  }
+
+  @Form('persons/:person/relinking', 'all')
+  @ForLinkedPersons()
+  move(@Command(MoveRelinking) command: MoveRelinking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/persons/${command.person}/relinking`);
+  }
+
+  @Form('persons/:person/relinking/confirmation', 'all')
+  @ForLinkedPersons()
+  async confirm(@Command(ConfirmRelinking) command: ConfirmRelinking, @Acting() acting: Acting): Promise<SeeOther> {
+    const { position } = await this.commands.run(command, acting);
+    // Who had no identity before is in at once.
+    await this.obligations.settled(position);
+    await this.visits.shown(this.log.head());
+    return new SeeOther(`${PATH}?confirmed=${command.person}`);
+  }
+
+  @Form('persons/:person/relinking/end', 'all')
+  @ForLinkedPersons()
+  stop(@Command(StopRelinking) command: StopRelinking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+
+  /** For the new device. */
+  @Page('return/:person')
+  async back(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, people, params, words } = visit;
+    // Recognised, and signed in with the account that is theirs now.
+    if (viewer.person !== undefined && viewer.person === params['person']) return new SeeOther('/');
+    const claimed = viewer.person === undefined ? undefined : pendingClaimOf(people, viewer.person, visit.now);
+    // Who has answered a letter has lost nothing, and waits no week.
+    if (claimed && typeof people.relinking.get(claimed.person)?.letter === 'string') return new SeeOther('/letter');
+    const main = Return({
+      visit,
+      person: params['person'] ?? '',
+      claimed,
+      account: viewer.person === undefined ? this.account?.name : undefined,
+    });
+    return this.pages.show(visit, { title: words.standing.relinking.title, alone: true, scripts: ['code'], main });
+  }
+
+  @Form('return/:person', 'back')
+  @Public()
+  async claim(
+    @Command(ComeBack) { person, code = '' }: ComeBack,
+    @Acting() asking: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    if (this.isRecognised(request, person)) return this.signedIn(person, asking.as(person), request, '/');
+    const isNew = asking.actor === NOBODY && this.issuer.enabled;
+    // The same as for who claims over the API.
+    const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
+    await this.commands.run(Object.assign(new ClaimPerson(), { person, code }), acting);
+    return this.signedIn(
+      acting.actor,
+      { ...acting, commandId: derivedId(acting.commandId, 'sign-in') },
+      request,
+      `/return/${person}`,
+    );
+  }
+
+  /** Whether the browser has claimed to be the person, and the claim is in effect by now. */
+  private isRecognised(request: FastifyRequest, person: string): boolean {
+    const browser = this.browsers.proven(request);
+    const device = browser && this.standing.devicesOf(browser.person).find(({ signIn }) => signIn === browser.signIn);
+    return (
+      device !== undefined &&
+      device.expiresAt > instantOf(this.clock.now()) &&
+      this.standing.personBehind({ id: device.identity }) === person
+    );
+  }
+
+  private async signedIn(person: string, acting: Acting, request: FastifyRequest, to: string): Promise<SeeOther> {
+    const device = deviceOf(request.headers['user-agent']);
+    const done = await this.commands.run(
+      Object.assign(new SignIn(), { person, ...(device === undefined ? {} : { device }) }),
+      acting,
+    );
+    await this.visits.shown(this.log.head());
+    return new SeeOther(to, this.browsers.cookie(request, done.dataOf<SignedIn>('SignedIn')));
+  }
+}

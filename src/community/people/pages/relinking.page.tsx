@@ -1,0 +1,240 @@
+// Who has lost every device: for stewards to recognise them, and for the new device to say who it is.
+import { possibleWithRelinking, type RelinkingShown } from '#community';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { numberOf } from './device-number.ts';
+import { AccountFirst } from './joining.page.tsx';
+import { LinkToHand } from './link.tsx';
+import { Steps } from './steps.tsx';
+
+function Recognise({ visit, row: { person, claimedBy } }: { readonly visit: Visit; readonly row: RelinkingShown }) {
+  const { relinking: words } = visit.words.standing;
+  return (
+    <>
+      <p>
+        <b>{words.recognise(visit.name(person))}</b>
+      </p>
+      <p>{claimedBy.length > 1 ? words.compareSeveral : words.compare}</p>
+      <div class="acts">
+        {claimedBy.map((identity) => (
+          <PostForm action={`/persons/${person}/relinking/confirmation`}>
+            <input type="hidden" name="identity" value={identity} />
+            <button class="btn">{words.confirm(numberOf(identity))}</button>
+          </PostForm>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function Lost({ visit, row }: { readonly visit: Visit; readonly row: RelinkingShown }) {
+  const {
+    words: {
+      standing: { relinking: words },
+    },
+    viewer,
+    say,
+    now,
+    isPast,
+  } = visit;
+  const { person, movedBy, confirmedBy, effectiveAt, claimedBy, expiresAt } = row;
+  const possible = possibleWithRelinking(viewer, row, now);
+  const name = visit.name(person);
+  const isAsked = possible.confirm && !isPast;
+  return (
+    <section class={isAsked ? 'yours' : undefined}>
+      <h2>{name}</h2>
+      {effectiveAt === null ? (
+        <p>{words.moved(visit.name(movedBy), name)}</p>
+      ) : (
+        <p>
+          {words.confirmed(
+            say.list([movedBy, confirmedBy ?? ''].map((one) => visit.name(one))),
+            name,
+            visit.when(effectiveAt),
+          )}
+        </p>
+      )}
+      {effectiveAt === null && claimedBy.length === 0 && <p>{words.unclaimed(name, say.end.day(expiresAt))}</p>}
+      {isAsked && <Recognise visit={visit} row={row} />}
+      {possible.show && (
+        <p>
+          {words.own} <a href={`/persons/${person}/relinking`}>{words.showLink}</a>
+        </p>
+      )}
+      {possible.stop && !isPast && (
+        <PostForm action={`/persons/${person}/relinking/end`}>
+          <button class="as-link" aria-label={words.stopFor(name)}>
+            {words.stop}
+          </button>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+export function Relinkings({ visit, rows }: { readonly visit: Visit; readonly rows: readonly RelinkingShown[] }) {
+  const {
+    standing: { relinking: words },
+    joining: { members },
+  } = visit.words;
+  const [who, what] = words.headline(rows.length);
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/members')}>{members.back}</a>
+      </p>
+      <h1>
+        <b>{who}</b> {what}
+      </h1>
+      <Mend visit={visit} />
+      {rows.length === 0 && visit.viewer.roles.includes('steward') && <p class="big">{words.how}</p>}
+      <div class="lead slim">
+        {rows.map((row) => (
+          <Lost visit={visit} row={row} />
+        ))}
+      </div>
+    </>
+  );
+}
+
+export function LinkBack({
+  visit,
+  person,
+  url,
+}: {
+  readonly visit: Visit;
+  readonly person: string;
+  readonly url: string;
+}) {
+  const {
+    standing: {
+      relinking: { link: words },
+      suspension,
+    },
+    joining: { link },
+  } = visit.words;
+  const name = visit.name(person);
+  const [give, back] = words.title(name);
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={`/members/${person}`}>{suspension.back(name)}</a>
+      </p>
+      <h1>
+        {give} <b>{back}</b>
+      </h1>
+      <section class="yours">
+        <LinkToHand
+          visit={visit}
+          url={url}
+          how={words.how}
+          label={link.label}
+          subject={words.subject(visit.community?.name ?? '')}
+        />
+      </section>
+      <h2>{words.next}</h2>
+      <Steps steps={words.steps} done={0} />
+    </div>
+  );
+}
+
+/** The new device has said who it is: what it waits for. */
+function Claimed({
+  visit,
+  claimed: { effectiveAt, identity },
+}: {
+  readonly visit: Visit;
+  readonly claimed: RelinkingShown;
+}) {
+  const { back: words } = visit.words.standing.relinking;
+  const own = visit.viewer.person ?? '';
+  if (identity !== null && identity !== own) return <Over visit={visit} />;
+  const [who, what] = effectiveAt === null ? words.waits : words.recognised(visit.when(effectiveAt));
+  return (
+    <div class="slim" data-live="page">
+      <h1>
+        {who} <b>{what}</b>
+      </h1>
+      {effectiveAt === null ? (
+        <>
+          <section class="yours">
+            <p>{words.tell}</p>
+            <p class="told">{numberOf(own)}</p>
+          </section>
+          <p>{words.later}</p>
+        </>
+      ) : (
+        <p class="big">{words.come}</p>
+      )}
+    </div>
+  );
+}
+
+function Over({ visit }: { readonly visit: Visit }) {
+  const { back: words } = visit.words.standing.relinking;
+  return (
+    <div class="slim">
+      <h1>
+        {words.over[0]} <b>{words.over[1]}</b>
+      </h1>
+      <p class="big">{words.ask}</p>
+    </div>
+  );
+}
+
+interface ReturnProps {
+  readonly visit: Visit;
+  readonly person: string;
+  readonly claimed: RelinkingShown | undefined;
+  /** Issuer of the account that one has to sign in with first. */
+  readonly account: string | undefined;
+}
+
+export function Return({ visit, person, claimed, account }: ReturnProps) {
+  const {
+    words: {
+      standing: {
+        relinking: { back: words },
+      },
+      signIn,
+      joining: { join },
+    },
+    viewer,
+    community,
+  } = visit;
+  if (claimed) return <Claimed visit={visit} claimed={claimed} />;
+  if (viewer.person !== undefined && viewer.linked)
+    return (
+      <div class="slim">
+        <h1>
+          {join.youAre} <b>{visit.name(viewer.person)}.</b>
+        </h1>
+        <p class="big">{words.another}</p>
+      </div>
+    );
+  const [come, to] = words.title(community?.name ?? '');
+  return (
+    <div class="slim">
+      <h1>
+        {come} <b>{to}</b>
+      </h1>
+      <p class="big">{words.how}</p>
+      <Mend visit={visit} labels={{ code: signIn.code }} />
+      {account !== undefined ? (
+        <AccountFirst visit={visit} to={`/return/${person}`} why={words.accountFirst} issuer={account} class="yours" />
+      ) : (
+        <PostForm action={`/return/${person}`} class="yours" data-code="">
+          <Field
+            visit={visit}
+            name="code"
+            label={signIn.code}
+            hint={`${signIn.codeHint} ${words.again}`}
+            autocomplete="off"
+          />
+          <button class="btn wide">{words.act}</button>
+        </PostForm>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+// Signing in by a link that was sent, printed or shown, and signing out.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import type { VNode } from 'preact';
+import { communityView, readSignInPath, SELF, type SignInEvent, type SignInLink } from '#community';
+import { SignInByLink, SignOut } from '../../commands/index.ts';
+import {
+  Acting,
+  BrowserSessions,
+  Command,
+  Commands,
+  PendingSignIns,
+  hourly,
+  HourlyLimits,
+  NOBODY,
+  OpenIdIssuer,
+  Post,
+  Public,
+  SeeOther,
+  Views,
+  type Html,
+} from '#http';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { ownPage } from './account.ts';
+import { ByAccount, SignedOut, Stranger } from './account.page.tsx';
+import { ComingBack } from './coming-back.ts';
+import { deviceOf } from './device.ts';
+import { AskForLink } from './sign-in.commands.ts';
+import { ByLink, HowToSignIn } from './sign-in.page.tsx';
+
+type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+
+/** Of the address, or of the form that came back. */
+function linkIn({ params, refused }: Visit): SignInLink | undefined {
+  const typed = refused?.typed;
+  if (!typed) return readSignInPath(params['link'] ?? '');
+  return { person: typed.get('person') ?? '', link: typed.get('link') ?? '', until: typed.get('until') ?? '' };
+}
+
+/** From one place links are asked for so often an hour, and so many go to one mailbox: nobody is flooded with letters by somebody else. */
+const ASKED_AN_HOUR = 30;
+const LINKS_AN_HOUR = 5;
+
+@Controller()
+export class SignInPages {
+  private readonly toMailbox = hourly(LINKS_AN_HOUR);
+
+  constructor(
+    private readonly commands: Commands,
+    private readonly pages: Pages,
+    private readonly browsers: BrowserSessions,
+    private readonly views: Views,
+    private readonly comingBack: ComingBack,
+    private readonly limits: HourlyLimits,
+    private readonly post: Post,
+    private readonly pendingSignIns: PendingSignIns,
+    @Optional() @Inject(OpenIdIssuer) private readonly issuer?: OpenIdIssuer,
+  ) {}
+
+  @Page('sign-in')
+  async howTo(@Visiting() visit: Visit): Promise<Html> {
+    const [isAsked, isPosted] = [visit.query['asked'] !== undefined, this.post.means !== 'file'];
+    const main =
+      this.issuer && !isAsked
+        ? await this.withAccount(visit, this.issuer, isPosted)
+        : HowToSignIn({ visit, isAsked, isPosted });
+    return this.pages.show(visit, { title: visit.words.frame.signIn, main });
+  }
+
+  private async withAccount(visit: Visit, of: OpenIdIssuer, isPosted: boolean): Promise<VNode> {
+    const { query, community } = visit;
+    const issuer = of.name;
+    if (query['out'] !== undefined) return SignedOut({ visit, issuer, url: await of.signOutUrl() });
+    if (query['unknown'] !== undefined && community) return Stranger({ visit, issuer });
+    return ByAccount({ visit, issuer, to: community ? ownPage(query['to']) : '/founding', isPosted });
+  }
+
+  /** The answer comes before anything is looked up: neither what it says nor how long it takes tells whose an address is. */
+  @Form('sign-in/letters', 'howTo')
+  @Public()
+  async askForLink(
+    @Command(AskForLink) { address, to }: AskForLink,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    this.limits.take('link by mail', request, ASKED_AN_HOUR);
+    if (this.toMailbox.take(this.comingBack.markOf(address)))
+      setImmediate(
+        () =>
+          void this.comingBack
+            .writeTo(address, to)
+            .catch((error: unknown) => request.log.error({ err: error }, 'a link could not be sent')),
+      );
+    return new SeeOther('/sign-in?asked');
+  }
+
+  @Page('sign-in/:link')
+  async byLink(@Visiting() visit: Visit): Promise<Html> {
+    return this.pages.show(visit, {
+      title: visit.words.frame.signIn,
+      alone: true,
+      scripts: ['code'],
+      main: ByLink({ visit, link: linkIn(visit) }),
+    });
+  }
+
+  @Form('sign-in', 'byLink')
+  @Public()
+  async signIn(
+    @Command(SignInByLink) said: SignInByLink,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+    @Visiting() { query }: Visit,
+  ): Promise<SeeOther> {
+    const device = said.device ?? deviceOf(request.headers['user-agent']);
+    const command = Object.assign(new SignInByLink(), said, device === undefined ? {} : { device });
+    const ack = await this.commands.run(command, acting.as(command.person));
+    const { tables } = await this.views.read(communityView);
+    const community = tables.community.get(SELF);
+    // The link proves who may found; who that is, their account does.
+    if (this.issuer && !community)
+      return new SeeOther('/sign-in', await this.pendingSignIns.keep(request, { to: '/founding', founds: true }));
+    return new SeeOther(
+      community?.status === 'in-force' ? ownPage(query['to']) : '/founding',
+      this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')),
+    );
+  }
+
+  @Form('sign-out', 'howTo')
+  @Public()
+  async signOut(@Acting() acting: Acting, @Req() request: FastifyRequest): Promise<SeeOther> {
+    const browser = this.browsers.proven(request);
+    // Of a sign-in that has ended only the cookie is left.
+    if (browser && acting.actor !== NOBODY)
+      await this.commands.run(Object.assign(new SignOut(), { signIn: browser.signIn }), acting.as(browser.person));
+    return new SeeOther(this.issuer ? '/sign-in?out' : '/', this.browsers.ending(request));
+  }
+}

@@ -1,0 +1,117 @@
+import type { SignInLink } from '#community';
+import { Mend, PostForm, Field } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { onwardQuery, ownPage } from './account.ts';
+
+interface HowProps {
+  readonly visit: Visit;
+  /** A link was asked for: the same is said whoever the address is of. */
+  readonly isAsked: boolean;
+  /** Whether letters leave the service at all. */
+  readonly isPosted: boolean;
+}
+
+/** Asks for a link by mail. */
+export function LetterForm({ visit }: { readonly visit: Visit }) {
+  const { signIn } = visit.words;
+  return (
+    <PostForm action="/sign-in/letters">
+      <input type="hidden" name="to" value={visit.refused?.typed.get('to') ?? ownPage(visit.query['to'])} />
+      <Field visit={visit} name="address" label={signIn.address} type="email" autocomplete="email" required />
+      <div class="acts">
+        <button class="btn">{signIn.sendLink}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+export function OtherWays({ visit, ways }: { readonly visit: Visit; readonly ways: readonly string[] }) {
+  const {
+    signIn,
+    register: { claim },
+  } = visit.words;
+  return (
+    <>
+      <h2>{signIn.otherwise}</h2>
+      <ul class="ways">
+        <li>
+          {claim.haveLetter} <a href="/letter">{claim.enterCode}</a>
+        </li>
+        {ways.map((way) => (
+          <li>{way}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
+  const { signIn } = visit.words;
+  const isReturned = visit.refused !== undefined;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{isAsked ? signIn.asked : signIn.title}</b>
+      </h1>
+      <p class="big">{isAsked ? signIn.look : signIn.how}</p>
+      {!isPosted && (
+        <p>
+          <b>{signIn.noPost}</b>
+        </p>
+      )}
+      {isAsked && <p>{signIn.nothingCame}</p>}
+      <Mend visit={visit} labels={{ address: signIn.address }} />
+      {(!isAsked || isReturned) && <LetterForm visit={visit} />}
+      <OtherWays visit={visit} ways={signIn.ways} />
+    </div>
+  );
+}
+
+/** The code stands after the # of the address, where no server sees it: a script puts it into the field, or its reader does. */
+export function ByLink({ visit, link }: { readonly visit: Visit; readonly link: SignInLink | undefined }) {
+  const { signIn } = visit.words;
+  if (!link)
+    return (
+      <div class="slim">
+        <h1>
+          <b>{signIn.broken}</b>
+        </h1>
+        <p class="big">{signIn.another}</p>
+        <p>
+          <a class="btn line" href="/sign-in">
+            {signIn.title}
+          </a>
+        </p>
+      </div>
+    );
+  const isOver = visit.refused !== undefined && visit.refused.rejection.status !== 400;
+  return (
+    <div class="slim">
+      <h1>
+        {signIn.into} <b>{visit.community?.name ?? 'Biolithic'}</b>
+      </h1>
+      <Mend visit={visit} labels={{ code: signIn.code }} />
+      {isOver && (
+        <p>
+          <a class="btn line" href={`/sign-in${onwardQuery(visit.query['to'])}`}>
+            {signIn.getAnother}
+          </a>
+        </p>
+      )}
+      {!isOver && (
+        <>
+          <p class="big">{signIn.stays}</p>
+          <PostForm action={`/sign-in${onwardQuery(visit.query['to'])}`} data-code={visit.community ? '' : 'send'}>
+            <input type="hidden" name="person" value={link.person} />
+            <input type="hidden" name="link" value={link.link} />
+            <input type="hidden" name="until" value={link.until} />
+            <Field visit={visit} name="code" label={signIn.code} hint={signIn.codeHint} autocomplete="off" required />
+            <div class="acts">
+              <button class="btn wide">{visit.words.frame.signIn}</button>
+            </div>
+          </PostForm>
+        </>
+      )}
+    </div>
+  );
+}

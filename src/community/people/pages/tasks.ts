@@ -1,0 +1,57 @@
+// Tasks that come from the founding, from membership and from parties.
+import type { Task, Waiting } from '#personal/my-page';
+import { tasksFrom } from '#web/feature-pages.ts';
+import { Visit } from '#web/visit.ts';
+
+/** New names of parties that wait for a second steward. */
+function namesToConfirm(visit: Visit): Task[] {
+  const { viewer, people } = visit;
+  if (!viewer.roles.includes('steward')) return [];
+  const { proposed } = visit.words.parties;
+  return [...people.proposedName.scan()]
+    .filter(({ by }) => by !== viewer.person)
+    .map(({ key: party, name }) => ({
+      kind: 'party-names',
+      urgency: 'normal',
+      href: `/parties/${party}`,
+      title: proposed.title(visit.name(party), name),
+      action: proposed.act,
+    }));
+}
+
+export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
+  const { waits } = visit.words.today;
+  const from = tasksFrom(visit, waiting);
+  const founding: Task[] = waiting.charter
+    ? [
+        {
+          kind: 'charter',
+          urgency: 'high',
+          href: '/founding',
+          title: waits.charter.title(waiting.charter.name),
+          action: waits.charter.act,
+        },
+      ]
+    : [];
+  return [
+    ...founding,
+    ...namesToConfirm(visit),
+    ...from('suspensions', 'high', ({ person, state, until }) => ({
+      href: `/members/${person}/suspension`,
+      title: waits.suspensions.title(visit.name(person), state === 'moved'),
+      deadline: until,
+    })),
+    ...from('applications', 'normal', (person) => ({
+      href: '/members',
+      title: waits.applications.title(visit.name(person)),
+    })),
+    ...from('relinkings', 'normal', (person) => ({
+      href: '/relinkings',
+      title: waits.relinkings.title(visit.name(person)),
+    })),
+    ...from('strikings', 'normal', (person) => ({
+      href: `/members/${person}`,
+      title: waits.strikings.title(visit.name(person)),
+    })),
+  ];
+}

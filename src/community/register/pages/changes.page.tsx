@@ -1,0 +1,333 @@
+// What a register changes: who is new, goes by another name or is missing, and what votes need then.
+import type { Effect, ImportShown } from '#community';
+import type { Brought, Concerned } from '../../routes/index.ts';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Carried, HowRead, HowReadForm, type Looked } from './start.page.tsx';
+
+interface NamedChanges {
+  readonly new: readonly string[];
+  readonly renamed: readonly { readonly from: string; readonly to: string }[];
+  readonly missing: readonly string[];
+  /** Members who are found by a number from then on. */
+  readonly numbers?: readonly string[];
+}
+
+interface Counts {
+  readonly persons: number;
+  readonly renamed: number;
+  readonly missing: number;
+}
+
+/** So many names are shown at once, so that nobody scrolls past thousands to confirm them. */
+const SHOWN = 20;
+
+function NameList({ visit, names }: { readonly visit: Visit; readonly names: readonly string[] }) {
+  const rest = names.slice(SHOWN);
+  return (
+    <>
+      <ul class="names">
+        {names.slice(0, SHOWN).map((name) => (
+          <li>{name}</li>
+        ))}
+      </ul>
+      {rest.length > 0 && (
+        <details>
+          <summary>{visit.words.register.moreNames(visit.say.number(rest.length))}</summary>
+          <ul class="names">
+            {rest.map((name) => (
+              <li>{name}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}
+
+/** The names that are here, and how many there are besides. */
+function More({ visit, all, here }: { readonly visit: Visit; readonly all: number; readonly here: number }) {
+  return all > here ? <p class="soft">{visit.words.register.moreNames(visit.say.number(all - here))}</p> : null;
+}
+
+function Names({
+  visit,
+  names,
+  counts,
+}: {
+  readonly visit: Visit;
+  readonly names: NamedChanges;
+  readonly counts: Counts;
+}) {
+  const {
+    words: { register },
+    say,
+  } = visit;
+  const { numbers = [] } = names;
+  return (
+    <>
+      {names.missing.length > 0 && (
+        <section>
+          <h2>{register.missing(say.number(counts.missing))}</h2>
+          <p>{register.missingHow}</p>
+          <NameList visit={visit} names={names.missing} />
+          <More visit={visit} all={counts.missing} here={names.missing.length} />
+        </section>
+      )}
+      {names.renamed.length > 0 && (
+        <section>
+          <h2>{register.renamed(say.number(counts.renamed))}</h2>
+          <ul class="news">
+            {names.renamed.map(({ from, to }) => {
+              const [before, now] = register.becomes(from, to);
+              return (
+                <li>
+                  {before} <b>{now}</b>
+                </li>
+              );
+            })}
+          </ul>
+          <More visit={visit} all={counts.renamed} here={names.renamed.length} />
+        </section>
+      )}
+      {names.new.length > 0 && (
+        <section>
+          <h2>{register.new(say.number(counts.persons))}</h2>
+          <NameList visit={visit} names={names.new} />
+          <More visit={visit} all={counts.persons} here={names.new.length} />
+        </section>
+      )}
+      {numbers.length > 0 && (
+        <section>
+          <h2>{register.numbers(say.number(numbers.length))}</h2>
+          <NameList visit={visit} names={numbers} />
+        </section>
+      )}
+    </>
+  );
+}
+
+/** Whoever is only on paper votes where there is a polling station: most votes have none. */
+function Votes({ visit, effect: { members, quorum } }: { readonly visit: Visit; readonly effect: Effect }) {
+  const {
+    words: { register },
+    say,
+    people,
+  } = visit;
+  const online = people.member.count({ status: 'member', onPaper: false });
+  return (
+    <section>
+      <h2>{register.votes}</h2>
+      <table class="sheet">
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">{register.now}</th>
+            <th scope="col">{register.afterwards}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {(
+            [
+              [register.members, members],
+              [register.quorum, quorum],
+            ] as const
+          ).map(([what, { now, afterwards }]) => (
+            <tr>
+              <th scope="row">{what}</th>
+              <td>{say.number(now)}</td>
+              <td>
+                <b>{say.number(afterwards)}</b>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {online < quorum.afterwards && <p class="apart">{register.tooFewOnline(say.number(online), online)}</p>}
+    </section>
+  );
+}
+
+function Skipped({ visit, lines = 0 }: { readonly visit: Visit; readonly lines: number | undefined }) {
+  return lines > 0 ? <p class="big">{visit.words.register.skipped(visit.say.number(lines), lines)}</p> : null;
+}
+
+function Former({ visit, former }: { readonly visit: Visit } & Pick<Brought, 'former'>) {
+  const {
+    words: { register },
+    say,
+  } = visit;
+  if (former.length === 0) return null;
+  return (
+    <section>
+      <h2>{register.former(say.number(former.length))}</h2>
+      <p>{register.formerHow}</p>
+      <NameList visit={visit} names={former.map(({ name }) => name)} />
+    </section>
+  );
+}
+
+export function NothingNew(looked: Looked, { former = [] }: Partial<Pick<Brought, 'former'>>) {
+  const { visit } = looked;
+  const { register } = visit.words;
+  const [it, nothing] = register.nobodyNew;
+  return (
+    <div class="slim">
+      <h1>
+        {it} <b>{nothing}</b>
+      </h1>
+      {former.length === 0 ? <p class="big">{register.nobodyNewWhy}</p> : <Former visit={visit} former={former} />}
+      <HowReadForm {...looked} />
+      <p>
+        <a class="btn line" href="/register">
+          {register.otherFile}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+/** Before anybody else hears of it. */
+export function Preview(looked: Looked, says: Brought) {
+  const { visit } = looked;
+  const {
+    words: { register },
+    say,
+  } = visit;
+  const [who, become] = register.says(say.number(says.persons), says.persons);
+  return (
+    <PostForm action="/register" enctype="multipart/form-data">
+      <Carried {...looked} />
+      <h1>
+        <b>{who}</b> {become}
+      </h1>
+      {says.known > 0 && <p class="big">{register.known(say.number(says.known), says.known)}</p>}
+      <Skipped visit={visit} lines={says.skipped} />
+      <div class="two">
+        <div>
+          {says.names && <Names visit={visit} names={says.names} counts={says} />}
+          <Former visit={visit} former={says.former} />
+        </div>
+        <div>
+          <div class="yours">
+            <button class="btn wide">{register.ask}</button>
+            <p class="apart">{register.askHow}</p>
+          </div>
+          <Votes visit={visit} effect={says} />
+          <p>
+            <a href="/register">{register.otherFile}</a>
+          </p>
+        </div>
+      </div>
+      <HowRead {...looked} />
+    </PostForm>
+  );
+}
+
+export interface ImportSeen {
+  readonly shown: ImportShown;
+  /** Lines of the file that did not count. */
+  readonly skipped: number;
+  readonly rows: readonly Concerned[];
+  /** The next part of the names. */
+  readonly next: number | null;
+  /** How many stewards have to confirm it still; undefined where there are too few. */
+  readonly wanting: number | undefined;
+}
+
+function namesIn(rows: readonly Concerned[]): NamedChanges {
+  const of = (change: Concerned['change']): readonly Concerned[] => rows.filter((row) => row.change === change);
+  const names = (change: Concerned['change']): string[] => of(change).map(({ name }) => name ?? '');
+  return {
+    new: names('new'),
+    missing: names('missing'),
+    numbers: names('number'),
+    renamed: of('renamed').map(({ before, name }) => ({ from: before ?? '', to: name ?? '' })),
+  };
+}
+
+function Decide({ visit, seen: { shown, wanting } }: { readonly visit: Visit; readonly seen: ImportSeen }) {
+  const { register } = visit.words;
+  const [bringer = ''] = shown.by;
+  const isOwn = shown.by.includes(visit.viewer.person ?? '');
+  const to = `/register/imports/${shown.import}`;
+  return (
+    <div class="yours">
+      {shown.entersAt !== null && <p>{register.entersAt(visit.when(shown.entersAt))}</p>}
+      {shown.entersAt === null && (
+        <p>{wanting === undefined ? register.tooFewStewards : register.bringer(visit.name(bringer), wanting)}</p>
+      )}
+      {shown.entersAt === null && isOwn && bringer !== visit.viewer.person && <p>{register.done}</p>}
+      {shown.entersAt === null && !isOwn && (
+        <PostForm action={`${to}/confirmation`}>
+          <button class="btn wide">{register.confirm}</button>
+        </PostForm>
+      )}
+      <details open={visit.refused !== undefined}>
+        <summary>{bringer === visit.viewer.person ? register.takeBack : register.reject}</summary>
+        <PostForm action={`${to}/rejection`}>
+          <Field visit={visit} name="reason" label={register.rejectReason} rows={2} required />
+          <div class="acts">
+            <button class="btn line">{bringer === visit.viewer.person ? register.takeBack : register.reject}</button>
+          </div>
+        </PostForm>
+      </details>
+    </div>
+  );
+}
+
+export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ImportSeen }) {
+  const {
+    words: { register },
+    isPast,
+    say,
+  } = visit;
+  const { shown, rows, next } = seen;
+  const [it, waits] = shown.entersAt === null ? register.waits : register.confirmed;
+  const [who, become] = register.says(say.number(shown.persons), shown.persons);
+  return (
+    <>
+      <h1>
+        {it} <b>{waits}</b>
+      </h1>
+      <p class="big">
+        {who} {become}
+      </p>
+      <Skipped visit={visit} lines={seen.skipped} />
+      <Mend visit={visit} labels={{ reason: register.rejectReason }} />
+      <div class="two">
+        <div>
+          <Names visit={visit} names={namesIn(rows)} counts={shown} />
+          {next !== null && (
+            <p>
+              <a href={visit.to(`/register/imports/${shown.import}/persons?part=${next}`)}>{register.next}</a>
+            </p>
+          )}
+        </div>
+        <div>
+          {!isPast && <Decide visit={visit} seen={seen} />}
+          <Votes visit={visit} effect={shown} />
+        </div>
+      </div>
+    </>
+  );
+}
+
+/** An import that nobody can confirm or reject any more. */
+export function ImportOver({ visit }: { readonly visit: Visit }) {
+  const { register } = visit.words;
+  const [it, settled] = register.over;
+  return (
+    <div class="slim">
+      <h1>
+        {it} <b>{settled}</b>
+      </h1>
+      <p class="big">{register.overWhy}</p>
+      <p>
+        <a class="btn line" href="/register/letters">
+          {register.letters.title}
+        </a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+// Answering a letter: the code from paper lets somebody in who is a member by a register, once a steward has recognised them.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import { IsString, Length } from 'class-validator';
+import type { FastifyRequest } from 'fastify';
+import { codeHash, communityRejections, communityView, typedLetterCode, type SignInEvent } from '#community';
+import { ClaimPerson, SignIn } from '../../commands/index.ts';
+import {
+  Acting,
+  BrowserSessions,
+  Command,
+  Commands,
+  LocalIssuer,
+  NOBODY,
+  OpenIdIssuer,
+  Public,
+  SeeOther,
+  Views,
+  type Html,
+} from '#http';
+import { Standing } from '../../services/index.ts';
+import { derivedId, personIdOf } from '#kernel';
+import { Pages } from '#web/pages.ts';
+import { deviceOf } from '../../people/pages/device.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { AlmostIn, IsIn, TypeCode } from './claim.page.tsx';
+
+type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+
+class AnswerLetter {
+  @IsString()
+  @Length(16, 40)
+  readonly code!: string;
+}
+
+@Controller('letter')
+export class ClaimPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly issuer: LocalIssuer,
+    private readonly browsers: BrowserSessions,
+    private readonly standing: Standing,
+    private readonly views: Views,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+    @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
+  ) {}
+
+  @Page('')
+  async letter(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer: { person, linked },
+      people,
+      now,
+      open,
+      words: {
+        register: { claim },
+      },
+    } = visit;
+    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+      this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
+    if (person !== undefined && linked) return show(IsIn({ visit }));
+    const of = person === undefined ? undefined : this.standing.claimOf(person);
+    const relinking = of === undefined ? undefined : people.relinking.get(of);
+    const isOpen =
+      relinking !== undefined &&
+      relinking.expiresAt > now &&
+      (relinking.claimedBy as readonly string[]).includes(person as string);
+    return show(
+      isOpen
+        ? AlmostIn({ visit, identity: person as string, name: open(people.person.get(of as string)?.name ?? '') ?? '' })
+        : TypeCode({ visit, account: person === undefined ? this.account?.name : undefined }),
+    );
+  }
+
+  /** Without an account elsewhere each answer makes an identity of its own, the same one when the form is sent again. */
+  @Form('', 'letter')
+  @Public()
+  async answer(
+    @Command(AnswerLetter) { code }: AnswerLetter,
+    @Acting() asking: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    const typed = typedLetterCode(code);
+    const { tables } = await this.views.read(communityView);
+    const [found] = tables.relinking.list({ where: { letterHash: codeHash(typed) }, limit: 1 }).rows;
+    if (!found) throw communityRejections.RelinkingNotValid();
+    const isNew = asking.actor === NOBODY && this.issuer.enabled;
+    const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `letter:${typed}:${asking.commandId}`)) : asking;
+    const claimed = await this.commands.run(
+      Object.assign(new ClaimPerson(), { person: found.key, code: typed }),
+      acting,
+    );
+    await this.visits.shown(claimed);
+    if (!isNew) return new SeeOther('/letter');
+    const device = deviceOf(request.headers['user-agent']);
+    const signingIn = Object.assign(new SignIn(), {
+      person: acting.actor,
+      ...(device === undefined ? {} : { device }),
+    });
+    const signedIn = await this.commands.run(signingIn, {
+      ...acting,
+      commandId: derivedId(acting.commandId, 'sign-in'),
+    });
+    return new SeeOther('/letter', this.browsers.cookie(request, signedIn.dataOf<SignedIn>('SignedIn')));
+  }
+}

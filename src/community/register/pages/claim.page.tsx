@@ -1,0 +1,109 @@
+// For who has a letter: the code, then a short number by which a steward knows that it is them.
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { numberOf } from '../../people/pages/device-number.ts';
+import { AccountFirst } from '../../people/pages/joining.page.tsx';
+import type { Visit } from '#web/visit.ts';
+
+/** `account`: issuer of the account that one has to sign in with first. A script keeps the code meanwhile. */
+export function TypeCode({ visit, account }: { readonly visit: Visit; readonly account: string | undefined }) {
+  const { claim } = visit.words.register;
+  const [vote, here] = claim.headline(visit.community?.name ?? 'Biolithic');
+  return (
+    <div class="slim">
+      <h1>
+        {vote} <b>{here}</b>
+      </h1>
+      <p class="big">{claim.how}</p>
+      <Mend visit={visit} labels={{ code: claim.code }} />
+      {account === undefined ? (
+        <PostForm action="/letter" class="yours" data-code="">
+          <Field
+            visit={visit}
+            name="code"
+            label={claim.code}
+            hint={claim.codeHint}
+            autocomplete="off"
+            autocapitalize="characters"
+            spellcheck={false}
+            required
+          />
+          <button class="btn wide">{claim.act}</button>
+        </PostForm>
+      ) : (
+        <AccountFirst visit={visit} to="/letter" why={claim.accountFirst} issuer={account} class="yours" />
+      )}
+    </div>
+  );
+}
+
+function NotYours({ visit }: { readonly visit: Visit }) {
+  const {
+    register: { claim },
+    joining: { mine },
+  } = visit.words;
+  return (
+    <details class="lead">
+      <summary>{claim.notYours}</summary>
+      <p>{claim.forAnother}</p>
+      <PostForm action="/sign-out">
+        <button class="as-link">{mine.signOut}</button>
+      </PostForm>
+    </details>
+  );
+}
+
+export function AlmostIn({
+  visit,
+  identity,
+  name,
+}: {
+  readonly visit: Visit;
+  readonly identity: string;
+  readonly name: string;
+}) {
+  const { claim } = visit.words.register;
+  const [who, missing] = claim.almost(name);
+  return (
+    <div class="slim" data-live="page">
+      <h1>
+        {who} <b>{missing}</b>
+      </h1>
+      <section class="yours">
+        <p>{claim.tell}</p>
+        <p class="check">{numberOf(identity)}</p>
+      </section>
+      <p>{claim.why}</p>
+      <p>
+        <a class="btn line" href="/letter">
+          {claim.look}
+        </a>
+      </p>
+      <NotYours visit={visit} />
+    </div>
+  );
+}
+
+export function IsIn({ visit }: { readonly visit: Visit }) {
+  const {
+    register: { claim },
+    refused,
+  } = visit.words;
+  const [you, name] = claim.isIn(visit.name(visit.viewer.person ?? ''));
+  return (
+    <div class="slim">
+      <h1>
+        {you} <b>{name}</b>
+      </h1>
+      <p class="big">{claim.canVote}</p>
+      <p class="acts">
+        <a class="btn" href="/">
+          {refused.toToday}
+        </a>
+        <a class="btn line" href="/my-page">
+          {claim.addAddress}
+        </a>
+      </p>
+      <NotYours visit={visit} />
+    </div>
+  );
+}

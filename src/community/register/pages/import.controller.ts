@@ -1,0 +1,71 @@
+// A register that waits for stewards: what it changes, and their decision.
+import { Controller } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import { communityRejections, communityView, importUnderWay, stewardsWanting } from '#community';
+import { ConfirmImport, RejectImport } from '../../commands/index.ts';
+import { RegisterImports, registerLayouts } from '../../routes/index.ts';
+import { unlessLagging } from '../../sheets/index.ts';
+import { Acting, Command, Commands, ForLinkedPersons, LogReader, Obligations, SeeOther, Views, type Html } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { ImportOver, ImportPage } from './changes.page.tsx';
+import { SavedPage } from './start.page.tsx';
+
+@Controller('register/imports/:import')
+export class ImportPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly modules: ModuleRef,
+    private readonly obligations: Obligations,
+    private readonly log: LogReader,
+    private readonly pages: Pages,
+    private readonly views: Views,
+  ) {}
+
+  @Page('persons')
+  async persons(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, people, params, query, position, words } = visit;
+    if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+    const shown = importUnderWay(people);
+    const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
+      this.pages.show(visit, { title: words.register.title, section: 'people', main });
+    if (shown === undefined || shown.import !== params['import']) return show(ImportOver({ visit }));
+    const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;
+    const names = await this.modules
+      .get(RegisterImports, { strict: false })
+      .concerned(shown.import, part, viewer, position);
+    const skipped = (await visit.read(registerLayouts)).skipped.get(shown.import)?.lines ?? 0;
+    return show(ImportPage({ visit, seen: { shown, skipped, ...names, wanting: stewardsWanting(people, shown) } }));
+  }
+
+  /** Where nothing has to wait for objections, its persons are members by then, and need letters. */
+  @Form('confirmation', 'persons')
+  @ForLinkedPersons()
+  async confirm(
+    @Command(ConfirmImport) command: ConfirmImport,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<Html | SeeOther> {
+    const { position } = await this.commands.run(command, acting);
+    await this.obligations.settled(position);
+    const now = await unlessLagging(this.views.read(communityView, { waitFor: this.log.head().position }));
+    if (!now)
+      return this.pages.show(visit, {
+        title: visit.words.register.title,
+        section: 'people',
+        main: SavedPage({ visit }),
+      });
+    return new SeeOther(
+      importUnderWay(now.tables) ? `/register/imports/${command.import}/persons` : '/register/letters',
+    );
+  }
+
+  @Form('rejection', 'persons')
+  @ForLinkedPersons()
+  reject(@Command(RejectImport) command: RejectImport, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/register');
+  }
+}

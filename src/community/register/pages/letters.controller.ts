@@ -1,0 +1,97 @@
+// Letters with codes, for members by a register who cannot vote on a screen yet.
+import { Controller } from '@nestjs/common';
+import { communityRejections, INVITATION_KEY, type Somebody } from '#community';
+import { MoveRelinking } from '../../commands/index.ts';
+import {
+  Acting,
+  Command,
+  Commands,
+  ForLinkedPersons,
+  LogReader,
+  PublicUrl,
+  Secrets,
+  SeeOther,
+  ServiceClock,
+  type Html,
+} from '#http';
+import { derivedId, instantOf } from '#kernel';
+import { inTurns } from '#runtime';
+import { IsText } from '#validation';
+import { Pages } from '#web/pages.ts';
+import { reachedAt } from '../../people/pages/reach.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { lettersIn, MOST_LETTERS, type Letters } from './letters.ts';
+import { LettersPage, PrintedLetters } from './letters.page.tsx';
+
+class MakeLetters {
+  /** Whom people can ask, as it stands in each letter. */
+  @IsText(200)
+  readonly contact!: string;
+}
+
+@Controller('register/letters')
+export class LetterPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
+    private readonly clock: ServiceClock,
+    private readonly log: LogReader,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+  ) {}
+
+  /** With `since`, the letters that the reader has made from then on. */
+  @Page('')
+  async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const {
+      viewer,
+      query: { since, contact },
+      isPast,
+      words,
+    } = visit;
+    if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+    // Codes of the past open nothing, or too much.
+    if (isPast) return new SeeOther('/register/letters');
+    const letters = await this.lettersOf(visit);
+    const made = since === undefined ? [] : letters.own.filter(({ madeAt }) => madeAt >= since);
+    const site = reachedAt(visit.origin, this.site);
+    const main =
+      made.length > 0
+        ? PrintedLetters({ visit, letters: made, contact: contact ?? visit.name(viewer.person ?? ''), site })
+        : LettersPage({ visit, letters, contact });
+    return this.pages.show(visit, { title: words.register.letters.title, section: 'people', main });
+  }
+
+  @Form('', 'letters')
+  @ForLinkedPersons()
+  async make(
+    @Command(MakeLetters) { contact }: MakeLetters,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const { without, own } = await this.lettersOf(visit);
+    const commandIdFor = (person: string): string => derivedId(acting.commandId, person);
+    const timesOf = (people: readonly string[]): number[] =>
+      people.flatMap((person) => this.log.findCommand(commandIdFor(person))?.events.map(({ time }) => time) ?? []);
+    // A form that is sent twice shows the same letters again, and not the next hundred.
+    const before = timesOf(own.map(({ person }) => person));
+    const next = without.slice(0, Math.max(0, MOST_LETTERS - before.length));
+    await Promise.all(
+      next.map((person) => {
+        const command = Object.assign(new MoveRelinking(), { person, byLetter: true });
+        return this.commands.run(command, { ...acting, commandId: commandIdFor(person) });
+      }),
+    );
+    await this.visits.shown(this.log.head());
+    // By the log's clock, which can be behind this machine's.
+    const since = instantOf(Math.min(this.clock.now(), ...before, ...timesOf(next)));
+    return new SeeOther(`/register/letters?${new URLSearchParams({ since, contact })}`);
+  }
+
+  private lettersOf({ people, viewer, now }: Visit): Promise<Letters> {
+    return inTurns(lettersIn(people, (viewer as Somebody).person, now, this.secrets.key(INVITATION_KEY)));
+  }
+}

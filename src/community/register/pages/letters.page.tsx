@@ -1,0 +1,161 @@
+// Letters: who needs one, and the sheets to print.
+import { languageOf } from '#community';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Qr } from '#web/kit/qr.tsx';
+import { isHereAlone } from '../../people/pages/reach.ts';
+import { Speech } from '#web/speech.ts';
+import type { Visit } from '#web/visit.ts';
+import { WORDS } from '#web/words';
+import type { LetterMade, Letters } from './letters.ts';
+
+export function LettersPage({
+  visit,
+  letters,
+  contact,
+}: {
+  readonly visit: Visit;
+  readonly letters: Letters;
+  readonly contact: string | undefined;
+}) {
+  const {
+    words: {
+      register: { letters: words, back },
+    },
+    say,
+  } = visit;
+  const [who, cannot] = words.waiting(say.number(letters.waiting), letters.waiting);
+  const next = letters.without.length;
+  const asked = contact ?? '';
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href="/members">{back}</a>
+      </p>
+      <h1>
+        <b>{who}</b> {cannot}
+      </h1>
+      {letters.waiting > 0 && <p class="big">{words.how}</p>}
+      <Mend visit={visit} labels={{ contact: words.contact }} />
+      {next > 0 && (
+        <PostForm action="/register/letters" class="yours">
+          <Field visit={visit} name="contact" label={words.contact} hint={words.contactHint} value={asked} required />
+          <button class="btn wide">{words.make(say.number(next), next)}</button>
+        </PostForm>
+      )}
+      {letters.claimed > 0 && (
+        <section>
+          <h2>{words.claimed(say.number(letters.claimed), letters.claimed)}</h2>
+          <p>
+            <a href="/relinkings">{words.confirmThem}</a>
+          </p>
+        </section>
+      )}
+      {letters.own.length > 0 && (
+        <section>
+          <h2>{words.made(say.number(letters.own.length), letters.own.length)}</h2>
+          <form action="/register/letters">
+            <input type="hidden" name="since" value="0" />
+            <div class="field">
+              <label for="again">{words.contact}</label>
+              <input class="f" id="again" name="contact" value={asked} required />
+            </div>
+            <div class="acts">
+              <button class="btn line">{words.again}</button>
+            </div>
+          </form>
+        </section>
+      )}
+      {letters.others > 0 && <p class="soft">{words.byOthers(say.number(letters.others), letters.others)}</p>}
+    </div>
+  );
+}
+
+/** In the community's language: who will read it has chosen none here. */
+function Letter({
+  visit,
+  letter: { person, code, until },
+  contact,
+  site,
+}: {
+  readonly visit: Visit;
+  readonly letter: LetterMade;
+  readonly contact: string;
+  readonly site: string;
+}) {
+  const { name = '', language = null, timeZone = 'UTC' } = visit.community ?? {};
+  const spoken = languageOf(language);
+  const {
+    register: { letter: words },
+  } = WORDS[spoken];
+  const say = new Speech(spoken, timeZone, visit.say.now);
+  const [your, here] = words.subject(name);
+  return (
+    <article class="letter" lang={spoken}>
+      <p class="to">{visit.name(person)}</p>
+      <h2>
+        {your} <b>{here}</b>
+      </h2>
+      <p>{words.why(name)}</p>
+      <div class="way">
+        <Qr text={`${site}/letter#${code}`} label={words.qr} />
+        <div>
+          <p>
+            <b>{words.scan}</b>
+          </p>
+          <p>
+            {words.orOpen}
+            <b class="site">{`${site.replace(/^https:\/\//, '')}/letter`}</b>
+            {words.andType}
+          </p>
+          <p class="code">{code}</p>
+        </div>
+      </div>
+      <p>{words.afterwards}</p>
+      <p>
+        {words.until(say.end.date(until))} {words.paper}
+      </p>
+      <p class="ask">
+        <b>{words.questions}</b> {contact}
+      </p>
+    </article>
+  );
+}
+
+export function PrintedLetters({
+  visit,
+  letters,
+  contact,
+  site,
+}: {
+  readonly visit: Visit;
+  readonly letters: readonly LetterMade[];
+  readonly contact: string;
+  readonly site: string;
+}) {
+  const {
+    words: {
+      register: { letters: words },
+    },
+    say,
+  } = visit;
+  const [n, ready] = words.ready(say.number(letters.length), letters.length);
+  const inOrder = letters.toSorted((a, b) => visit.name(a.person).localeCompare(visit.name(b.person), say.language));
+  return (
+    <>
+      <div class="no-print">
+        <p class="when">
+          <a href={`/register/letters?${new URLSearchParams({ contact })}`}>{words.back}</a>
+        </p>
+        <h1>
+          <b>{n}</b> {ready}
+        </h1>
+        <p class="big">{words.print}</p>
+        <p>{words.secret}</p>
+        {isHereAlone(site) && <p class="wrong">{words.hereAlone}</p>}
+      </div>
+      {inOrder.map((letter) => (
+        <Letter visit={visit} letter={letter} contact={contact} site={site} />
+      ))}
+    </>
+  );
+}

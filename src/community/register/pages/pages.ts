@@ -1,0 +1,15 @@
+// Pages of a town's register: bringing it in, confirming it, letters with codes, and answering them.
+import { tasksFrom, type FeaturePages } from '#web/feature-pages.ts';
+import { ClaimPages } from './claim.controller.ts';
+import { ImportPages } from './import.controller.ts';
+import { LetterPages } from './letters.controller.ts';
+import { RegisterPages } from './register.controller.ts';
+
+export const registerPages: FeaturePages = {
+  routes: [RegisterPages, ImportPages, LetterPages, ClaimPages],
+  tasks: (visit, waiting) =>
+    tasksFrom(visit, waiting)('imports', 'normal', ({ import: id, persons }) => ({
+      href: `/register/imports/${id}/persons`,
+      title: visit.words.today.waits.imports.title(persons),
+    })),
+};

@@ -1,0 +1,79 @@
+// People who say who they are, for a steward to recognise.
+import type { RelinkingShown } from '#community';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { numberOf } from '../../people/pages/device-number.ts';
+import type { Recognising } from './recognising.ts';
+
+/** Where several say to be one person, each has a number and a button. */
+function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit; readonly of: RelinkingShown }) {
+  const { recognise } = visit.words.register;
+  return (
+    <li class="yours">
+      <h2>{visit.name(person)}</h2>
+      {claimedBy.map((identity) => (
+        <PostForm action={`/persons/${person}/relinking/confirmation`}>
+          <input type="hidden" name="identity" value={identity} />
+          <p>
+            {recognise.number} <b class="check">{numberOf(identity)}</b>
+          </p>
+          <button class="btn wide">{recognise.confirm(visit.name(person))}</button>
+        </PostForm>
+      ))}
+      <PostForm action={`/persons/${person}/relinking/end`}>
+        <button class="as-link">{recognise.wrong}</button>
+      </PostForm>
+    </li>
+  );
+}
+
+interface RecognisingSeen {
+  readonly visit: Visit;
+  readonly seen: Recognising;
+  /** How many members have lost every device: they have a separate page. */
+  readonly lost: number;
+  readonly confirmed: string | undefined;
+}
+
+export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingSeen) {
+  const { recognise } = visit.words.register;
+  const [who, wait] = recognise.headline(waiting.length);
+  return (
+    <div class="slim">
+      <h1>
+        <b>{who}</b> {wait}
+      </h1>
+      {confirmed !== undefined && (
+        <p class="big" role="status">
+          <b>{recognise.done(visit.name(confirmed))}</b>
+        </p>
+      )}
+      <Mend visit={visit} />
+      {waiting.length > 0 && (
+        <>
+          <p class="big">{recognise.how}</p>
+          <ul class="claimants">
+            {waiting.map((one) => (
+              <Claimant visit={visit} of={one} />
+            ))}
+          </ul>
+        </>
+      )}
+      {own.length > 0 && (
+        <section>
+          <p>{recognise.own}</p>
+          <ul class="names">
+            {own.map(({ person }) => (
+              <li>{visit.name(person)}</li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {lost > 0 && (
+        <p>
+          <a href="/relinkings?lost">{recognise.lost(lost)}</a>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+// Bringing in a register: choose a file, see what it says, ask the other stewards.
+import { Controller } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import { importUnderWay, type RowFault } from '#community';
+import { assertSteward, REGISTER_UPLOAD, RegisterImports, type RegisterBrought } from '../../routes/index.ts';
+import { unlessLagging, type ColumnReport } from '../../sheets/index.ts';
+import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
+import { Rejection } from '#kernel';
+import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
+import { keptOf, sentBytes } from '#web/kit/kept-file.ts';
+import { Pages } from '#web/pages.ts';
+import { FileForm, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { NothingNew, Preview } from './changes.page.tsx';
+import { SentRegister } from './register.commands.ts';
+import { columnStepOf, FaultsPage, SavedPage, StartPage, WhoIsWho, type Looked } from './start.page.tsx';
+
+const brought = ({ whole, who }: SentRegister, table: RegisterBrought['table']): RegisterBrought => ({
+  table,
+  isWhole: whole,
+  answers: new Map(Object.entries(who).map(([line, member]) => [Number(line), member])),
+});
+
+interface Invalid {
+  readonly faults: readonly RowFault[];
+  readonly total: number;
+  readonly sheets?: readonly string[];
+  readonly question?: ColumnReport;
+}
+
+@Controller('register')
+export class RegisterPages {
+  constructor(
+    private readonly modules: ModuleRef,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+  ) {}
+
+  @Page('')
+  async start(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const underWay = importUnderWay(visit.people);
+    if (underWay && visit.viewer.roles.includes('steward') && !visit.refused)
+      return new SeeOther(`/register/imports/${underWay.import}/persons`);
+    return this.show(visit, StartPage({ visit }));
+  }
+
+  /** Nothing of it is on record: the page keeps the file. */
+  @FileForm('look', 'start')
+  @ForLinkedPersons()
+  async look(
+    @Command(SentRegister) sent: SentRegister,
+    @SentFile() file: FileContent | undefined,
+    @Visiting() visit: Visit,
+  ): Promise<Html> {
+    assertSteward(visit.viewer);
+    const bytes = await sentBytes(file, sent.kept, REGISTER_UPLOAD);
+    let looked: Looked = { visit, sent, kept: await keptOf(bytes) };
+    try {
+      const table = await this.imports.opened(bytes, sent);
+      const { report } = table.step;
+      looked = { ...looked, report };
+      if (sent.show) return this.show(visit, ColumnsPage({ ...columnStepOf(looked), report }));
+      return this.show(visit, Preview(looked, await this.imports.tries(brought(sent, table), visit.viewer)));
+    } catch (error) {
+      if (!(error instanceof Rejection)) throw error;
+      if (error.name === 'NobodyNew') return this.show(visit, NothingNew(looked, error.details));
+      if (error.name !== 'InvalidRegister') throw error;
+      return this.faulty(looked, error);
+    }
+  }
+
+  @FileForm('', 'start')
+  @ForLinkedPersons()
+  async bring(
+    @Command(SentRegister) sent: SentRegister,
+    @SentFile() file: FileContent | undefined,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<Html | SeeOther> {
+    assertSteward(visit.viewer);
+    const table = await this.imports.opened(await sentBytes(file, sent.kept, REGISTER_UPLOAD), sent);
+    const done = await this.imports.brings(brought(sent, table), acting, visit.viewer);
+    const next = this.visits.shown(done).then(() => new SeeOther(`/register/imports/${done.import}/persons`));
+    return (await unlessLagging(next)) ?? this.show(visit, SavedPage({ visit }));
+  }
+
+  /** Asks what the steward can answer here, and lists what has to be corrected in the file. */
+  private faulty(looked: Looked, { details, status }: Rejection): Html {
+    const { visit } = looked;
+    const { faults, total, sheets, question } = details as unknown as Invalid;
+    if (sheets) return this.show(visit, SheetPage({ ...columnStepOf(looked), sheets }));
+    if (question) return this.show(visit, ColumnsPage({ ...columnStepOf(looked), report: question }));
+    const isUnclear = total === faults.length && faults.every(({ fault }) => fault === 'namesake');
+    return this.show(visit, isUnclear ? WhoIsWho(looked, faults) : FaultsPage(looked, faults, total), status);
+  }
+
+  private get imports(): RegisterImports {
+    return this.modules.get(RegisterImports, { strict: false });
+  }
+
+  private show(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {
+    return this.pages.show(visit, {
+      title: visit.words.register.title,
+      section: 'people',
+      main,
+      ...(status === undefined ? {} : { status }),
+    });
+  }
+}

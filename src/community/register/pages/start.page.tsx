@@ -1,0 +1,247 @@
+// A register to choose, and what has to be mended in it.
+import type { RowFault } from '#community';
+import { REGISTER_UPLOAD } from '../../routes/index.ts';
+import type { ColumnReport } from '../../sheets/index.ts';
+import { defined } from '#kernel';
+import { CarriedColumns, ReadAs, TABLE_TYPES } from '#web/kit/columns.tsx';
+import { FileField } from '#web/kit/file.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { ToldFault } from '../texts.ts';
+import type { SentRegister } from './register.commands.ts';
+
+/** A file that a steward has sent, and the answers so far. */
+export interface Looked {
+  readonly visit: Visit;
+  readonly sent: SentRegister;
+  readonly kept: string;
+  /** Once its columns are settled. */
+  readonly report?: ColumnReport;
+}
+
+/** From another program than a browser: which columns there are, and what a number looks like. */
+function Example({ visit }: { readonly visit: Visit }) {
+  const {
+    example: {
+      caption,
+      rows: [head = [], ...rows],
+    },
+  } = visit.words.register;
+  return (
+    <table class="sheet">
+      <caption>{caption}</caption>
+      <thead>
+        <tr>
+          {head.map((text) => (
+            <th scope="col">{text}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((cells) => (
+          <tr>
+            {cells.map((text) => (
+              <td>{text}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Only a register makes somebody a member without an application. That stays so after they have signed in or left. */
+function hasHadRegister({ people }: Visit): boolean {
+  if (people.registered.count() > 0 || people.import.count() > 0) return true;
+  for (const { as, appliedAt } of people.member.scan()) if (as === 'admitted' && appliedAt === null) return true;
+  return false;
+}
+
+/** Where nobody has come by a register yet, nobody can be missing on one. */
+function Choose({ visit }: { readonly visit: Visit }) {
+  const { register } = visit.words;
+  return (
+    <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
+      {hasHadRegister(visit) && (
+        <fieldset class="field">
+          <legend>{register.whose}</legend>
+          {(
+            [
+              ['true', register.everybody],
+              ['false', register.some],
+            ] as const
+          ).map(([value, label]) => (
+            <label class="tick-box">
+              <input type="radio" name="whole:boolean" value={value} required />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+      )}
+      <FileField
+        visit={visit}
+        name="file"
+        label={register.file}
+        hint={register.fileHint}
+        limit={REGISTER_UPLOAD.bytes}
+        accept={TABLE_TYPES}
+        required
+      />
+      <button class="btn wide">{register.look}</button>
+    </PostForm>
+  );
+}
+
+export function StartPage({ visit }: { readonly visit: Visit }) {
+  const { register } = visit.words;
+  const [bring, it] = register.start;
+  const mayBring = visit.viewer.roles.includes('steward') && !visit.isPast;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/members')}>{register.back}</a>
+      </p>
+      <h1>
+        {bring} <b>{it}</b>
+      </h1>
+      <p class="big">{mayBring ? register.what : register.stewardsOnly}</p>
+      <Mend visit={visit} />
+      {mayBring && (
+        <>
+          <Choose visit={visit} />
+          <Example visit={visit} />
+        </>
+      )}
+      {mayBring && visit.people.member.count({ status: 'member', onPaper: true }) > 0 && (
+        <p class="apart">
+          <a href="/register/letters">{register.toLetters}</a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function FaultsPage(looked: Looked, faults: readonly RowFault[], total: number) {
+  const { visit } = looked;
+  const {
+    words: { register },
+    say,
+  } = visit;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{register.mend(say.number(total), total)}</b>
+      </h1>
+      <p class="big">{register.mendHow}</p>
+      {looked.report && <p>{register.columns.orChange}</p>}
+      <dl class="faults">
+        {faults.map((fault) => (
+          <div>
+            <dt>{register.line(say.number(fault.line))}</dt>
+            <dd>
+              {register.faults[fault.fault as ToldFault]({
+                sameAs: say.number(fault.sameAs ?? 0),
+                text: fault.text ?? '',
+              })}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {total > faults.length && <p>{register.moreFaults(say.number(total - faults.length))}</p>}
+      <Choose visit={visit} />
+      <HowReadForm {...looked} />
+    </div>
+  );
+}
+
+/** What a step hands to the next one. */
+export function Carried({ sent: { whole, who, sheet, column, lines }, kept }: Pick<Looked, 'sent' | 'kept'>) {
+  return (
+    <>
+      <input type="hidden" name="whole:boolean" value={String(whole)} />
+      {Object.entries(who).map(([line, member]) => (
+        <input type="hidden" name={`who.${line}`} value={member} />
+      ))}
+      {sheet !== undefined && <input type="hidden" name="sheet" value={sheet} />}
+      <CarriedColumns column={column} lines={lines} />
+      <input type="hidden" name="kept" value={kept} />
+    </>
+  );
+}
+
+/** Belongs in a form that carries the file. */
+export function HowRead({ visit, report }: Looked) {
+  return report ? (
+    <ReadAs visit={visit} words={visit.words.register.columns} report={report} action="/register/look" />
+  ) : null;
+}
+
+/** For pages that have no other form with the file. */
+export function HowReadForm(looked: Looked) {
+  if (!looked.report) return null;
+  return (
+    <PostForm action="/register/look" enctype="multipart/form-data">
+      <Carried {...looked} />
+      <HowRead {...looked} />
+    </PostForm>
+  );
+}
+
+/** The column step's own fields replace the earlier answers. */
+export const columnStepOf = ({ visit, sent: { whole, who, sheet }, kept }: Looked) => ({
+  visit,
+  words: visit.words.register.columns,
+  action: '/register/look',
+  start: '/register',
+  carried: <Carried sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
+});
+
+/** In place of an error, when the views are behind a register that is on record. */
+export function SavedPage({ visit }: { readonly visit: Visit }) {
+  const { register } = visit.words;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{register.saved}</b>
+      </h1>
+      <p class="big">{register.savedHow}</p>
+      <p>
+        <a class="btn" href="/register">
+          {register.toSaved}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+export function WhoIsWho({ visit, sent, kept }: Looked, faults: readonly RowFault[]) {
+  const { register } = visit.words;
+  const [are, same] = register.whoIsWho;
+  return (
+    <div class="slim">
+      <h1>
+        {are} <b>{same}</b>
+      </h1>
+      <p class="big">{register.whoHow}</p>
+      <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
+        <Carried sent={sent} kept={kept} />
+        {faults.map(({ line, text = '', persons = [] }) => (
+          <fieldset class="field">
+            <legend>{register.onRegister(text, String(line))}</legend>
+            {persons.map((person) => (
+              <label class="tick-box">
+                <input type="radio" name={`who.${line}`} value={person} required />
+                {register.same(visit.name(person))}
+              </label>
+            ))}
+            <label class="tick-box">
+              <input type="radio" name={`who.${line}`} value="new" required />
+              {register.another}
+            </label>
+          </fieldset>
+        ))}
+        <button class="btn wide">{register.goOn}</button>
+      </PostForm>
+    </div>
+  );
+}

@@ -1,0 +1,184 @@
+// Containers: the list, packing, and the page that a container's label opens.
+import { Controller } from '@nestjs/common';
+import { IntersectionType, OmitType } from '@nestjs/mapped-types';
+import {
+  AcceptContainer,
+  containerById,
+  containersSeen,
+  containersView,
+  DeclineContainer,
+  lotsInside,
+  MoveContainer,
+  OfferContainer,
+  PackLots,
+  RegisterContainer,
+  UnpackLots,
+  WithdrawContainer,
+  type ContainerRow,
+} from '../index.ts';
+import { actsAs, closedTo, lotById, materialCustody, missingSeconds, transferById } from '#custody';
+import { mandatesView, protocolStatus } from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, SeeOther, type Html } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Adding, ChosenPlace, hostFor } from '../../lots/pages/adding.ts';
+import { recipientsOf } from '../../lots/pages/recipients.ts';
+import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { ContainerPage } from './container.page.tsx';
+import { ContainersPage } from './containers.page.tsx';
+import { PackPage } from './pack.page.tsx';
+
+class FilledContainer extends IntersectionType(OmitType(RegisterContainer, ['place'] as const), ChosenPlace) {}
+
+class FilledMove extends IntersectionType(OmitType(MoveContainer, ['place'] as const), ChosenPlace) {}
+
+async function containerOf(visit: Visit): Promise<ContainerRow> {
+  const id = visit.params['container'] ?? '';
+  return containerById(await visit.read(containersView), visit.viewer, id) ?? notFound('container', id);
+}
+
+@Controller('containers')
+export class ContainerPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly adding: Adding,
+    private readonly publicUrl: PublicUrl,
+  ) {}
+
+  @Page('')
+  async containers(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const tables = await visit.read(containersView);
+    const page = containersSeen(tables, visit.viewer, { after: visit.query['cursor'] || undefined, limit: 25 });
+    const rows = page.rows.map((row) => ({ ...row, lots: tables.packed.count({ container: row.key }) }));
+    const main = ContainersPage({ visit, rows, next: page.next });
+    return this.pages.show(visit, { title: visit.words.custody.containers.title, section: 'materials', main });
+  }
+
+  @Page('new')
+  async fresh(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.packing(visit, undefined);
+  }
+
+  @Page(':container/packings/new')
+  async more(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.packing(visit, await containerOf(visit));
+  }
+
+  @Page(':container')
+  async container(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, people, now, isPast, query } = visit;
+    if (viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const [row, tables, governance] = [
+      await containerOf(visit),
+      await visit.read(materialCustody),
+      await visit.read(protocolStatus),
+    ];
+    const lots = lotsInside(await visit.read(containersView), row.key).flatMap(
+      (lot) => lotById(tables, viewer, lot) ?? [],
+    );
+    const offers = lots.flatMap(({ transfer }) => transferById(tables, viewer, transfer ?? '') ?? []);
+    const holds = !isPast && actsAs(visit, row.custodian, 'transfers');
+    const rules = { people, governance, now };
+    const closed = () =>
+      new Map([...new Set(lots.map(({ material }) => material))].flatMap((material) => [...closedTo(rules, material)]));
+    const mayOffer = holds && row.offer === null && lots.length > 0;
+    const main = ContainerPage({
+      visit,
+      tables,
+      row,
+      lots,
+      holds,
+      offer: offers[0],
+      unconfirmed: offers
+        .filter((offer) => missingSeconds(rules, { ...offer, madeOf: tables.lot.get(offer.lot)?.madeOf }).length > 0)
+        .map(({ lot }) => lot),
+      recipients: mayOffer
+        ? await recipientsOf(visit, row.custodian, closed(), query['member'] || undefined)
+        : undefined,
+      refusal: explainedRefusal(visit, governance, await visit.read(mandatesView)),
+      address: `${this.publicUrl.url}/containers/${row.key}`,
+    });
+    return this.pages.show(visit, { title: row.name, section: 'materials', main });
+  }
+
+  @Form('', 'fresh')
+  @ForLinkedPersons()
+  async register(
+    @Command(FilledContainer) filled: FilledContainer,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const { name, lots = [] } = filled;
+    const tables = await visit.read(materialCustody);
+    const first = lots[0] && (lotById(tables, visit.viewer, lots[0]) ?? notFound('lot', lots[0]));
+    // Without a lot, the command is refused before its place is looked at.
+    const place = first ? await this.adding.chosenPlace(visit, acting, filled, hostFor(visit, first)) : filled.place;
+    const command = Object.assign(new RegisterContainer(), { name, lots, place });
+    return this.forms.carryOut(command, acting, ({ id }) => `/containers/${id as string}`);
+  }
+
+  @Form(':container/packings', 'more')
+  @ForLinkedPersons()
+  pack(@Command(PackLots) command: PackLots, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  }
+
+  @Form(':container/unpackings', 'container')
+  @ForLinkedPersons()
+  unpack(@Command(UnpackLots) command: UnpackLots, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  }
+
+  @Form(':container/moves', 'container')
+  @ForLinkedPersons()
+  async move(
+    @Command(FilledMove) filled: FilledMove,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const { key: container, custodian } = await containerOf(visit);
+    const place = await this.adding.chosenPlace(visit, acting, filled, custodian);
+    const command = Object.assign(new MoveContainer(), { container, place });
+    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  }
+
+  @Form(':container/offers', 'container')
+  @ForLinkedPersons()
+  offer(@Command(OfferContainer) command: OfferContainer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  }
+
+  @Form(':container/offers/:offer/acceptance', 'container')
+  @ForLinkedPersons()
+  accept(@Command(AcceptContainer) command: AcceptContainer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  }
+
+  @Form(':container/offers/:offer/refusal', 'container')
+  @ForLinkedPersons()
+  decline(@Command(DeclineContainer) command: DeclineContainer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/containers');
+  }
+
+  @Form(':container/offers/:offer/withdrawal', 'container')
+  @ForLinkedPersons()
+  withdraw(@Command(WithdrawContainer) command: WithdrawContainer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/containers/${command.container}`);
+  }
+
+  private async packing(visit: Visit, container: ContainerRow | undefined): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    if (visit.isPast) return new SeeOther(visit.to('/containers'));
+    const main = PackPage({ visit, container, tables: await visit.read(materialCustody) });
+    return this.pages.show(visit, {
+      title: visit.words.custody.containers.pack.title,
+      section: 'materials',
+      alone: true,
+      main,
+    });
+  }
+}

@@ -1,0 +1,133 @@
+// A container's page: what is inside, what its holder can do with it, and its label.
+import type { LotRow } from '#custody';
+import { PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Qr } from '#web/kit/qr.tsx';
+import { destinations, placesSeen } from '../../heaps/pages/possible.ts';
+import { PlaceField } from '../../lots/pages/place-field.tsx';
+import { what, whom } from '../../lots/pages/naming.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
+import { HandOver, OpenOffer, type Handover } from './handover.page.tsx';
+
+interface Seen extends Handover {
+  /** Lots whose offer a second person has yet to confirm. */
+  readonly unconfirmed: readonly string[];
+  readonly refusal: RefusalExplained | undefined;
+  /** What the label's code opens. */
+  readonly address: string;
+}
+
+const isFree = ({ holds, row }: Seen): boolean => holds && row.offer === null;
+
+function Contents(seen: Seen) {
+  const { visit, tables, row, lots, unconfirmed } = seen;
+  const { containers: words } = visit.words.custody;
+  const unpack = (some: readonly LotRow[], text: string, label?: string) => (
+    <PostForm action={`/containers/${row.key}/unpackings`}>
+      {some.map(({ key }) => (
+        <input type="hidden" name="lots[]" value={key} />
+      ))}
+      <button class="btn line" aria-label={label}>
+        {text}
+      </button>
+    </PostForm>
+  );
+  return (
+    <section>
+      <h2>{words.inside}</h2>
+      <ul class="news pieces packed-lots">
+        {lots.map((lot) => (
+          <li>
+            <Swatch code={lot.material} />
+            <div>
+              <a href={visit.to(`/lots/${lot.key}`)}>{what(visit, tables, lot)}</a>
+              <span>{lotName(visit, lot.key)}</span>
+              {unconfirmed.includes(lot.key) && <b>{words.unconfirmed}</b>}
+            </div>
+            {isFree(seen) && unpack([lot], words.unpack, `${words.unpack}: ${lotName(visit, lot.key)}`)}
+          </li>
+        ))}
+      </ul>
+      {isFree(seen) && (
+        <div class="acts">
+          <a class="btn" href={`/containers/${row.key}/packings/new`}>
+            {words.add}
+          </a>
+          {lots.length > 1 && unpack(lots, words.unpackAll)}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Move({ visit, tables, row, lots: [lot] }: Seen) {
+  const { move: words } = visit.words.custody.containers;
+  const reachable = lot
+    ? destinations(visit, tables, lot)
+    : placesSeen(visit, tables).filter(({ key }) => key !== row.place);
+  const places = reachable.map(({ key, name }) => [key, name] as const);
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      <PostForm action={`/containers/${row.key}/moves`}>
+        <PlaceField visit={visit} label={words.to} options={places} />
+        <div class="acts">
+          <button class="btn line">{words.act}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+/** It does not list the contents, so it stays true when the container is repacked. */
+function Label({ visit: { words, community }, row, address }: Seen) {
+  const { label } = words.materials;
+  return (
+    <section class="print">
+      <h2>{label.title}</h2>
+      <div class="label">
+        <Qr text={address} label={label.code} isLasting />
+        <p>
+          <b>{row.name}</b>
+          {community?.name}
+        </p>
+      </div>
+      <p class="soft">{label.print}</p>
+    </section>
+  );
+}
+
+export function ContainerPage(seen: Seen) {
+  const { visit, row, lots, refusal } = seen;
+  const { containers: words } = visit.words.custody;
+  return (
+    <>
+      <MaterialPatterns codes={lots.map(({ material }) => material)} />
+      <p class="when">
+        <a href={visit.to('/containers')}>{words.title}</a>
+      </p>
+      <h1>
+        <Phrase of={words.holds(linkTo(undefined), row.name, lots.length)} />
+      </h1>
+      <p class="quote">
+        {words.stands(seen.tables.place.get(row.place ?? '')?.name ?? row.location, whom(visit, row.custodian))}
+      </p>
+      <Refusal visit={visit} refusal={refusal} />
+      <RefusedLot visit={visit} />
+      <OpenOffer {...seen} />
+      <div class="two near container-parts">
+        <div>
+          {(lots.length > 0 || isFree(seen)) && <Contents {...seen} />}
+          {isFree(seen) && <Move {...seen} />}
+        </div>
+        <div>
+          <HandOver {...seen} />
+          {!visit.isPast && <Label {...seen} />}
+        </div>
+      </div>
+    </>
+  );
+}

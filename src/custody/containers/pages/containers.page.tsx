@@ -1,0 +1,68 @@
+// The list of containers, and the way from a packed lot to its own.
+import type { ContainerRow } from '../index.ts';
+import { actsAs } from '#custody';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { whom } from '../../lots/pages/naming.ts';
+import { WaitingList } from '../../lots/pages/waiting.tsx';
+
+interface Listed {
+  readonly visit: Visit;
+  readonly rows: readonly (ContainerRow & { readonly lots: number })[];
+  readonly next: string | undefined;
+}
+
+export function ContainersPage({ visit, rows, next }: Listed) {
+  const { containers: words } = visit.words.custody;
+  return (
+    <>
+      <h1>
+        <Phrase of={words.heading} />
+      </h1>
+      {!visit.isPast && (
+        <p class="acts">
+          <a class="btn" href="/containers/new">
+            {words.pack.title}
+          </a>
+        </p>
+      )}
+      <section class="deed">
+        {rows.length === 0 && <p>{words.none}</p>}
+        <ul class="news">
+          {rows.map(({ key, name, lots, location, custodian }) => (
+            <li>
+              <Phrase of={words.holds(linkTo(visit.to(`/containers/${key}`)), name, lots)} />
+              <span>{words.stands(location, whom(visit, custodian))}</span>
+            </li>
+          ))}
+        </ul>
+        {next !== undefined && (
+          <p>
+            <a href={visit.to(`/containers?cursor=${encodeURIComponent(next)}`)}>{words.older}</a>
+          </p>
+        )}
+      </section>
+    </>
+  );
+}
+
+export function PackedIn({
+  visit,
+  row: { key, name, offeredTo },
+}: {
+  readonly visit: Visit;
+  readonly row: ContainerRow;
+}) {
+  const {
+    custody: { containers: words },
+    materials,
+  } = visit.words;
+  const href = visit.to(`/containers/${key}`);
+  return !visit.isPast && offeredTo !== null && actsAs(visit, offeredTo, 'transfers') ? (
+    <WaitingList waiting={[{ title: words.offeredIn(name), href, action: materials.waits.answer }]} />
+  ) : (
+    <p class="quote">
+      <Phrase of={words.packedIn(linkTo(href), name)} />
+    </p>
+  );
+}

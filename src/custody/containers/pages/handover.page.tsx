@@ -1,0 +1,113 @@
+// Offering a container, and answering the offer.
+import type { ContainerRow } from '../index.ts';
+import { actsAs, type CustodyTables, type LotRow, type TransferRow } from '#custody';
+import { Field, PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { whoIs, whom } from '../../lots/pages/naming.ts';
+import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { placeOptions } from '../../lots/pages/place-options.ts';
+import type { Recipients } from '../../lots/pages/recipients.ts';
+
+export interface Handover {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly row: ContainerRow;
+  readonly lots: readonly LotRow[];
+  /** The reader acts for its holder, and is not reading the past. */
+  readonly holds: boolean;
+  /** The open offer of one of its lots. They all have the same terms. */
+  readonly offer: TransferRow | undefined;
+  /** Undefined unless the reader can offer it. */
+  readonly recipients: Recipients | undefined;
+}
+
+export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
+  if (!offer || row.offer === null) return null;
+  const {
+    materials: { answer, offered },
+    custody: { containers: words },
+  } = visit.words;
+  const path = `/containers/${row.key}/offers/${row.offer}`;
+  const answers = !visit.isPast && actsAs(visit, offer.to, 'transfers');
+  const places = answers ? placeOptions(visit, tables, offer.to) : [];
+  return (
+    <section class={answers ? 'yours deed' : 'deed'}>
+      <h2>{answers ? answer.title(whoIs(visit, offer.to)) : offered.title}</h2>
+      <p>{offered.text(visit.name(offer.offeredBy), whom(visit, offer.to), visit.say.dayAndTime(offer.offeredAt))}</p>
+      <p>{offer.passes === 'custody' ? words.custody : words.ownership}.</p>
+      {answers && (
+        <PostForm id="accept" action={`${path}/acceptance`} onBehalfOf={onBehalfOf(visit, offer.to)}>
+          {places.length > 0 && (
+            <Select visit={visit} name="place" label={answer.place} options={[['', words.stays], ...places]} />
+          )}
+        </PostForm>
+      )}
+      <div class="acts">
+        {answers && (
+          <button class="btn" form="accept">
+            {words.accept}
+          </button>
+        )}
+        {answers && (
+          <PostForm action={`${path}/refusal`} onBehalfOf={onBehalfOf(visit, offer.to)}>
+            <button class="btn line">{answer.decline}</button>
+          </PostForm>
+        )}
+        {holds && (
+          <PostForm action={`${path}/withdrawal`}>
+            <button class="btn line">{offered.withdraw}</button>
+          </PostForm>
+        )}
+      </div>
+    </section>
+  );
+}
+
+export function HandOver({ visit, row, lots, recipients }: Handover) {
+  if (!recipients) return null;
+  const {
+    materials: { offer: words },
+    custody: { containers },
+  } = visit.words;
+  const chosen = visit.refused?.typed.get('to');
+  const passes = [
+    ['custody', containers.custody],
+    ['ownership-and-custody', containers.ownership],
+  ] as const;
+  return (
+    <section id="hand-over">
+      <h2>{words.title}</h2>
+      {recipients.areMany && (
+        <form class="seek" action={`/containers/${row.key}#hand-over`}>
+          <Field visit={visit} name="member" label={words.name} value={visit.query['member']} />
+          <button class="btn line">{words.find}</button>
+        </form>
+      )}
+      <PostForm action={`/containers/${row.key}/offers`} onBehalfOf={onBehalfOf(visit, row.custodian)}>
+        <div class="field">
+          <label for="to">{words.to}</label>
+          <select class="f" id="to" name="to" required>
+            <option value="">{words.choose}</option>
+            {recipients.groups.map(({ label, isClosed, recipients: some }) => (
+              <optgroup label={label}>
+                {some.map(({ id, name }) => (
+                  <option value={id} disabled={isClosed} selected={id === chosen}>
+                    {name}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
+        </div>
+        {lots.every(({ owner }) => actsAs(visit, owner, 'transfers')) ? (
+          <Select visit={visit} name="passes" label={words.passes} options={passes} />
+        ) : (
+          <input type="hidden" name="passes" value="custody" />
+        )}
+        <div class="acts">
+          <button class="btn">{containers.offer}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}

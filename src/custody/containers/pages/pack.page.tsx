@@ -1,0 +1,104 @@
+// Choosing lots for a container, new or not. It begins with the lots nearby; a search finds the others.
+import type { ContainerRow } from '../index.ts';
+import { actsAs, lotById, lotsFound, type CustodyTables, type LotRow } from '#custody';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { what } from '../../lots/pages/naming.ts';
+import { PlaceField } from '../../lots/pages/place-field.tsx';
+import { placeOptions } from '../../lots/pages/place-options.ts';
+import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
+
+interface Packing {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly container: ContainerRow | undefined;
+}
+
+const MOST_READ = 500;
+const MOST_SHOWN = 30;
+
+/** Followed by the lot's id: a refused form remembers one value for each name. */
+const BOX = 'lots[]:';
+
+export const mayPack = (visit: Visit, { custodian, container, transfer, amount }: LotRow): boolean =>
+  actsAs(visit, custodian, 'transfers') && container === null && transfer === null && amount !== '0';
+
+function choicesOf({ visit, tables, container }: Packing) {
+  const { refused, query, viewer } = visit;
+  const ids = refused
+    ? [...refused.typed].flatMap(([name, id]) => (name.startsWith(BOX) ? id : []))
+    : [query['lot'] ?? ''];
+  const chosen = ids.flatMap((id) => lotById(tables, viewer, id) ?? []);
+  const near = container ?? chosen[0];
+  const search = (query['search'] ?? near?.location)?.trim().slice(0, 200) || undefined;
+  const { rows } = lotsFound(tables, viewer, { custodian: near?.custodian, search, limit: MOST_READ });
+  return { chosen, search, others: rows.filter((lot) => mayPack(visit, lot) && !ids.includes(lot.key)) };
+}
+
+function NewContainer({ visit, tables, lot }: Omit<Packing, 'container'> & { readonly lot: LotRow | undefined }) {
+  const {
+    custody: {
+      containers: { pack: words },
+    },
+    materials,
+  } = visit.words;
+  const places = placeOptions(visit, tables, lot?.custodian);
+  const place = lot?.place ?? places.find(([, name]) => name === lot?.location)?.[0];
+  return (
+    <>
+      <Field visit={visit} name="name" label={words.name} hint={words.nameHint} required />
+      <PlaceField visit={visit} label={words.place} value={place} options={[['', materials.offer.choose], ...places]} />
+    </>
+  );
+}
+
+export function PackPage(packing: Packing) {
+  const { visit, tables, container } = packing;
+  const { pack: words, title } = visit.words.custody.containers;
+  const { chosen, search, others } = choicesOf(packing);
+  const lots = [...chosen, ...others.slice(0, MOST_SHOWN)];
+  const back = container ? `/containers/${container.key}` : '/containers';
+  return (
+    <div class="slim">
+      <MaterialPatterns codes={lots.map(({ material }) => material)} />
+      <h1>
+        <Phrase of={words.heading(container?.name)} />
+      </h1>
+      <Mend visit={visit} labels={{ name: words.name, place: words.place, newPlace: words.place, lots: words.lots }} />
+      <RefusedLot visit={visit} />
+      <form class="seek" action={visit.path}>
+        {chosen[0] && <input type="hidden" name="lot" value={chosen[0].key} />}
+        <Field visit={visit} name="search" type="search" label={words.search} value={search} />
+        <button class="btn line">{visit.words.materials.offer.find}</button>
+      </form>
+      <PostForm action={container ? `${back}/packings` : back}>
+        <fieldset class="field packable" id="lots">
+          <legend>{words.lots}</legend>
+          {lots.length === 0 && <span class="hint">{words.none}</span>}
+          {others.length > MOST_SHOWN && <span class="hint">{words.many}</span>}
+          {lots.map((lot) => (
+            <label class="tick-box">
+              <Swatch code={lot.material} />
+              <span>
+                {what(visit, tables, lot)}
+                <span class="hint">
+                  {lotName(visit, lot.key)}, {lot.location}
+                </span>
+              </span>
+              <input type="checkbox" name={`${BOX}${lot.key}`} value={lot.key} checked={chosen.includes(lot)} />
+            </label>
+          ))}
+        </fieldset>
+        {!container && <NewContainer visit={visit} tables={tables} lot={chosen[0]} />}
+        <div class="acts">
+          <button class="btn wide tall">{words.act}</button>
+        </div>
+      </PostForm>
+      <p class="foot">
+        <a href={back}>{container?.name ?? title}</a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+// Words for packing lots.
+import { strong, type Link, type Sentence } from '#web/kit/phrase.tsx';
+
+export const containers = {
+  acts: {
+    ContainerRegistered: 'Added a container',
+    ContainerMoved: 'Moved a container',
+    ContainerOffered: 'Offered a container',
+    ContainerAccepted: 'Accepted a container',
+    LotPacked: 'Packed or unpacked a lot',
+  },
+  title: 'Containers',
+  heading: ['Lots in a container ', strong('move as one.')] as Sentence,
+  none: 'There are no containers yet.',
+  older: 'Older containers',
+  holds: (link: Link, name: string, n: number): Sentence => [
+    link(name, 'strong'),
+    [' is empty.', ' holds 1 lot.'][n] ?? ` holds ${n} lots.`,
+  ],
+  stands: (place: string, holder: string) => `At ${place}, held by ${holder}.`,
+  packedIn: (link: Link, name: string): Sentence => [
+    'It is packed in ',
+    link(name, 'strong'),
+    ' and moves only with that container.',
+  ],
+  offeredIn: (name: string) => `It is offered together with everything else in ${name}.`,
+  pack: {
+    title: 'Pack a new container',
+    heading: (name: string | undefined): Sentence => ['What goes into ', strong(name ?? 'the new container'), '?'],
+    search: 'Number, material or place',
+    lots: 'Lots to pack',
+    none: 'No lots found that you can pack. Try another search.',
+    many: 'These are the newest. Search to find others.',
+    name: 'Name of the container',
+    nameHint: 'It goes on the label: “Pallet 12”, for example.',
+    place: 'Where is it?',
+    act: 'Pack',
+  },
+  inside: 'Inside',
+  add: 'Add lots',
+  unpack: 'Take out',
+  unpackAll: 'Unpack all',
+  unconfirmed: 'A second person must confirm this handover on the lot’s page.',
+  move: { title: 'Move it', to: 'To which place?', act: 'Move' },
+  custody: 'Custody only',
+  ownership: 'Custody and ownership',
+  offer: 'Offer the container',
+  accept: 'Accept everything',
+  stays: 'Where it is now',
+};

@@ -1,0 +1,111 @@
+// One correction: what it changes, who signed it, and what the reader has to do.
+import { secondsFor, type CorrectionRow } from '../index.ts';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { entryName, isSecond, type Shown } from './corrections.ts';
+import { BackToLot } from './lists.page.tsx';
+import { Refused } from './refused.page.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: CorrectionRow;
+}
+
+function Answer({ visit, row }: Props) {
+  const words = visit.words.custody.corrections;
+  const because = row.because && words.because[row.because];
+  const drop = (label: string) => (
+    <PostForm action={`/corrections/${row.key}/refusal`}>
+      <button class="btn line">{label}</button>
+    </PostForm>
+  );
+  if (isSecond(visit, row)) {
+    return (
+      <div class="yours">
+        <h2>{words.isItRight}</h2>
+        <p>{because}</p>
+        <div class="acts">
+          <PostForm action={`/corrections/${row.key}/confirmation`}>
+            <button class="btn">{words.confirm}</button>
+          </PostForm>
+          {drop(words.decline)}
+        </div>
+      </div>
+    );
+  }
+  const seconds = secondsFor(visit.people, row).flatMap((person) => visit.nameOf(person) ?? []);
+  return (
+    <>
+      <p>
+        {because} {seconds.length > 0 && words.whoCan(visit.say.list(seconds))}
+      </p>
+      {row.proposedBy === visit.viewer.person && <div class="acts">{drop(words.withdraw)}</div>}
+    </>
+  );
+}
+
+function Signatures({ visit, row: { state, proposedBy, proposedAt, settledBy, settledAt, told } }: Props) {
+  const words = visit.words.custody.corrections;
+  const settled =
+    state === 'made' ? words.confirmedBy : settledBy === proposedBy ? words.withdrawnBy : words.declinedBy;
+  const wasAlone = state === 'made' && settledBy === proposedBy;
+  return (
+    <ul class="news">
+      <li>
+        {words.enteredBy(visit.name(proposedBy))}
+        <span>{visit.when(proposedAt)}</span>
+      </li>
+      {settledBy && settledAt && !wasAlone && (
+        <li>
+          {settled(visit.name(settledBy))}
+          <span>{visit.when(settledAt)}</span>
+        </li>
+      )}
+      {told.length > 0 && <li>{words.told(visit.say.list(told.map((party) => visit.name(party))))}</li>}
+    </ul>
+  );
+}
+
+export function CorrectionPage({ visit, custody, row, isUnread }: Shown & Props & { readonly isUnread: boolean }) {
+  const words = visit.words.custody.corrections;
+  const isMade = row.state === 'made';
+  const [before, after] = isMade ? words.figures.made : words.figures.proposed;
+  const lot = row.bookedOn ?? row.lot;
+  return (
+    <div class="slim corrections">
+      <BackToLot visit={visit} lot={lot} />
+      <h1>
+        {entryName(visit, custody, row)}. <b>{words.states[row.state]}</b>
+      </h1>
+      <Refused visit={visit} />
+      <dl class="before-after">
+        <dt>{before}</dt>
+        <dd>{isMade ? <del>{exactAmount(visit, row.was)}</del> : exactAmount(visit, row.was)}</dd>
+        <dt>{after}</dt>
+        <dd>
+          <b>{row.quantity.amount === '0' ? words.struck : exactAmount(visit, row.quantity)}</b>
+        </dd>
+      </dl>
+      {row.reason !== null && (
+        <p class="big">
+          <q>{row.reason}</q>
+        </p>
+      )}
+      {row.state === 'waiting' && !visit.isPast && <Answer visit={visit} row={row} />}
+      {isUnread && !visit.isPast && (
+        <PostForm action={`/corrections/${row.key}/acknowledgement`} class="yours">
+          <h2>{words.concernsYou}</h2>
+          <p>{words.yourRecords}</p>
+          <button class="btn wide">{words.acknowledge}</button>
+        </PostForm>
+      )}
+      <Signatures visit={visit} row={row} />
+      {isMade && (
+        <p class="foot">
+          <a href={`/lots/${lot}?asOf=${row.since - 1}`}>{words.asItWas}</a>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+// Choosing an entry, correcting it, and answering a correction.
+import { Controller } from '@nestjs/common';
+import type { VNode } from 'preact';
+import {
+  AcknowledgeCorrection,
+  ConfirmCorrection,
+  correctionById,
+  correctionsView,
+  correctionsWhere,
+  DropCorrection,
+  entriesOn,
+  entryOf,
+  isUnread,
+  type CorrectionTables,
+} from '../index.ts';
+import { anyLot, materialCustody, type CustodyTables } from '#custody';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
+import { Forms } from '#web/forms.ts';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CorrectionPage } from './correction.page.tsx';
+import { correctionOf, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
+import { EntryPage } from './entry.page.tsx';
+import { EntriesPage } from './lists.page.tsx';
+
+const toCorrection = ({ id }: Acknowledgement): string => `/corrections/${id as string}`;
+
+@Controller()
+export class CorrectionPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('lots/:lot/entries')
+  entries(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const {
+      viewer,
+      params: { lot = '' },
+      query: { cursor },
+    } = visit;
+    return this.show(visit, (tables, custody) => {
+      if (!anyLot(custody, lot)) notFound('lot', lot);
+      return EntriesPage({ visit, custody, lot, page: entriesOn(tables, viewer, lot, { after: cursor }) });
+    });
+  }
+
+  @Page('lots/:lot/entries/:entry')
+  entry(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const {
+      viewer,
+      params: { lot = '', entry: position = '' },
+    } = visit;
+    return this.show(visit, (tables, custody) => {
+      const entry = entryOf(tables, viewer, lot, Number(position)) ?? notFound('entry', position);
+      return EntryPage({
+        visit,
+        custody,
+        entry,
+        rows: correctionsWhere(tables, viewer, { lot, entry: entry.entry }).rows,
+      });
+    });
+  }
+
+  @Form('lots/:lot/entries/:entry/amount', 'entry')
+  @ForLinkedPersons()
+  correct(
+    @Command(FilledCorrection) filled: FilledCorrection,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const quantity = typedQuantity(visit, 'amount', filled.amount, filled.unit);
+    return this.forms.carryOut(correctionOf(filled, filled.reason, quantity), acting, toCorrection);
+  }
+
+  @Form('lots/:lot/entries/:entry/striking', 'entry')
+  @ForLinkedPersons()
+  strike(@Command(FilledStrikingOut) filled: FilledStrikingOut, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(correctionOf(filled, filled.why), acting, toCorrection);
+  }
+
+  @Page('corrections/:correction')
+  correction(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const {
+      viewer,
+      params: { correction: id = '' },
+    } = visit;
+    return this.show(visit, (tables, custody) => {
+      const row = correctionById(tables, viewer, id) ?? notFound('correction', id);
+      return CorrectionPage({ visit, custody, row, isUnread: isUnread(tables, viewer, id) });
+    });
+  }
+
+  @Form('corrections/:correction/confirmation', 'correction')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmCorrection) command: ConfirmCorrection, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/corrections/${command.correction}`);
+  }
+
+  @Form('corrections/:correction/refusal', 'correction')
+  @ForLinkedPersons()
+  drop(@Command(DropCorrection) command: DropCorrection, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/corrections/${command.correction}`);
+  }
+
+  @Form('corrections/:correction/acknowledgement', 'correction')
+  @ForLinkedPersons()
+  acknowledge(
+    @Command(AcknowledgeCorrection) command: AcknowledgeCorrection,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/');
+  }
+
+  /** Somebody who follows the link in a letter signs in first. */
+  private async show(
+    visit: Visit,
+    draw: (tables: CorrectionTables, custody: CustodyTables) => VNode,
+  ): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const main = draw(await visit.read(correctionsView), await visit.read(materialCustody));
+    return this.pages.show(visit, { title: visit.words.custody.corrections.title, section: 'materials', main });
+  }
+}

@@ -1,0 +1,33 @@
+// What the forms on an entry's page send.
+import { IsIn, IsUUID, Matches } from 'class-validator';
+import { CorrectEntry } from '../index.ts';
+import { defined, UNITS, type Quantity, type Unit } from '#kernel';
+import { IsText, Optional } from '#validation';
+
+class OnEntry {
+  @IsUUID()
+  readonly lot!: string;
+
+  @Matches(/^[1-9]\d{0,14}$/)
+  readonly entry!: string;
+}
+
+export class FilledCorrection extends OnEntry {
+  @IsText(40)
+  readonly amount!: string;
+
+  @IsIn(UNITS)
+  readonly unit!: Unit;
+
+  @Optional()
+  @IsText(500)
+  readonly reason?: string;
+}
+
+export class FilledStrikingOut extends OnEntry {
+  @IsText(500)
+  readonly why!: string;
+}
+
+export const correctionOf = ({ lot, entry }: OnEntry, reason: string | undefined, quantity?: Quantity): CorrectEntry =>
+  Object.assign(new CorrectEntry(), { lot, entry: Number(entry), ...defined({ reason, quantity }) });

@@ -1,0 +1,64 @@
+// One entry, with the forms that correct it or strike it out.
+import { mayCorrect, type CorrectionRow, type EntryRow } from '../index.ts';
+import { AmountField, exactAmount } from '#web/kit/amount.tsx';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { entryName, entryPath, type Shown } from './corrections.ts';
+import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
+import { Refused } from './refused.page.tsx';
+
+function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: EntryRow }) {
+  const words = visit.words.custody.corrections;
+  return (
+    <>
+      <PostForm action={`${entryPath(entry)}/amount`}>
+        <input type="hidden" name="unit" value={entry.unit} />
+        <AmountField visit={visit} name="amount" label={words.amount} unit={entry.unit} required />
+        <Field visit={visit} name="reason" label={words.reason} autocomplete="off" />
+        <div class="acts">
+          <button class="btn wide">{words.save}</button>
+        </div>
+        <p class="soft">{entry.cause === 'arrival' ? words.because.arrival : words.next}</p>
+      </PostForm>
+      {entry.amount !== '0' && entry.cause !== 'arrival' && (
+        <details open={visit.refused?.typed.has('why')}>
+          <summary>{words.never}</summary>
+          <PostForm action={`${entryPath(entry)}/striking`}>
+            <Field visit={visit} name="why" label={words.why} hint={words.whyHint} required autocomplete="off" />
+            <div class="acts">
+              <button class="btn line">{words.strike}</button>
+            </div>
+          </PostForm>
+        </details>
+      )}
+    </>
+  );
+}
+
+export function EntryPage({
+  entry,
+  ...shown
+}: Shown & { readonly entry: EntryRow; readonly rows: readonly CorrectionRow[] }) {
+  const { visit, custody } = shown;
+  const words = visit.words.custody.corrections;
+  return (
+    <div class="slim corrections">
+      <BackToLot visit={visit} lot={entry.listedOn} />
+      <h1>
+        {entryName(visit, custody, entry)}: <b>{entry.amount === '0' ? words.struck : exactAmount(visit, entry)}</b>
+      </h1>
+      <p class="quote">
+        {words.enteredBy(visit.name(entry.by))}, {visit.when(entry.at)}
+      </p>
+      <Refused visit={visit} />
+      <WaitingCorrections {...shown} />
+      {!visit.isPast && mayCorrect(visit.viewer, entry) && <EntryForms visit={visit} entry={entry} />}
+      {!visit.isPast && entry.cause === 'intake' && mayCorrect(visit.viewer, entry) && (
+        <p class="foot">
+          <a href={`/lots/${entry.lot}/source`}>{visit.words.custody.names.source.title}</a>
+        </p>
+      )}
+      <CorrectionsOfLot {...shown} />
+    </div>
+  );
+}

@@ -1,0 +1,90 @@
+// Lists of entries and of corrections.
+import type { CorrectionRow, EntryRow } from '../index.ts';
+import type { Page } from '#runtime';
+import { exactAmount } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { entryName, entryPath, lotName, summaryOf, type Shown } from './corrections.ts';
+
+type Corrections = Shown & { readonly rows: readonly CorrectionRow[] };
+
+export const BackToLot = ({ visit, lot }: { readonly visit: Visit; readonly lot: string }) => (
+  <p class="when">
+    <a href={visit.to(`/lots/${lot}`)}>{lotName(visit, lot)}</a>
+  </p>
+);
+
+const CorrectionLink = ({ visit, custody, row }: Shown & { readonly row: CorrectionRow }) => (
+  <a href={visit.to(`/corrections/${row.key}`)}>{summaryOf(visit, custody, row)}</a>
+);
+
+export function WaitingCorrections({ rows, ...shown }: Corrections) {
+  const { waiting } = shown.visit.words.custody.corrections.states;
+  const open = rows.filter(({ state }) => state === 'waiting');
+  return (
+    <>
+      {open.map((row) => (
+        <p class="wait correction-waits">
+          {waiting} <CorrectionLink {...shown} row={row} />
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function CorrectionsOfLot({ rows, visit, custody }: Corrections) {
+  const made = rows.filter(({ state }) => state === 'made');
+  return made.length === 0 ? undefined : (
+    <section>
+      <h2>{visit.words.custody.corrections.title}</h2>
+      <ul class="news corrections">
+        {made.map((row) => (
+          <li>
+            <CorrectionLink visit={visit} custody={custody} row={row} />
+            <span>
+              {visit.name(row.proposedBy)}, {visit.when(row.proposedAt)}
+              {row.reason !== null && `: ${row.reason}`}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function EntriesPage({
+  visit,
+  custody,
+  lot,
+  page: { rows, next },
+}: Shown & { readonly lot: string; readonly page: Page<EntryRow> }) {
+  const {
+    custody: { corrections: words },
+    readable,
+  } = visit.words;
+  return (
+    <div class="slim corrections">
+      <BackToLot visit={visit} lot={lot} />
+      <h1>
+        <b>{words.which}</b>
+      </h1>
+      {rows.length === 0 && <p class="big">{words.noEntries}</p>}
+      <ul class="news">
+        {rows.map((row) => (
+          <li>
+            <a href={visit.to(entryPath(row))}>
+              {entryName(visit, custody, row)}: {row.amount === '0' ? words.struck : exactAmount(visit, row)}
+            </a>
+            <span>
+              {visit.name(row.by)}, {visit.when(row.at)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {next !== undefined && (
+        <p class="foot">
+          <a href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>{readable.next}</a>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+// The pages for correcting entries.
+import { correctionsView, correctionsWhere, entriesOn, mayCorrect, unreadCorrections } from '../index.ts';
+import { anyLot, materialCustody, type CustodyTables } from '#custody';
+import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
+import { CorrectionPages } from './corrections.controller.ts';
+import { entryPath, isSecond, summaryOf } from './corrections.ts';
+import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
+
+const MOST_ON_A_LOT = 20;
+const MOST_WAITING = 200;
+
+function wentInto(custody: CustodyTables, load: string, heap: string): boolean {
+  let lot = anyLot(custody, load)?.mergedInto;
+  while (lot && lot !== heap) lot = anyLot(custody, lot)?.mergedInto;
+  return lot === heap;
+}
+
+export const correctionsPages: CustodyPages = {
+  routes: [CorrectionPages],
+
+  async tasks(visit) {
+    const {
+      viewer,
+      words: {
+        custody: { corrections: words },
+      },
+    } = visit;
+    const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustody)]);
+    const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
+    const toConfirm = isOfficer
+      ? correctionsWhere(tables, viewer, { state: 'waiting' }).rows.filter((row) => isSecond(visit, row))
+      : [];
+    return [...toConfirm, ...unreadCorrections(tables, viewer)].map((row) => {
+      const [summary, href] = [summaryOf(visit, custody, row), `/corrections/${row.key}`];
+      return row.state === 'waiting'
+        ? {
+            href,
+            kind: 'corrections',
+            urgency: 'normal',
+            title: `${words.asks(visit.name(row.proposedBy))} ${summary}`,
+            action: words.check,
+          }
+        : { href, kind: 'corrected', urgency: 'low', title: `${words.concernsYou} ${summary}`, action: words.read };
+    });
+  },
+
+  async onLot(visit, { key: lot }, custody) {
+    const { viewer } = visit;
+    const tables = await visit.read(correctionsView);
+    const [entry, another] = entriesOn(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
+    const found = [{ lot }, { bookedOn: lot }].flatMap(
+      (where) => correctionsWhere(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows,
+    );
+    const waiting = correctionsWhere(tables, viewer, { state: 'waiting' }, { limit: MOST_WAITING }).rows;
+    found.push(...waiting.filter((row) => wentInto(custody, row.lot, lot)));
+    const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
+    return {
+      acts: entry
+        ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text: visit.words.custody.corrections.correct }]
+        : [],
+      notice: WaitingCorrections({ visit, custody, rows }),
+      section: CorrectionsOfLot({ visit, custody, rows }),
+    };
+  },
+};

@@ -1,0 +1,183 @@
+// Counting stock: choose a place, fill in its sheet, and see how it compares with the books.
+import { randomUUID } from 'node:crypto';
+import { Controller } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import {
+  ConfirmCountedLot,
+  countById,
+  countsSeen,
+  DismissCountedLot,
+  lotsAt,
+  stockCounts,
+  withOtherSheets,
+  type Comparison,
+  type Count,
+} from '../index.ts';
+import { heapsView, isMixed } from '../../heaps/index.ts';
+import { actsAs, materialCustody, membersAnd, movementRejections, type CustodyTables, type LotRow } from '#custody';
+import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, Views, type Html } from '#http';
+import { instantOf, maySee, msOf, subtract } from '#kernel';
+import { CommandExecutor } from '#runtime';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import { instantOfLocal } from '#web/speech.ts';
+import type { Visit } from '#web/visit.ts';
+import { placeOptions } from '../../lots/pages/place-options.ts';
+import { afterSheet, countOf, FilledCount } from './count.form.ts';
+import { CountPage } from './count.page.tsx';
+import { CountsPage } from './counts.page.tsx';
+import { mayConfirm } from './seconds.ts';
+import { SheetPage } from './sheet.page.tsx';
+
+/** In ms: the time that the reader stated, or else when the sheet was first opened. */
+function timeOfCount({ refused, query, community, say }: Visit): number {
+  const begun = refused?.typed.get('occurredAt') ?? query['occurredAt'];
+  if (begun !== undefined) return Math.min(Date.parse(begun) || say.now, say.now);
+  const stated = instantOfLocal(query['when'] ?? '', community?.timeZone ?? 'UTC') ?? say.now;
+  if (stated > say.now) throw movementRejections.NotHappenedYet();
+  return stated;
+}
+
+/** The lots that the reader can count, each once. */
+function countable(visit: Visit, books: readonly CustodyTables[], place: Parameters<typeof lotsAt>[1]): LotRow[] {
+  const lots = new Map(books.flatMap((tables) => [...lotsAt(tables, place)]).map((lot) => [lot.key, lot]));
+  return [...lots.values()].filter(({ custodian }) => actsAs(visit, custodian, 'transfers'));
+}
+
+async function wholeCount(visit: Visit, id: string): Promise<Count | undefined> {
+  const tables = await visit.read(stockCounts);
+  const count = countById(tables, visit.viewer, id);
+  return count && withOtherSheets(tables, count);
+}
+
+@Controller('counts')
+export class StockCountPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly modules: ModuleRef,
+  ) {}
+
+  @Page('')
+  async counts(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const { rows, next } = countsSeen(await visit.read(stockCounts), visit.viewer, {
+      after: visit.query['cursor'] || undefined,
+      limit: 20,
+    });
+    const places = placeOptions(visit, await visit.read(materialCustody), visit.community?.community);
+    return this.pages.show(visit, {
+      title: visit.words.custody.counts.title,
+      section: 'materials',
+      main: CountsPage({ visit, places, rows, next }),
+    });
+  }
+
+  @Page('new')
+  async sheet(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { refused, query, viewer } = visit;
+    const tables = await visit.read(materialCustody);
+    const place = tables.place.get(refused?.typed.get('place') ?? query['place'] ?? '');
+    if (!place || !maySee(viewer, membersAnd(place.party)) || visit.isPast) {
+      if (refused) throw refused.rejection;
+      return new SeeOther(visit.to('/counts'));
+    }
+    const time = timeOfCount(visit);
+    const sheet = Math.max(1, Number.parseInt(refused?.typed.get('sheet:number') ?? query['sheet'] ?? '', 10) || 1);
+    // Lots may have left since the counting, and others that were there may have been entered late.
+    const lots = countable(visit, [await this.booksAt(visit, time), tables], place);
+    const previous = await wholeCount(visit, refused?.typed.get('previous') ?? query['previous'] ?? '');
+    const heaps = await visit.read(heapsView);
+    const isHeap = (lot: string) => isMixed(heaps, lot);
+    const main = SheetPage({
+      visit,
+      tables,
+      place,
+      occurredAt: instantOf(time),
+      all: lots,
+      isHeap,
+      sheet,
+      previous,
+    });
+    return this.pages.show(visit, {
+      title: visit.words.custody.counts.start.title,
+      section: 'materials',
+      alone: true,
+      main,
+    });
+  }
+
+  @Form('', 'sheet')
+  @ForLinkedPersons()
+  async record(
+    @Command(FilledCount) filled: FilledCount,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const command = countOf(visit, await visit.read(materialCustody), filled);
+    const isSkipped = command.lots.length === 0 && (filled.hasNext || filled.previous !== undefined);
+    if (isSkipped) return new SeeOther(afterSheet(filled, filled.previous));
+    return this.forms.carryOut(command, acting, ({ id }) => afterSheet(filled, id));
+  }
+
+  @Page(':count')
+  async count(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const id = visit.params['count'] ?? '';
+    const count = (await wholeCount(visit, id)) ?? notFound('count', id);
+    const main = CountPage({
+      visit,
+      count,
+      tables: await visit.read(materialCustody),
+      uncounted: await this.uncounted(visit, count),
+      toBook: await this.toBook(visit, count),
+    });
+    return this.pages.show(visit, {
+      title: `${visit.words.custody.counts.title}: ${count.location}`,
+      section: 'materials',
+      main,
+    });
+  }
+
+  @Form(':count/lots/:lot/confirmation', 'count')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmCountedLot) command: ConfirmCountedLot, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/counts/${command.count}`);
+  }
+
+  @Form(':count/lots/:lot/dismissal', 'count')
+  @ForLinkedPersons()
+  dismiss(@Command(DismissCountedLot) command: DismissCountedLot, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/counts/${command.count}`);
+  }
+
+  private async booksAt(visit: Visit, time: number): Promise<CustodyTables> {
+    const asOf = Math.min(this.log.positionAt(time), visit.position);
+    return (await this.views.read(materialCustody, { asOf })).tables;
+  }
+
+  /** How many lots lay at the place and were left out. Only members see other people's lots. */
+  private async uncounted(visit: Visit, { place, location, occurredAt, lots }: Count): Promise<number> {
+    const counted = new Set(lots.map(({ lot }) => lot));
+    const there = [...lotsAt(await this.booksAt(visit, msOf(occurredAt)), { key: place, name: location })];
+    const isSeen = ({ owner, custodian }: LotRow) => maySee(visit.viewer, membersAnd(owner, custodian));
+    return there.filter((lot) => !counted.has(lot.key) && isSeen(lot)).length;
+  }
+
+  /** Rehearses each confirmation that waits for the reader. */
+  private async toBook(visit: Visit, count: Count): Promise<Map<string, string>> {
+    const [amounts, actor] = [new Map<string, string>(), visit.viewer.person];
+    if (actor === undefined || visit.isPast || !mayConfirm(visit, count)) return amounts;
+    const executor = this.modules.get(CommandExecutor, { strict: false });
+    for (const { count: sheet, lot } of count.lots.filter(({ outcome }) => outcome === 'waiting')) {
+      const command = Object.assign(new ConfirmCountedLot(), { count: sheet, lot });
+      const { events } = await executor.rehearse({ command, actor, commandId: randomUUID() });
+      const now = events.find(({ type }) => type === 'CountedLotReviewed')?.data as Comparison | undefined;
+      if (now) amounts.set(lot, now.outcome === 'booked' ? subtract(now.counted, now.book).amount : '0');
+    }
+    return amounts;
+  }
+}

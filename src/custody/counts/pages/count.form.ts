@@ -1,0 +1,61 @@
+// A count sheet, as its page sends it.
+import { IsBoolean, IsInt, IsObject, IsUUID, Min } from 'class-validator';
+import { CountPlace } from '../index.ts';
+import { anyLot, custodyRejections, type CustodyTables } from '#custody';
+import { edgeRejections } from '#http';
+import { IsInstant, Optional } from '#validation';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { defined, quantityOf } from '#kernel';
+
+export const LOTS_PER_SHEET = 100;
+
+export class FilledCount {
+  @IsUUID()
+  readonly place!: string;
+
+  @IsInstant()
+  readonly occurredAt!: string;
+
+  @IsInt()
+  @Min(1)
+  readonly sheet!: number;
+
+  /** Another sheet follows. */
+  @Optional()
+  @IsBoolean()
+  readonly hasNext?: boolean;
+
+  /** The count that the last filled-in sheet became. */
+  @Optional()
+  @IsUUID()
+  readonly previous?: string;
+
+  /** By lot. */
+  @Optional()
+  @IsObject()
+  readonly amounts?: Readonly<Record<string, unknown>>;
+}
+
+/** Where a sheet leads once it is recorded as `count`. Every sheet has the time of the first, so they all cut the same list. */
+export function afterSheet({ place, occurredAt, sheet, hasNext }: FilledCount, count: string | undefined): string {
+  if (!hasNext) return `/counts/${count}`;
+  return `/counts/new?${new URLSearchParams({ place, occurredAt, sheet: String(sheet + 1), ...defined({ previous: count }) })}`;
+}
+
+export function countOf(
+  visit: Visit,
+  tables: CustodyTables,
+  { place, occurredAt, amounts = {} }: FilledCount,
+): CountPlace {
+  if (Object.keys(amounts).length > LOTS_PER_SHEET) throw edgeRejections.ListTooLong({ longest: LOTS_PER_SHEET });
+  const lots = Object.entries(amounts).map(([lot, typed]) => {
+    const row = anyLot(tables, lot);
+    if (!row) throw custodyRejections.NoSuchLot();
+    return {
+      lot,
+      quantity: typedQuantity(visit, `amounts.${lot}`, typeof typed === 'string' ? typed : '', quantityOf(row).unit),
+    };
+  });
+  return Object.assign(new CountPlace(), { place, occurredAt, lots });
+}

@@ -1,0 +1,174 @@
+// A count beside the books: what waits first, then the other differences, then the lots that match.
+import type { Count, CountLine, Outcome } from '../index.ts';
+import type { CustodyTables } from '#custody';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, patternOf, Swatch } from '#web/kit/material.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { stuffOf } from '../../lots/pages/naming.ts';
+import { quantityOf } from '#kernel';
+import { lotName } from '../../enforcement/pages/refused-lot.tsx';
+import { mayConfirm } from './seconds.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly count: Count;
+  /** How many lots at the place were left out. */
+  readonly uncounted: number;
+  /** By lot: the signed amount that confirming would book now. */
+  readonly toBook: ReadonlyMap<string, string>;
+}
+
+type OfLine = Seen & { readonly line: CountLine };
+
+const amountOf = (visit: Visit, { unit }: CountLine, amount: string): string =>
+  exactAmount(visit, quantityOf({ amount, unit }));
+
+const LotLink = ({ visit, tables, line }: OfLine) => (
+  <a href={visit.to(`/lots/${line.lot}`)}>
+    {lotName(visit, line.lot)}, {stuffOf(visit, tables, line.material)}
+  </a>
+);
+
+function Bar({ line }: Pick<OfLine, 'line'>) {
+  const [counted, book] = [Number(line.counted), Math.max(0, Number(line.book))];
+  const shared = Math.floor((100 * Math.min(counted, book)) / (Math.max(counted, book) || 1));
+  return (
+    <svg class="count-bar" width="100%" height="44" aria-hidden="true">
+      <rect width={`${shared}%`} height="44" fill={patternOf(line.material)} />
+      <rect
+        x={`${shared}%`}
+        y="1"
+        width={`${100 - shared}%`}
+        height="42"
+        class={counted < book ? 'count-gap' : 'f-verdigris'}
+      />
+    </svg>
+  );
+}
+
+/** What is booked, or would be, if later entries have changed the difference. */
+function revision({ visit, line, toBook }: OfLine): string | undefined {
+  const { revised, confirming } = visit.words.custody.counts;
+  const [words, amount] =
+    line.outcome === 'booked' || line.outcome === 'agrees'
+      ? [revised, line.booked]
+      : [confirming, toBook.get(line.lot)];
+  if (amount === undefined || amount === line.difference) return undefined;
+  return amount === '0'
+    ? words.nothing
+    : words[amount.startsWith('-') ? 'lost' : 'found'](amountOf(visit, line, amount.replace('-', '')));
+}
+
+function Difference(props: OfLine) {
+  const { visit, count, line } = props;
+  const { counts: words } = visit.words.custody;
+  const isShort = line.difference.startsWith('-');
+  const isOpen = line.outcome === 'waiting' && !visit.isPast;
+  const confirms = isOpen && mayConfirm(visit, count);
+  const path = `/counts/${line.count}/lots/${line.lot}`;
+  const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
+  const state = confirms ? words.check : outcomes[line.outcome as Outcome];
+  const revised = revision(props);
+  return (
+    <section class={confirms ? 'yours' : undefined}>
+      <h2>
+        <LotLink {...props} />
+      </h2>
+      <Bar line={line} />
+      <dl class="key">
+        <div>
+          <dt>{words.counted}</dt>
+          <dd>{amountOf(visit, line, line.counted)}</dd>
+        </div>
+        <div>
+          <dt>{words.book}</dt>
+          <dd>{amountOf(visit, line, line.book)}</dd>
+        </div>
+        <div>
+          <dt>{isShort ? words.missing : words.extra}</dt>
+          <dd>{amountOf(visit, line, line.difference.replace('-', ''))}</dd>
+        </div>
+      </dl>
+      <p>
+        {revised ? <b>{revised}</b> : state} {line.reviewedBy !== null && words.reviewed(visit.name(line.reviewedBy))}
+      </p>
+      {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
+        <div class="acts">
+          {confirms && (
+            <PostForm action={`${path}/confirmation`}>
+              <button class="btn">{words.confirm}</button>
+            </PostForm>
+          )}
+          <PostForm action={`${path}/dismissal`}>
+            <button class="btn line">{words.dismiss}</button>
+          </PostForm>
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function CountPage(seen: Seen) {
+  const {
+    visit,
+    uncounted,
+    count: { lots, location, countedBy, occurredAt },
+  } = seen;
+  const { counts: words } = visit.words.custody;
+  const matches = ({ difference, booked }: CountLine): boolean => difference === '0' && booked === '0';
+  const [matching, differing] = [lots.filter(matches), lots.filter((line) => !matches(line))];
+  const isPartial = uncounted > 0 && differing.length === 0;
+  const rank = ({ outcome }: CountLine): number => (outcome === 'waiting' ? 0 : 1);
+  return (
+    <>
+      <MaterialPatterns codes={lots.map(({ material }) => material)} />
+      <p class="when">{words.by(visit.name(countedBy), visit.say.dayAndTime(occurredAt))}</p>
+      <h1>
+        <Phrase
+          of={isPartial ? words.partlyMatches(location, lots.length) : words.result(location, differing.length)}
+        />
+      </h1>
+      <p class="quote">{words.coverage(lots.length, uncounted)}</p>
+      <Mend visit={visit} />
+      <div class="count-result">
+        {differing
+          .toSorted((a, b) => rank(a) - rank(b))
+          .map((line) => (
+            <Difference {...seen} line={line} />
+          ))}
+        {matching.length > 0 && (
+          <section>
+            <h2>{words.outcomes.agrees}</h2>
+            <ul class="news pieces">
+              {matching.map((line) => (
+                <li>
+                  <Swatch code={line.material} />
+                  <div>
+                    <LotLink {...seen} line={line} />
+                    <span>{amountOf(visit, line, line.counted)}</span>
+                  </div>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+      </div>
+      <p class="foot">
+        <a href={visit.to('/counts')}>{words.all}</a>
+      </p>
+    </>
+  );
+}
+
+/** On a lot's page, while its amount is in doubt. */
+export function WaitingCount({ visit, line }: Pick<OfLine, 'visit' | 'line'>) {
+  const text = visit.words.custody.counts.inDoubt(amountOf(visit, line, line.counted));
+  return (
+    <p class="quote">
+      <a href={visit.to(`/counts/${line.count}`)}>{text}</a>
+    </p>
+  );
+}

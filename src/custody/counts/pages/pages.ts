@@ -1,0 +1,39 @@
+// The pages for counting stock.
+import { stockCounts } from '../index.ts';
+import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
+import { StockCountPages } from './count.controller.ts';
+import { WaitingCount } from './count.page.tsx';
+import { mayConfirm } from './seconds.ts';
+
+export const countsPages: CustodyPages = {
+  routes: [StockCountPages],
+
+  links: (visit) =>
+    visit.viewer.person === undefined
+      ? []
+      : [{ href: visit.to('/counts'), text: visit.words.custody.counts.title, isRare: !visit.viewer.member }],
+
+  async tasks(visit) {
+    if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { waits, review } = visit.words.custody.counts;
+    const { rows } = (await visit.read(stockCounts)).count.list({ where: { state: 'waiting' } });
+    return rows
+      .filter((count) => mayConfirm(visit, count))
+      .map(({ key, countedBy, location, waiting }) => ({
+        kind: 'counts',
+        urgency: 'normal',
+        title: waits(visit.name(countedBy), location, waiting),
+        href: `/counts/${key}`,
+        action: review,
+      }));
+  },
+
+  async onLot(visit, lot) {
+    if (!visit.viewer.member) return {};
+    const [line] = (await visit.read(stockCounts)).line.list({
+      where: { lot: lot.key, outcome: 'waiting' },
+      limit: 1,
+    }).rows;
+    return { notice: line && WaitingCount({ visit, line }) };
+  },
+};

@@ -1,0 +1,81 @@
+// The count sheet. It shows no amount from the books and links to none, so that people write down what they see.
+import type { Count } from '../index.ts';
+import type { CustodyTables, LotRow } from '#custody';
+import { AmountField } from '#web/kit/amount.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { stuffOf } from '../../lots/pages/naming.ts';
+import { quantityOf } from '#kernel';
+import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
+import { LOTS_PER_SHEET } from './count.form.ts';
+
+interface Sheet {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly place: { readonly key: string; readonly name: string };
+  readonly occurredAt: string;
+  /** Of all sheets. */
+  readonly all: readonly LotRow[];
+  /** Whether other lots have gone into it. Its first load's source does not describe it then. */
+  readonly isHeap: (lot: string) => boolean;
+  /** From 1. */
+  readonly sheet: number;
+  /** What the sheets before this one have recorded. */
+  readonly previous: Count | undefined;
+}
+
+export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet, previous }: Sheet) {
+  const { sheet: words, all: allCounts } = visit.words.custody.counts;
+  const sheets = Math.ceil(all.length / LOTS_PER_SHEET);
+  const lots = all.slice((sheet - 1) * LOTS_PER_SHEET, sheet * LOTS_PER_SHEET);
+  const label = (lot: LotRow): string => `${lotName(visit, lot.key)}, ${stuffOf(visit, tables, lot.material)}`;
+  const hint = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
+  return (
+    <div class="count-sheet">
+      <MaterialPatterns codes={lots.map(({ material }) => material)} />
+      {sheets > 1 && (
+        <p class="when">
+          {words.number(sheet, sheets)} {previous && words.soFar(previous.lots.length, all.length)}
+        </p>
+      )}
+      <h1>
+        <Phrase of={words.heading(place.name)} />
+      </h1>
+      <p class="quote">{lots.length === 0 ? words.empty : words.how(visit.say.dayAndTime(occurredAt))}</p>
+      <Mend visit={visit} labels={Object.fromEntries(lots.map((lot) => [`amounts.${lot.key}`, label(lot)]))} />
+      <RefusedLot visit={visit} />
+      {lots.length > 0 && (
+        <PostForm action="/counts">
+          <input type="hidden" name="place" value={place.key} />
+          <input type="hidden" name="occurredAt" value={occurredAt} />
+          <input type="hidden" name="sheet:number" value={sheet} />
+          {sheet < sheets && <input type="hidden" name="hasNext:boolean" value="true" />}
+          {previous && <input type="hidden" name="previous" value={previous.key} />}
+          <ul>
+            {lots.map((lot) => (
+              <li>
+                <Swatch code={lot.material} />
+                <AmountField
+                  visit={visit}
+                  name={`amounts.${lot.key}`}
+                  label={label(lot)}
+                  hint={hint(lot)}
+                  unit={quantityOf(lot).unit}
+                />
+              </li>
+            ))}
+          </ul>
+          <button class="btn wide tall">{sheet < sheets ? words.next(sheet + 1) : words.act}</button>
+        </PostForm>
+      )}
+      <p class="foot">
+        <a href="/lots/new" target="_blank">
+          {words.unlisted}
+        </a>
+        <a href="/counts">{allCounts}</a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+import { Mend } from '#web/kit/form.tsx';
+import { Roll } from '#web/kit/roll.tsx';
+import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { DecidingRule, RefusalExplained } from './refusal.ts';
+
+function Rule({
+  visit,
+  rule: { protocol, title, says, decided, vote, standing },
+}: {
+  readonly visit: Visit;
+  readonly rule: DecidingRule;
+}) {
+  const { refused } = visit.words.materials;
+  return (
+    <div class="rule">
+      <h3>{refused.rule(title)}</h3>
+      {says.map((text) => (
+        <p>{text}</p>
+      ))}
+      {standing?.count && <Roll visit={visit} vote={{ ...standing.count, quorum: undefined }} />}
+      <p>
+        {decided}{' '}
+        {vote ? (
+          <>
+            <a href={`/proposals/${vote.key}`}>{refused.vote}</a> ·{' '}
+            <a href={`/proposals/${vote.key}/recount`}>{refused.check}</a>
+          </>
+        ) : (
+          <a href={`/protocols/${protocol}`}>{title}</a>
+        )}
+      </p>
+    </div>
+  );
+}
+
+interface RefusalProps {
+  readonly visit: Visit;
+  readonly refusal: RefusalExplained | undefined;
+  /** Of the form's own fields. */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
+/** Why a form came back, first on the page: a protocol's refusal with its rules, or a sentence. */
+export function Refusal({ visit, refusal, labels }: RefusalProps) {
+  const { refused, offer, answer, ask } = visit.words.materials;
+  if (!refusal)
+    return (
+      <Mend
+        visit={visit}
+        labels={{
+          to: offer.to,
+          newParty: offer.newName,
+          newPlace: visit.words.custody.heaps.places.newName,
+          passes: offer.passes,
+          expiresAt: offer.expires,
+          location: answer.place,
+          party: ask.as,
+          purpose: ask.purpose,
+          ...labels,
+        }}
+      />
+    );
+  const { title, rules, barriers, ways, isOnRecord, lacksReport } = refusal;
+  return (
+    <div class="wrong barred" role="alert" tabindex={-1} id="mend" autofocus>
+      <h2>{title}</h2>
+      {barriers.map((text) => (
+        <p>{text}</p>
+      ))}
+      {rules.map((rule) => (
+        <Rule visit={visit} rule={rule} />
+      ))}
+      <h3>{refused.now}</h3>
+      <ul>
+        {ways.map((way) => (
+          <li>{way}</li>
+        ))}
+        {lacksReport && (
+          <li>
+            <a href="/reports">{visit.words.custody.reports.dueTitle}</a>
+          </li>
+        )}
+      </ul>
+      {isOnRecord && <p class="soft">{visit.viewer.member ? visit.words.refused.onRecord : refused.seen}</p>}
+      {refusal.quotable && <QuoteThis visit={visit} kind="refusal" {...refusal.quotable} />}
+    </div>
+  );
+}

@@ -1,0 +1,94 @@
+// A refusal by protocol, as its reader can understand it: the rules that decided, each with what it says and the vote that made it.
+import type { Clause, ClauseKind, Denial } from '#community';
+import { proposalFor, type GovernanceTables, type mandatesView, type ProposalRow } from '#governance';
+import type { Rejection } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import { standingOf, type Standing } from '#governance/proposals/pages/proposal.ts';
+import { clauseInWords } from '#web/kit/clause.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface DecidingRule {
+  readonly protocol: string;
+  readonly title: string;
+  readonly says: readonly string[];
+  /** When it was decided, as a sentence. */
+  readonly decided: string;
+  readonly vote: ProposalRow | undefined;
+  readonly standing: Standing | undefined;
+}
+
+export interface RefusalExplained {
+  readonly title: string;
+  readonly rules: readonly DecidingRule[];
+  /** Barriers as sentences, each followed by the reason that it gives. */
+  readonly barriers: readonly string[];
+  /** What can be done now. */
+  readonly ways: readonly string[];
+  readonly isOnRecord: boolean;
+  /** The refused request or denied offer on record. */
+  readonly quotable: { readonly subject: string; readonly position: number } | undefined;
+  readonly lacksReport: boolean;
+}
+
+interface Details {
+  readonly attempt?: string;
+  readonly clauses?: readonly Denial[];
+  readonly barriers?: readonly { readonly barrier: string; readonly words: string }[];
+}
+
+const isByRule = ({ name }: Rejection): boolean => name === 'DeniedByProtocol' || name === 'DeniedByBarrier';
+
+/** undefined for refusals of other kinds, which have a sentence each. */
+export function explainedRefusal(
+  visit: Visit,
+  governance: GovernanceTables,
+  { barrier }: ReaderOf<(typeof mandatesView)['tables']>,
+  rejection = visit.refused?.rejection,
+): RefusalExplained | undefined {
+  if (!rejection || !isByRule(rejection)) return undefined;
+  const {
+    words: {
+      materials: { refused, rules: said },
+    },
+    viewer,
+    say,
+  } = visit;
+  const { clauses = [], barriers = [], attempt } = rejection.details as Details;
+  const position = rejection.recordedAt;
+  const kinds: ClauseKind[] = [];
+  const rules = [...new Set(clauses.map(({ protocol }) => protocol))].flatMap((code): DecidingRule[] => {
+    const text = governance.protocol.get(code);
+    if (!text) return [];
+    const deciding = (text.clauses as readonly Clause[]).filter(({ id }) =>
+      clauses.some(({ protocol, clause }) => protocol === code && clause === id),
+    );
+    kinds.push(...deciding.map(({ kind }) => kind));
+    const vote = proposalFor(governance, viewer, text.proposal);
+    const closedAt = vote?.closesAt ?? null;
+    const day = closedAt !== null && closedAt <= text.enactedAt ? say.end.day(closedAt) : say.day(text.enactedAt);
+    return [
+      {
+        protocol: code,
+        title: text.title,
+        says: deciding.map((clause) => clauseInWords(visit, clause)),
+        decided: refused.decided(day),
+        vote,
+        standing: vote && standingOf(visit, governance, vote),
+      },
+    ];
+  });
+  const ways = viewer.member ? [...new Set(kinds)].flatMap((kind) => refused.can[kind]) : refused.outside;
+  return {
+    title: kinds[0] === undefined ? refused.barrier : refused.title[kinds[0]],
+    rules,
+    barriers: barriers.flatMap(({ barrier: id, words }) => {
+      const raised = barrier.get(id);
+      if (!raised) return [words];
+      return [said.barrier(raised.title, say.end.dayAndTime(raised.until)), visit.words.people.said(raised.reasons)];
+    }),
+    ways: [...ways, ...(barriers.length > 0 ? [refused.wait] : [])],
+    lacksReport: kinds.includes('reporting'),
+    isOnRecord: position !== undefined,
+    quotable: attempt === undefined || position === undefined ? undefined : { subject: attempt, position },
+  };
+}

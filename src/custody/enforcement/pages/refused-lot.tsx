@@ -1,0 +1,13 @@
+// Says which lot an act on several lots was refused for.
+import { numberOf } from '#custody';
+import type { Visit } from '#web/visit.ts';
+import { numberShown } from '../../lots/pages/naming.ts';
+
+export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(numberShown(numberOf(lot)));
+
+export function RefusedLot({ visit }: { readonly visit: Visit }) {
+  const lot = visit.refused?.rejection.details['lot'];
+  return typeof lot === 'string' ? (
+    <p class="err">{visit.words.custody.counts.refusedFor(lotName(visit, lot))}</p>
+  ) : null;
+}

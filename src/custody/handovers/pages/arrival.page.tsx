@@ -1,0 +1,195 @@
+// Accepting a load: what the scale shows, what is refused and why, and where it goes.
+import { tolerancePercent, weighedIn } from '../index.ts';
+import type { CustodyTables, TransferRow } from '#custody';
+import { dimensionOf, quantityOf, Rejection } from '#kernel';
+import { refusalText } from '#web/frame/refused.tsx';
+import { AmountField, exactAmount, exactNumber, unitName } from '#web/kit/amount.tsx';
+import { Attachment } from '#web/kit/file.tsx';
+import { faultIn, Field, PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { whom } from '../../lots/pages/naming.ts';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { typedAmounts } from './handovers.form.ts';
+import { differenceInWords, giverOf, LoadBar, loadOf, offerInWords, type Load } from './load.tsx';
+
+export interface ArrivalSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly transfer: TransferRow;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+const MOST_PLACES = 200;
+
+/** From a form that was refused, or from the script that asks what the amounts come to. */
+const typed = ({ refused, query }: Visit, name: string): string | undefined => refused?.typed.get(name) ?? query[name];
+
+/** What accepting the amounts typed so far would do, by the same rule as the decision. */
+function preview({ visit, transfer }: ArrivalSeen): {
+  readonly load?: Load;
+  readonly headline: string;
+  readonly effects?: string;
+} {
+  const { load: words, arrival } = visit.words.custody.handovers;
+  const [offered, giver] = [quantityOf(transfer), visit.name(transfer.from)];
+  try {
+    const amounts = typedAmounts(visit, transfer, typed(visit, 'arrived'), typed(visit, 'refused'));
+    const { arrived, refused, difference } = weighedIn(offered, amounts);
+    const load = loadOf(transfer, arrived.amount, refused?.amount);
+    const outcomes = { open: words.open(giver), tolerated: words.tolerated(tolerancePercent(offered)) };
+    const effects = [refused && arrival.goesBack(giver), difference && outcomes[difference]].filter(Boolean).join(' ');
+    return { load, headline: differenceInWords(visit, load), effects };
+  } catch (error) {
+    if (!(error instanceof Rejection)) throw error;
+    if (visit.refused) return { headline: '' };
+    return { headline: error.name === 'MalformedRequest' ? arrival.notANumber : refusalText(visit, error) };
+  }
+}
+
+function Scale({ visit, transfer }: ArrivalSeen) {
+  const words = visit.words.custody.handovers.arrival;
+  const offered = quantityOf(transfer);
+  const fault = faultIn(visit, 'arrived');
+  return (
+    <div class="load-scale">
+      <label for="arrived">{words.amount[dimensionOf(offered.unit)]}</label>
+      {fault && <span class="err">{fault}</span>}
+      <div>
+        <input
+          id="arrived"
+          name="arrived"
+          value={typed(visit, 'arrived') ?? exactNumber(visit, offered.amount)}
+          inputMode="decimal"
+          autocomplete="off"
+          required
+          aria-describedby="arrived-unit"
+          aria-invalid={fault ? true : undefined}
+        />
+        <span id="arrived-unit">{unitName(visit, offered.unit)}</span>
+      </div>
+    </div>
+  );
+}
+
+/** Only members can file evidence. */
+function Photo({ visit, transfer }: ArrivalSeen) {
+  const { show, photo } = visit.words.custody.handovers.arrival;
+  return visit.viewer.member ? (
+    <Attachment visit={visit} label={show(giverOf(visit, transfer))} camera={photo} />
+  ) : null;
+}
+
+function RefusedPart(seen: ArrivalSeen) {
+  const { visit, transfer } = seen;
+  const words = visit.words.custody.handovers.arrival;
+  const reasons = [...words.reasons.map((reason) => [reason, reason]), ['', words.other]];
+  return (
+    <details open={['refused', 'note', 'evidence[]'].some((name) => visit.refused?.typed.get(name))}>
+      <summary>{words.refuse}</summary>
+      <AmountField visit={visit} name="refused" label={words.refused} unit={quantityOf(transfer).unit} />
+      <div class="load-reasons" role="radiogroup" aria-label={words.why}>
+        {reasons.map(([value, label]) => (
+          <label>
+            <input type="radio" name="why" value={value} checked={typed(visit, 'why') === value} />
+            {label}
+          </label>
+        ))}
+      </div>
+      <Field visit={visit} name="note" label={words.note} />
+      <Photo {...seen} />
+    </details>
+  );
+}
+
+/** Suggests where the receiver keeps its newest lot. */
+function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalSeen) {
+  const {
+    materials: { answer },
+    custody: {
+      handovers: { arrival: words },
+    },
+  } = visit.words;
+  const places = tables.place
+    .list({ where: { party: to }, limit: MOST_PLACES })
+    .rows.map(({ key, name }) => [key, name] as const);
+  const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
+  const [hasPlaces, hint] = [places.length > 0, answer.placeHint(tables.lot.get(lot)?.location ?? '')];
+  const isOpen = Boolean(typed(visit, 'when') || (hasPlaces && typed(visit, 'location')));
+  return (
+    <>
+      <details open={isOpen}>
+        <summary>{hasPlaces ? words.earlierOrElsewhere : words.earlier}</summary>
+        <Field visit={visit} name="when" label={words.when} type="datetime-local" />
+        {hasPlaces && <Field visit={visit} name="location" label={words.elsewhere} />}
+      </details>
+      {hasPlaces ? (
+        <Select
+          visit={visit}
+          name="place"
+          label={answer.place}
+          hint={hint}
+          value={last?.place ?? undefined}
+          options={places}
+        />
+      ) : (
+        <Field visit={visit} name="location" label={answer.place} hint={hint} value={last?.location} />
+      )}
+    </>
+  );
+}
+
+export function ArrivalPage(seen: ArrivalSeen) {
+  const { visit, tables, transfer, refusal } = seen;
+  const {
+    materials: { answer },
+    custody: {
+      handovers: { arrival: words, back },
+    },
+  } = visit.words;
+  const { load, headline, effects } = preview(seen);
+  const labels = {
+    arrived: words.amount[dimensionOf(quantityOf(transfer).unit)],
+    refused: words.refused,
+    note: words.note,
+    when: words.when,
+  };
+  return (
+    <div class="handover">
+      <div class="load-head">
+        <h1>{words.title(giverOf(visit, transfer))}</h1>
+        <a href={`/lots/${transfer.lot}`}>{back}</a>
+      </div>
+      <Refusal visit={visit} refusal={refusal} labels={labels} />
+      <PostForm id="arrival" action={`/transfers/${transfer.key}/arrival`} onBehalfOf={onBehalfOf(visit, transfer.to)}>
+        <Scale {...seen} />
+        <p class="load-says">
+          {offerInWords(visit, tables, transfer)}{' '}
+          <b id="headline" role="status" data-preview>
+            {load ? headline : <small class="err">{headline}</small>}
+          </b>
+        </p>
+        <div id="load" data-preview hidden={!visit.refused}>
+          {load && <LoadBar visit={visit} material={transfer.material} load={load} />}
+        </div>
+        <RefusedPart {...seen} />
+        <WhereAndWhen {...seen} />
+        <p class="lead">
+          {answer.terms(visit.name(transfer.from), transfer.passes !== 'custody', whom(visit, transfer.owner))}{' '}
+          <span id="effects" data-preview>
+            {effects}
+          </span>
+        </p>
+        <div class="load-go">
+          <button class="btn wide tall">
+            {answer.accept}{' '}
+            <span id="accepted" data-preview hidden>
+              {load && exactAmount(visit, load.accepted)}
+            </span>
+          </button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}

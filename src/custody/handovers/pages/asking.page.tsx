@@ -1,0 +1,94 @@
+// Asking for an amount of a material, and choosing a lot to answer with.
+import { actsAs, asksFor, lotsFound, materials as catalogueOf, type CustodyTables, type RequestRow } from '#custody';
+import { UNITS } from '#kernel';
+import { unitName } from '#web/kit/amount.tsx';
+import { partiesWorked } from '../../lots/pages/worked.ts';
+import { Field, PostForm, Select } from '#web/kit/form.tsx';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { AskForm } from '../../lots/pages/acts.page.tsx';
+import { numberShown, what } from '../../lots/pages/naming.ts';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { hasLoads } from '../../lots/pages/requests.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+}
+
+const MOST_MATERIALS = 500;
+const MOST_LOTS = 50;
+
+export function AskingPage({ visit, tables, refusal }: Seen & { readonly refusal: RefusalExplained | undefined }) {
+  const {
+    materials: { intake },
+    custody: {
+      handovers: { asking: words },
+    },
+  } = visit.words;
+  const parties = visit.isPast ? [] : asksFor(visit);
+  const catalogue = byName(catalogueOf(tables, { limit: MOST_MATERIALS }).rows);
+  const options = catalogue.map(({ key, name }) => [key, name] as const);
+  return (
+    <div class="handover near">
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{parties.length > 0 ? words.lead : words.representativesOnly}</p>
+      <Refusal visit={visit} refusal={refusal} labels={{ material: intake.material, amount: intake.amount }} />
+      {parties.length > 0 && (
+        <AskForm visit={visit} action="/requests" as={parties}>
+          <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />
+          <div class="seek">
+            <Field visit={visit} name="amount" label={intake.amount} inputMode="decimal" autocomplete="off" required />
+            <Select
+              visit={visit}
+              name="unit"
+              label={intake.unit}
+              options={UNITS.map((unit) => [unit, unitName(visit, unit)])}
+            />
+          </div>
+        </AskForm>
+      )}
+    </div>
+  );
+}
+
+/** For a keeper: the newest free lots of the material that they can hand over. */
+export function ChooseLot({ visit, tables, request }: Seen & { readonly request: RequestRow }) {
+  const { key, material, holder } = request;
+  const {
+    materials,
+    custody: {
+      handovers: { asking: words, loads },
+    },
+  } = visit.words;
+  if (visit.isPast || !actsAs(visit, holder, 'transfers')) return null;
+  const free = partiesWorked(visit)
+    .flatMap((custodian) => lotsFound(tables, visit.viewer, { material, custodian, limit: MOST_LOTS }).rows)
+    .filter(({ transfer, container, inTrustFor }) => transfer === null && container === null && inTrustFor === null);
+  return (
+    <div class="yours deed">
+      <h2>{materials.requested.answer}</h2>
+      <p>{free.length > 0 ? words.choose : words.noLot}</p>
+      <ul class="news load-sources">
+        {free.map((lot) => (
+          <li>
+            <a href={`/lots/${lot.key}/handover?request=${key}`}>
+              {what(visit, tables, lot)}
+              <span>
+                {lot.location}, {materials.number(numberShown(lot.number))}
+              </span>
+            </a>
+          </li>
+        ))}
+      </ul>
+      <PostForm action={`/requests/${key}/refusal`} onBehalfOf={holder}>
+        <div class="acts">
+          <button class="btn line">{hasLoads(request) ? loads.end : materials.requested.decline}</button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}

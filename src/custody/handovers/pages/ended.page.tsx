@@ -1,0 +1,21 @@
+// Offers of a lot that came to nothing.
+import { transfers, type CustodyTables, type LotRow } from '#custody';
+import { Steps } from '#web/kit/steps.tsx';
+import type { Visit } from '#web/visit.ts';
+
+const LATEST = 10;
+
+const hasEnded = (state: string) => state === 'declined' || state === 'withdrawn' || state === 'lapsed';
+
+export function endedOffers(visit: Visit, { key: lot }: LotRow, tables: CustodyTables) {
+  const { ended } = visit.words.custody.handovers;
+  const steps = transfers(tables, visit.viewer, { lot, limit: LATEST }).rows.flatMap(({ state, to, settledAt }) =>
+    hasEnded(state) && settledAt !== null ? { at: settledAt, text: ended[state](visit.name(to)), isAhead: false } : [],
+  );
+  return steps.length === 0 ? undefined : (
+    <section>
+      <h2>{ended.title}</h2>
+      <Steps visit={visit} steps={steps.toReversed()} />
+    </section>
+  );
+}

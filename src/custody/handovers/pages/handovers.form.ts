@@ -1,0 +1,112 @@
+// The fields of the forms for handing over, and the commands they become.
+import { IntersectionType, OmitType, PickType } from '@nestjs/mapped-types';
+import { IsIn, Matches } from 'class-validator';
+import { AcceptOffer, OfferCustody, RequestMaterial } from '../../commands/index.ts';
+import { MATERIAL_CODE } from '../index.ts';
+import type { TransferRow } from '#custody';
+import { AMOUNT, compare, defined, isPositive, quantityOf, UNITS, type Unit } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { exactNumber, typedQuantity } from '#web/kit/amount.tsx';
+import { typedMoment } from '#web/kit/earlier.tsx';
+import type { Visit } from '#web/visit.ts';
+import { ChosenRecipient } from '../../lots/pages/adding.ts';
+
+export class FilledOffer extends IntersectionType(
+  OmitType(OfferCustody, ['to', 'quantity', 'occurredAt', 'moreToCome'] as const),
+  ChosenRecipient,
+) {
+  @Optional()
+  @IsIn(['more'])
+  readonly afterwards?: 'more';
+
+  @Optional()
+  @Matches(AMOUNT)
+  readonly held?: string;
+
+  @Optional()
+  @Matches(AMOUNT)
+  readonly wanted?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly amount?: string;
+
+  @IsIn(UNITS)
+  readonly unit!: Unit;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+}
+
+export class FilledArrival extends PickType(AcceptOffer, ['transfer', 'place', 'location', 'evidence'] as const) {
+  @IsText(40)
+  readonly arrived!: string;
+
+  @Optional()
+  @IsText(40)
+  readonly refused?: string;
+
+  @Optional()
+  @IsText(80)
+  readonly why?: string;
+
+  @Optional()
+  @IsText(900)
+  readonly note?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+}
+
+export class FilledRequest extends PickType(RequestMaterial, ['party', 'purpose'] as const) {
+  @Matches(MATERIAL_CODE)
+  readonly material!: string;
+
+  @IsText(40)
+  readonly amount!: string;
+
+  @IsIn(UNITS)
+  readonly unit!: Unit;
+}
+
+export function offerOf(visit: Visit, filled: FilledOffer): OfferCustody {
+  const { amount, unit, when, afterwards, held, wanted, newParty: _, ...terms } = filled;
+  const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, unit);
+  const isShort = held && wanted && compare(quantity ?? { amount: held, unit }, { amount: wanted, unit }) < 0;
+  const moreToCome = afterwards || isShort ? true : undefined;
+  return Object.assign(
+    new OfferCustody(),
+    terms,
+    defined({ quantity, moreToCome, occurredAt: typedMoment(visit, when) }),
+  );
+}
+
+/** A field that still shows the amount offered states nothing new. */
+export function typedAmounts(
+  visit: Visit,
+  offer: TransferRow,
+  arrived: string | undefined,
+  refused: string | undefined,
+) {
+  const { amount, unit } = quantityOf(offer);
+  const part = refused ? typedQuantity(visit, 'refused', refused, unit) : undefined;
+  return defined({
+    arrived:
+      arrived && arrived !== exactNumber(visit, amount) ? typedQuantity(visit, 'arrived', arrived, unit) : undefined,
+    refused: part && isPositive(part) ? part : undefined,
+  });
+}
+
+export function acceptanceOf(visit: Visit, offer: TransferRow, filled: FilledArrival): AcceptOffer {
+  const { transfer, why, note, evidence, place, location, when } = filled;
+  const amounts = typedAmounts(visit, offer, filled.arrived, filled.refused);
+  const reason = [amounts.refused && why, note].filter(Boolean).join(': ') || undefined;
+  const where = location === undefined ? defined({ place }) : { location };
+  const details = defined({ reason, evidence, occurredAt: typedMoment(visit, when) });
+  return Object.assign(new AcceptOffer(), { lot: offer.lot, transfer, ...amounts, ...where, ...details });
+}
+
+export const requestOf = (visit: Visit, { amount, unit, ...asked }: FilledRequest): RequestMaterial =>
+  Object.assign(new RequestMaterial(), asked, { quantity: typedQuantity(visit, 'amount', amount, unit) });

@@ -1,0 +1,91 @@
+// A load at a glance: what was offered, and how much of it is accepted, refused and missing.
+import type { CustodyTables, TransferRow } from '#custody';
+import { isNegative, isPositive, negated, quantityOf, subtract, type Quantity } from '#kernel';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import type { Visit } from '#web/visit.ts';
+import { stuffOf } from '../../lots/pages/naming.ts';
+
+export interface Load {
+  readonly accepted: Quantity;
+  readonly refused: Quantity;
+  /** How far what arrived is from the offer, either way. */
+  readonly difference: Quantity;
+  readonly isOver: boolean;
+}
+
+/** By default, as it is on record. */
+export function loadOf(
+  transfer: TransferRow,
+  arrivedAmount = transfer.arrived,
+  refusedAmount = transfer.refused,
+): Load {
+  const offered = quantityOf(transfer);
+  const [arrived, refused] = [
+    { ...offered, amount: arrivedAmount ?? offered.amount },
+    { ...offered, amount: refusedAmount ?? '0' },
+  ];
+  const missing = subtract(offered, arrived);
+  const isOver = isNegative(missing);
+  return { accepted: subtract(arrived, refused), refused, difference: isOver ? negated(missing) : missing, isOver };
+}
+
+/** An amount stays on one line with its unit. */
+export const unbroken = (visit: Visit, amount: Quantity): string =>
+  exactAmount(visit, amount).replaceAll(' ', '\u00a0');
+
+/** Outside parties know the community, but not the people who act for it. */
+export const giverOf = (visit: Visit, { offeredBy, from }: TransferRow): string =>
+  visit.nameOf(offeredBy) ?? visit.name(from);
+
+export function offerInWords(visit: Visit, tables: CustodyTables, transfer: TransferRow): string {
+  const {
+    materials,
+    custody: { handovers },
+  } = visit.words;
+  const what = materials.of(unbroken(visit, quantityOf(transfer)), stuffOf(visit, tables, transfer.material));
+  return handovers.load.offered(giverOf(visit, transfer), what);
+}
+
+export function differenceInWords(visit: Visit, { difference, isOver }: Load): string {
+  const { over, short } = visit.words.custody.handovers.load;
+  return isPositive(difference) ? (isOver ? over : short)(unbroken(visit, difference)) : '';
+}
+
+export function LoadBar({
+  visit,
+  material,
+  load,
+}: {
+  readonly visit: Visit;
+  readonly material: string;
+  readonly load: Load;
+}) {
+  const words = visit.words.custody.handovers.load;
+  const [accepted, refused] = [Number(load.accepted.amount), Number(load.refused.amount)];
+  const missing = load.isOver ? 0 : Number(load.difference.amount);
+  const share = (part: number): string => `${((100 * part) / (accepted + refused + missing)).toFixed(2)}%`;
+  const key = [
+    [words.accepted, load.accepted],
+    [words.refused, load.refused],
+    [load.isOver ? words.extra : words.missing, load.difference],
+  ] as const;
+  return (
+    <>
+      <MaterialPatterns codes={[material]} />
+      <svg class="roll" aria-hidden="true">
+        <rect width={share(accepted)} height="100%" fill={patternOf(material)} />
+        <rect x={share(accepted)} width={share(refused)} height="100%" fill="url(#p-no)" />
+        <rect class="load-gap" x={share(accepted + refused)} y="2%" width={share(missing)} height="96%" />
+      </svg>
+      <dl class="key">
+        {key.map(([name, amount]) => (
+          <div>
+            <dt>{name}</dt>
+            <dd>{exactAmount(visit, amount)}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}

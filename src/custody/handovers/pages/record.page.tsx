@@ -1,0 +1,160 @@
+// A handover on record: what arrived, what was refused, and the giver's answer to a difference.
+import type { VNode } from 'preact';
+import { tolerancePercent } from '../index.ts';
+import { actsAs, type TransferRow } from '#custody';
+import { isLate } from '../../ledger/index.ts';
+import type { EvidenceRow } from '#defence/defence-log';
+import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { EvidenceList } from '#web/kit/evidence.tsx';
+import { Attachment } from '#web/kit/file.tsx';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import { Steps } from '#web/kit/steps.tsx';
+import { BothDates } from '#web/kit/timing.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { quantityOf } from '#kernel';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { enteredInWords } from '../../sales/pages/entered.ts';
+import type { ArrivalSeen } from './arrival.page.tsx';
+import { differenceInWords, giverOf, LoadBar, loadOf, offerInWords, unbroken } from './load.tsx';
+
+interface RecordSeen extends ArrivalSeen {
+  readonly photos: readonly EvidenceRow[];
+  readonly cases: VNode | undefined;
+}
+
+function Difference({ visit, transfer }: RecordSeen) {
+  const { record: words, load } = visit.words.custody.handovers;
+  const { key, lot, from, difference } = transfer;
+  if (difference === 'tolerated') return <p>{load.tolerated(tolerancePercent(quantityOf(transfer)))}</p>;
+  if (difference !== 'open') return null;
+  if (visit.isPast || !actsAs(visit, from, 'transfers')) return <p>{load.open(visit.name(from))}</p>;
+  return (
+    <div class="yours deed">
+      <h2>{words.answer}</h2>
+      <p>{words.booksStay}</p>
+      <PostForm action={`/transfers/${key}/explanation`} onBehalfOf={onBehalfOf(visit, from)}>
+        <input type="hidden" name="lot" value={lot} />
+        <Field visit={visit} name="explanation" label={words.explanation} rows={2} required />
+        <div class="acts">
+          <button class="btn" name="agrees:boolean" value="true">
+            {words.agree}
+          </button>
+          <button class="btn line" name="agrees:boolean" value="false">
+            {words.dispute}
+          </button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}
+
+function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordSeen) {
+  const {
+    materials,
+    custody: {
+      handovers: { record: words },
+    },
+  } = visit.words;
+  return reason === null && photos.length === 0 ? null : (
+    <section>
+      <h2>{words.wrong}</h2>
+      {reason !== null && <Written class="big">{materials.quoted(reason)}</Written>}
+      <EvidenceList visit={visit} files={photos} />
+      {refusedLot !== null && (
+        <p>
+          <a href={visit.to(`/lots/${refusedLot}`)}>{words.refusedLot}</a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** Only members can file evidence. */
+function AddPhoto({ visit, transfer: { key, lot, to } }: RecordSeen) {
+  const { photo } = visit.words.custody.handovers.record;
+  if (visit.isPast || !visit.viewer.member || !actsAs(visit, to, 'transfers')) return null;
+  return (
+    <details class="reply" open={visit.refused?.typed.has('evidence[]')}>
+      <summary>{photo.open}</summary>
+      <PostForm action={`/transfers/${key}/evidence`} onBehalfOf={onBehalfOf(visit, to)}>
+        <input type="hidden" name="lot" value={lot} />
+        <Attachment visit={visit} label={photo.label} required />
+        <div class="acts">
+          <button class="btn line">{photo.act}</button>
+        </div>
+      </PostForm>
+    </details>
+  );
+}
+
+function stepsOf(visit: Visit, transfer: TransferRow) {
+  const {
+    materials,
+    custody: {
+      handovers: { record: words },
+    },
+  } = visit.words;
+  const { from, to, sentAt, offeredAt, arrivedAt, settledAt, explainedAt, explainedBy, explanation, difference } =
+    transfer;
+  const answered = difference === 'agreed' ? words.agreed : words.disputed;
+  const { sales } = visit.words.custody;
+  const entered = enteredInWords(visit, transfer);
+  const sent = words.sent(giverOf(visit, transfer), visit.name(to));
+  const accepted = words.accepted(visit.name(to), unbroken(visit, loadOf(transfer).accepted));
+  return [
+    { at: sentAt ?? offeredAt, text: entered ? sales.wentTo(visit.name(to)) : sent },
+    { at: arrivedAt ?? settledAt, text: entered ?? accepted },
+    {
+      at: explainedAt,
+      text: answered(visit.nameOf(explainedBy ?? from) ?? visit.name(from), materials.quoted(explanation ?? '')),
+    },
+  ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
+}
+
+/** An offer that was not accepted comes here only with a form that was sent too late. */
+export function RecordPage(seen: RecordSeen) {
+  const { visit, tables, transfer, refusal } = seen;
+  const { record: words } = visit.words.custody.handovers;
+  const load = loadOf(transfer);
+  return (
+    <div class="handover">
+      <h1>
+        {offerInWords(visit, tables, transfer)} <b>{differenceInWords(visit, load)}</b>
+      </h1>
+      <Refusal
+        visit={visit}
+        refusal={refusal}
+        labels={{ explanation: words.explanation, evidence: words.photo.label }}
+      />
+      {transfer.state === 'accepted' && (
+        <>
+          <LoadBar visit={visit} material={transfer.material} load={load} />
+          <Difference {...seen} />
+          <div class="lead">
+            <Remarks {...seen} />
+            <section>
+              <h2>{visit.words.materials.request.story}</h2>
+              <Steps visit={visit} steps={stepsOf(visit, transfer)} />
+              {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
+                <BothDates
+                  visit={visit}
+                  timing={{ kind: 'late', happenedAt: transfer.arrivedAt, recordedAt: transfer.settledAt }}
+                />
+              )}
+            </section>
+            {seen.cases}
+            <CaseFileLink visit={visit} kind="handover" id={transfer.key} />
+          </div>
+          <AddPhoto {...seen} />
+        </>
+      )}
+      <p>
+        <a class="btn line" href={visit.to(`/lots/${transfer.lot}`)}>
+          {words.lot}
+        </a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,102 @@
+// A request that takes several loads: those sent so far, what is still wanted, and what to offer next.
+import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '#custody';
+import { convert, dimensionOf, isPositive, quantityOf, subtract, type Quantity } from '#kernel';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly request: RequestRow;
+}
+
+const loadsOf = ({ visit, tables, request }: Seen): TransferRow[] =>
+  (request.loads as readonly string[])
+    .flatMap((id) => transferById(tables, visit.viewer, id) ?? [])
+    .filter(({ state }) => state === 'offered' || state === 'accepted');
+
+const sizeOf = ({ accepted, amount, unit }: TransferRow): Quantity => quantityOf({ amount: accepted ?? amount, unit });
+
+/** What has been accepted, or is on its way. */
+export const amountsSent = (seen: Seen): Quantity[] => loadsOf(seen).map(sizeOf);
+
+const agree = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
+
+/** undefined if nothing is, or if it cannot be worked out: the request names a lot, or a load was measured in another way. */
+function stillWanted(seen: Seen): Quantity | undefined {
+  const { amount, unit } = seen.request;
+  if (amount === null || unit === null) return undefined;
+  const [wanted, sent] = [quantityOf({ amount, unit }), amountsSent(seen)];
+  const rest = sent.every((load) => agree(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
+  return rest && isPositive(rest) ? rest : undefined;
+}
+
+/** How the form starts out. */
+export interface NextLoad {
+  readonly request: RequestRow;
+  /** What is still to send, in the lot's unit. */
+  readonly wanted: Quantity | undefined;
+}
+
+export function nextLoad(seen: Seen, lot: LotRow): NextLoad {
+  const [held, wanted] = [quantityOf(lot), stillWanted(seen)];
+  return { request: seen.request, wanted: wanted && agree(held, wanted) ? convert(wanted, held.unit) : undefined };
+}
+
+/** Whether more will follow is asked only if the amounts cannot tell. They travel with the form, so that sending it twice means the same. */
+export function Afterwards({
+  visit,
+  held,
+  wanted,
+}: { readonly visit: Visit; readonly held: Quantity } & Pick<NextLoad, 'wanted'>) {
+  const { offer: words, loads } = visit.words.custody.handovers;
+  if (!wanted)
+    return (
+      <Select
+        visit={visit}
+        name="afterwards"
+        label={words.afterwards}
+        options={[
+          ['', words.last],
+          ['more', words.more],
+        ]}
+      />
+    );
+  return (
+    <>
+      <input type="hidden" name="held" value={held.amount} />
+      <input type="hidden" name="wanted" value={wanted.amount} />
+      <p class="soft load-note">
+        {loads.wanted(exactAmount(visit, wanted))}. {words.staysOpen}
+      </p>
+    </>
+  );
+}
+
+export function RequestedLoads(seen: Seen) {
+  const { visit, request } = seen;
+  const { loads: words } = visit.words.custody.handovers;
+  const [loads, wanted] = [loadsOf(seen), stillWanted(seen)];
+  if (loads.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      <ul class="news">
+        {loads.map((load) => (
+          <li>
+            <a href={visit.to(`/transfers/${load.key}`)}>
+              {words[load.state === 'accepted' ? 'accepted' : 'offered'](exactAmount(visit, sizeOf(load)))}
+            </a>{' '}
+            <span>{visit.say.day(load.settledAt ?? load.offeredAt)}</span>
+          </li>
+        ))}
+      </ul>
+      {wanted && request.state === 'open' && (
+        <p>
+          <b>{words.wanted(exactAmount(visit, wanted))}</b>
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,84 @@
+// The forms that change a lot, and the commands they stand for.
+import { ArrayMaxSize, IsIn, IsUUID, ValidateBy, ValidateIf } from 'class-validator';
+import {
+  MergeLots,
+  MoveLot,
+  OPERATIONS,
+  RecordFind,
+  RecoverTaken,
+  SplitLot,
+  WRITE_OFF_CAUSES,
+  WriteOff,
+} from '../index.ts';
+import { defined, type Unit } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import { typedMoment } from '#web/kit/earlier.tsx';
+import type { Visit } from '#web/visit.ts';
+import { IsIdOrNew } from '../../lots/pages/adding.ts';
+
+/** The forms of a group link to each other. */
+export const GROUPS = [['split', 'merge', 'move'], [...WRITE_OFF_CAUSES, 'found'], ['recovered']] as const;
+export const CHANGES = GROUPS.flat();
+export type ChangeForm = (typeof CHANGES)[number];
+
+/** How many lots the form for merging lists. */
+export const MOST_CHOICES = 100;
+
+export const changePath = (lot: string, change: ChangeForm): string => `/lots/${lot}/change/${change}`;
+
+const RequiredFor = (form: ChangeForm) =>
+  ValidateIf(({ change }: FilledChange, value) => change === form || value !== undefined);
+
+export class FilledChange {
+  @IsUUID()
+  readonly lot!: string;
+
+  @IsIn(CHANGES)
+  readonly change!: ChangeForm;
+
+  @Optional()
+  @IsText(40)
+  readonly amount?: string;
+
+  @ValidateIf(({ change }: FilledChange) => change === 'merge')
+  @IsUUID(undefined, { each: true })
+  @ArrayMaxSize(MOST_CHOICES)
+  @ValidateBy({ name: 'ticked', validator: { validate: (lots) => Array.isArray(lots) && lots.length > 0 } })
+  readonly lots: readonly string[] = [];
+
+  @RequiredFor('move')
+  @IsIdOrNew()
+  readonly place?: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+
+  @Optional()
+  @IsIn(OPERATIONS)
+  readonly operation?: string;
+
+  @RequiredFor('found')
+  @IsText(1000)
+  readonly reason?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+}
+
+export function commandOf(
+  visit: Visit,
+  { lot, change, amount = '', lots, place, operation, reason, when }: FilledChange,
+  unit: Unit,
+): object {
+  if (change === 'merge') return Object.assign(new MergeLots(), { lot, lots });
+  if (change === 'move') return Object.assign(new MoveLot(), { lot, place });
+  const quantity = typedQuantity(visit, 'amount', amount, unit);
+  if (change === 'split') return Object.assign(new SplitLot(), { lot, parts: [quantity] });
+  const booking = { lot, quantity, ...defined({ reason, occurredAt: typedMoment(visit, when) }) };
+  if (change === 'found') return Object.assign(new RecordFind(), booking);
+  if (change === 'recovered') return Object.assign(new RecoverTaken(), booking);
+  return Object.assign(new WriteOff(), { ...booking, cause: change, ...defined({ operation }) });
+}

@@ -1,0 +1,152 @@
+// One form for each way of changing a lot.
+import type { ComponentChildren } from 'preact';
+import { mergeable, OPERATIONS, type TheftRow } from '../index.ts';
+import type { CustodyTables, LotRow } from '#custody';
+import { AmountField, exactAmount } from '#web/kit/amount.tsx';
+import { Earlier } from '#web/kit/earlier.tsx';
+import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { onBehalfOf } from '../../lots/pages/acts.ts';
+import { PlaceField } from '../../lots/pages/place-field.tsx';
+import { lotName, stuffOf } from '../../lots/pages/naming.ts';
+import { quantityOf } from '#kernel';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { changePath, GROUPS, MOST_CHOICES, type ChangeForm } from './change.form.ts';
+import { destinations, possibleChanges } from './possible.ts';
+
+interface ChangeSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly lot: LotRow;
+  readonly change: ChangeForm;
+  readonly theft: TheftRow | undefined;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+function LotForm({
+  seen: { visit, lot, change },
+  children,
+}: {
+  readonly seen: ChangeSeen;
+  readonly children: ComponentChildren;
+}) {
+  const { act, note } = visit.words.custody.heaps.forms[change];
+  return (
+    <PostForm action={changePath(lot.key, change)} onBehalfOf={onBehalfOf(visit, lot.custodian)}>
+      {children}
+      <div class="acts">
+        <button class="btn">{act}</button>
+      </div>
+      <p class="soft">{note}</p>
+    </PostForm>
+  );
+}
+
+function MergeForm(seen: ChangeSeen) {
+  const { visit, tables, lot } = seen;
+  const { heaps } = visit.words.custody;
+  const choices = mergeable(tables, lot, MOST_CHOICES);
+  if (choices.length === 0) return <p class="big">{heaps.nothingToMerge}</p>;
+  return (
+    <LotForm seen={seen}>
+      <fieldset class="field merging" id="lots">
+        <legend>{heaps.fields.lots}</legend>
+        {choices.map((row) => (
+          <label class="tick-box">
+            <input
+              type="checkbox"
+              name={`lots[]:${row.key}`}
+              value={row.key}
+              checked={visit.refused?.typed.has(`lots[]:${row.key}`)}
+            />
+            <span>
+              {exactAmount(visit, quantityOf(row))}{' '}
+              <span class="hint">
+                {lotName(visit, row.key)} · {row.location}
+              </span>
+            </span>
+          </label>
+        ))}
+      </fieldset>
+    </LotForm>
+  );
+}
+
+function MoveForm(seen: ChangeSeen) {
+  const { visit, tables, lot } = seen;
+  const { heaps } = visit.words.custody;
+  const options = destinations(visit, tables, lot).map(({ key, name }) => [key, name] as const);
+  return (
+    <LotForm seen={seen}>
+      <PlaceField visit={visit} label={heaps.fields.place} options={options} />
+    </LotForm>
+  );
+}
+
+function AmountForm(seen: ChangeSeen) {
+  const { visit, lot, change, theft } = seen;
+  const { fields, operations, choose, optionalNote, earlier } = visit.words.custody.heaps;
+  const { unit } = quantityOf(lot);
+  const missing = change === 'recovered' && theft?.missing.unit === unit ? theft.missing.amount : undefined;
+  const needsReason = change === 'lost' || change === 'taken' || change === 'found';
+  const codes = OPERATIONS.map((code) => [code, `${code} ${operations[code]}`] as const);
+  return (
+    <LotForm seen={seen}>
+      <AmountField visit={visit} name="amount" label={fields.amount} unit={unit} value={missing} required />
+      {change === 'disposed' && (
+        <Select visit={visit} name="operation" label={fields.operation} options={[['', choose], ...codes]} />
+      )}
+      {change !== 'split' && (
+        <Field
+          visit={visit}
+          name="reason"
+          label={needsReason ? fields.reason : optionalNote}
+          rows={2}
+          required={needsReason}
+        />
+      )}
+      {change !== 'split' && <Earlier visit={visit} summary={earlier} label={fields.when} />}
+    </LotForm>
+  );
+}
+
+export function ChangePage(seen: ChangeSeen) {
+  const { visit, tables, lot, change, theft, refusal } = seen;
+  const {
+    custody: { heaps },
+    materials,
+  } = visit.words;
+  const possible = possibleChanges(visit, lot, theft);
+  const group: readonly ChangeForm[] = GROUPS.find((forms) => forms.some((one) => one === change)) ?? [];
+  const related = possible.filter((one) => group.includes(one));
+  const Fields = change === 'merge' ? MergeForm : change === 'move' ? MoveForm : AmountForm;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to(`/lots/${lot.key}`)}>{lotName(visit, lot.key)}</a>
+      </p>
+      <h1>
+        <b>{heaps.forms[change].title}</b>
+      </h1>
+      <p class="quote">
+        {materials.of(exactAmount(visit, quantityOf(lot)), stuffOf(visit, tables, lot.material))} · {lot.location}
+      </p>
+      {related.length > 1 && (
+        <p class="heap-forms">
+          {related.map((one) => (
+            <a href={changePath(lot.key, one)} aria-current={one === change ? 'page' : undefined}>
+              {heaps.forms[one].name}
+            </a>
+          ))}
+        </p>
+      )}
+      {refusal ? (
+        <Refusal visit={visit} refusal={refusal} />
+      ) : (
+        <Mend visit={visit} labels={{ ...heaps.fields, newPlace: heaps.places.newName }} />
+      )}
+      {possible.includes(change) ? <Fields {...seen} /> : <p class="big">{heaps.notPossible}</p>}
+    </div>
+  );
+}

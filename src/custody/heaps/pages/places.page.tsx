@@ -1,0 +1,142 @@
+// Places: the list, the form for a new one, and what lies at one of them.
+import { isActiveParty } from '#community';
+import { lotsAt } from '../../counts/index.ts';
+import type { PlaceRow } from '../index.ts';
+import { actsAs, type CustodyTables } from '#custody';
+import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
+import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { MaterialPatterns } from '#web/kit/material.tsx';
+import { byName } from '#web/kit/order.ts';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { mayCatalogue } from '../../lots/pages/adding.ts';
+import { whoIs } from '../../lots/pages/naming.ts';
+import { Lots, Sums, type StockSeen } from '../../lots/pages/stock.page.tsx';
+import { placesSeen } from './possible.ts';
+
+/** The parties that the reader can add a place for. */
+function hostsOf(visit: Visit): readonly (readonly [id: string, name: string])[] {
+  const { viewer, community, people, words } = visit;
+  const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
+  const parties = [
+    community?.community,
+    ...byName(people.party.scan())
+      .filter(isActiveParty)
+      .map(({ key }) => key),
+    viewer.member ? viewer.person : undefined,
+  ];
+  return parties.flatMap((id) =>
+    id && (isOfficer || actsAs(visit, id, 'transfers')) ? [[id, words.materials.who(whoIs(visit, id))] as const] : [],
+  );
+}
+
+function AddPlace({ visit }: { readonly visit: Visit }) {
+  const { places } = visit.words.custody.heaps;
+  const hosts = hostsOf(visit);
+  return visit.isPast || hosts.length === 0 ? null : (
+    <section id="add">
+      <h2>{places.add}</h2>
+      <PostForm action="/places">
+        <Field visit={visit} name="name" label={places.name} hint={places.nameHint} required autocomplete="off" />
+        <Select visit={visit} name="party" label={places.party} options={hosts} />
+        <div class="acts">
+          <button class="btn">{places.act}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+/** Keeps the list quick. A place's own page has the exact number. */
+const MOST_COUNTED = 200;
+
+function howMany({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
+  let count = 0;
+  while (count <= MOST_COUNTED && !lots.next().done) count += 1;
+  return materials.lots(count, count > MOST_COUNTED ? `${say.number(MOST_COUNTED)}+` : say.number(count));
+}
+
+export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly tables: CustodyTables }) {
+  const {
+    words: {
+      custody: {
+        heaps: { places },
+      },
+    },
+    viewer,
+  } = visit;
+  const rows = placesSeen(visit, tables);
+  return (
+    <>
+      <h1>
+        <b>{places.heading}</b>
+      </h1>
+      <Mend visit={visit} labels={{ name: places.name, party: places.party }} />
+      <div class="two">
+        <section>
+          <h2>{places.title}</h2>
+          {rows.length === 0 && <p class="soft">{places.none}</p>}
+          <ul class="news">
+            {rows.map(({ key, name, party }) => (
+              <li>
+                <a href={visit.to(`/places/${key}`)}>{name}</a>
+                <span>
+                  {visit.name(party)}
+                  {viewer.member && ` · ${howMany(visit, lotsAt(tables, { key, name }))}`}
+                </span>
+              </li>
+            ))}
+          </ul>
+          {viewer.member && (
+            <p class="foot">
+              <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
+            </p>
+          )}
+        </section>
+        <AddPlace visit={visit} />
+      </div>
+    </>
+  );
+}
+
+export function PlacePage(
+  seen: Pick<StockSeen, 'visit' | 'tables' | 'asked' | 'stock' | 'rows' | 'next'> & { readonly place: PlaceRow },
+) {
+  const { visit, place, stock } = seen;
+  const { places } = visit.words.custody.heaps;
+  const mayCount =
+    !visit.isPast &&
+    [place.party, ...seen.rows.map(({ custodian }) => custodian)].some((id) => actsAs(visit, id, 'transfers'));
+  const codes = [...stock.weighed, ...stock.unweighed].map(({ material }) => material);
+  return (
+    <>
+      <MaterialPatterns codes={codes} />
+      <p class="when">
+        <a href={visit.to('/places')}>{places.title}</a> · {visit.name(place.party)}
+      </p>
+      <h1>
+        <b>{place.name}</b>
+      </h1>
+      <p class="big">{codes.length === 0 ? places.empty : <Phrase of={stock.heading} />}</p>
+      {mayCount && (
+        <p class="acts">
+          <a class="btn line" href={`/counts/new?place=${place.key}`}>
+            {visit.words.custody.counts.start.act}
+          </a>
+        </p>
+      )}
+      <AlarmLinks visit={visit} site={place.key} />
+      {!visit.isPast && (mayCatalogue(visit) || actsAs(visit, place.party, 'transfers')) && (
+        <p class="foot">
+          <a href={`/places/${place.key}/name`}>{visit.words.custody.names.place.title}</a>
+        </p>
+      )}
+      {codes.length > 0 && (
+        <div class="lead">
+          <Sums {...seen} />
+          <Lots {...seen} />
+        </div>
+      )}
+    </>
+  );
+}

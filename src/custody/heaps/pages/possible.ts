@@ -1,0 +1,48 @@
+// Which changes to a lot the reader is offered. The commands have the last word.
+import { seesPlace, type PlaceRow, type TheftRow } from '../index.ts';
+import { actsAs, type CustodyTables, type LotRow } from '#custody';
+import { isPositive } from '#kernel';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { CHANGES, type ChangeForm } from './change.form.ts';
+
+const isInside = ({ people }: Visit, party: string): boolean =>
+  (people.party.get(party)?.kind ?? 'facility') === 'facility';
+
+function isInHand(visit: Visit, { custodian, transfer, container, mergedInto, inTrustFor }: LotRow): boolean {
+  const isKept = inTrustFor !== null && visit.people.member.get(inTrustFor)?.status === 'suspended';
+  return (
+    actsAs(visit, custodian, 'transfers') && transfer === null && container === null && mergedInto === null && !isKept
+  );
+}
+
+export function possibleChanges(visit: Visit, lot: LotRow, theft: TheftRow | undefined): readonly ChangeForm[] {
+  if (visit.isPast || !isInHand(visit, lot)) return [];
+  const isFilled = lot.amount !== '0';
+  const isMissing = theft !== undefined && isPositive(theft.missing);
+  const isAtOurFacility =
+    lot.owner === visit.community?.community && visit.people.party.get(lot.custodian)?.kind === 'facility';
+  const mayConsume = isFilled && (isAtOurFacility || actsAs(visit, lot.owner, 'transfers'));
+  const possible: Record<ChangeForm, boolean> = {
+    split: isFilled,
+    move: isFilled,
+    lost: isFilled,
+    taken: isFilled,
+    used: mayConsume,
+    disposed: mayConsume,
+    merge: isFilled && lot.model !== 'identity-preserved',
+    found: !isMissing && isInside(visit, lot.custodian),
+    recovered: isMissing,
+  };
+  return CHANGES.filter((change) => possible[change]);
+}
+
+/** By name. */
+export const placesSeen = ({ viewer }: Visit, { place }: CustodyTables): readonly PlaceRow[] =>
+  byName(place.scan()).filter((row) => seesPlace(viewer, row));
+
+export function destinations(visit: Visit, tables: CustodyTables, { place, custodian }: LotRow): readonly PlaceRow[] {
+  const staysInHand = (party: string): boolean =>
+    party === custodian || (isInside(visit, party) && isInside(visit, custodian));
+  return placesSeen(visit, tables).filter(({ key, party }) => key !== place && staysInHand(party));
+}

@@ -1,0 +1,29 @@
+// Where a merged lot is now.
+import { lotById, successorOf, type CustodyTables, type LotRow } from '#custody';
+import type { Visit } from '#web/visit.ts';
+import { lotName, what } from '../../lots/pages/naming.ts';
+
+export function Successor({
+  visit,
+  tables,
+  lot,
+}: {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly lot: LotRow;
+}) {
+  const { key } = successorOf(tables, lot);
+  const heap = lotById(tables, visit.viewer, key);
+  const { heaps } = visit.words.custody;
+  return (
+    <section class="lead slim">
+      <h2 class="successor">{heaps.successor}</h2>
+      {heap && <p>{heap.amount === '0' ? heaps.successorEmpty : `${what(visit, tables, heap)} · ${heap.location}`}</p>}
+      <p class="acts">
+        <a class="btn" href={visit.to(`/lots/${key}`)}>
+          {lotName(visit, key)}
+        </a>
+      </p>
+    </section>
+  );
+}

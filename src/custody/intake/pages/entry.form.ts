@@ -1,0 +1,43 @@
+// An entry as a keeper's phone sends it.
+import { PickType } from '@nestjs/mapped-types';
+import { IsBoolean, IsObject, IsUUID } from 'class-validator';
+import { OpenMatter } from '../index.ts';
+import { IsText, Optional } from '#validation';
+import type { Draft } from './screens/index.ts';
+
+export class SentEntry
+  extends PickType(OpenMatter, ['kind', 'material', 'quantity', 'party', 'occurredAt'] as const)
+  implements Draft
+{
+  /** Who made the entry. On a shared phone, somebody else may be signed in by now. */
+  @IsUUID()
+  readonly keeper!: string;
+
+  @Optional()
+  @IsText(64)
+  readonly lot?: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+
+  /** Checked when the material is added, so that a fault refuses only this entry. */
+  @Optional()
+  @IsObject()
+  readonly newMaterial?: { readonly name: string; readonly wasteCode?: string };
+
+  @Optional()
+  @IsText(200)
+  readonly newParty?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+
+  @Optional()
+  @IsBoolean()
+  readonly hasMoved?: boolean;
+
+  @IsObject()
+  readonly body!: Readonly<Record<string, unknown>>;
+}

@@ -1,0 +1,135 @@
+// Turns an entry into ordinary commands. Their ids all derive from its key, so sending it again does nothing twice.
+import type { Clause, Denial } from '#community';
+import { AcceptOffer, OfferCustody } from '../../commands/index.ts';
+import { materialCustody } from '#custody';
+import { OpenMatter, TakeInLoad, yardView } from '../index.ts';
+import { RecordHandover } from '../../sales/index.ts';
+import { protocolStatus } from '#governance';
+import { checked, type Acting, type Commands, type Views } from '#http';
+import { commandIdOfRequest, defined, derivedId, Rejection } from '#kernel';
+import { refusalText } from '#web/frame/refused.tsx';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { typedMoment } from '#web/kit/earlier.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Visits } from '#web/visits.ts';
+import { hostFor, type Adding } from '../../lots/pages/adding.ts';
+import { isRecordedFor } from '../../sales/pages/possible.ts';
+import { countQuestionIn, rulesBehind } from './refused.ts';
+import { BEGUN_BY, type Draft, type Outcome } from './screens/index.ts';
+
+export interface Recording {
+  readonly visit: Visit;
+  readonly acting: Acting;
+  readonly commands: Commands;
+  readonly visits: Visits;
+  readonly views: Views;
+  readonly adding: Adding;
+}
+
+type Dated = Draft & { readonly occurredAt?: string };
+
+/**
+ * A load counts even if its request was settled while the entry waited: it is then offered without the request.
+ * If that entry is sent again, its key is found to belong to the offer without the request.
+ */
+const WORTH_TRYING_WITHOUT_REQUEST = ['RequestSettled', 'RequestBeingAnswered', 'IdempotencyKeyReused'];
+
+async function run(
+  of: new () => object,
+  body: object,
+  { acting, commands, visits }: Recording,
+  commandId = acting.commandId,
+) {
+  const command: object = await checked(of).transform(defined(body), { type: 'custom' });
+  const { position } = await commands.run(command, { ...acting, commandId });
+  await visits.shown({ position });
+  return { id: derivedId(commandId), position };
+}
+
+const timeOf = ({ when, occurredAt }: Dated, { visit }: Recording): string | undefined =>
+  typedMoment(visit, when) ?? occurredAt;
+
+const lotIdOf = ({ lot }: Draft, { actor }: Acting): string | undefined =>
+  lot?.startsWith(BEGUN_BY) ? derivedId(commandIdOfRequest(actor, lot.slice(BEGUN_BY.length))) : lot;
+
+/** Several entries may name the same new place before the first of them has left the phone. */
+async function placeOf({ body, newPlace }: Dated, { visit, acting, adding }: Recording): Promise<unknown> {
+  const facility = visit.people.party.get(String(body['place']));
+  if (facility) return adding.place(visit, acting, facility.name, facility.key);
+  if (newPlace === undefined) return body['place'];
+  const host = hostFor(visit, { custodian: String(body['custodian']), owner: String(body['owner']) });
+  return adding.place(visit, acting, newPlace, host);
+}
+
+/** A handover to somebody without an account is recorded as done. */
+async function handOver(command: object, { body, newParty }: Dated, recording: Recording) {
+  const { visit, acting, adding } = recording;
+  const chosen = String(body['to']);
+  const to = await adding.chosenRecipient(visit, acting, { to: chosen, ...defined({ newParty }) });
+  if (!body['request'])
+    return run(isRecordedFor(visit, chosen, to) ? RecordHandover : OfferCustody, { ...command, to }, recording);
+  try {
+    return await run(OfferCustody, command, recording);
+  } catch (error) {
+    if (!(error instanceof Rejection) || !WORTH_TRYING_WITHOUT_REQUEST.includes(error.name)) throw error;
+    return run(OfferCustody, { ...command, request: undefined, moreToCome: undefined }, recording);
+  }
+}
+
+/** @throws Rejection the command's */
+export async function record(entry: Dated, recording: Recording) {
+  const { kind, body, newMaterial } = entry;
+  const { visit, acting, adding } = recording;
+  const occurredAt = timeOf(entry, recording);
+  const lot = lotIdOf(entry, acting);
+  const material = newMaterial && (await adding.material(visit, acting, newMaterial));
+  const command = { ...body, ...defined({ material }), place: await placeOf(entry, recording), occurredAt };
+  if (kind === 'intake') return run(TakeInLoad, { ...command, into: lot }, recording);
+  return kind === 'offer'
+    ? handOver({ ...command, lot }, entry, recording)
+    : run(AcceptOffer, { ...command, lot }, recording);
+}
+
+async function clausesBehind({ details }: Rejection, visit: Visit): Promise<Clause[]> {
+  const texts = (await visit.read(protocolStatus)).protocol;
+  return ((details['clauses'] ?? []) as readonly Denial[]).flatMap(({ protocol, clause }) =>
+    ((texts.get(protocol)?.clauses ?? []) as readonly Clause[]).filter(({ id }) => id === clause),
+  );
+}
+
+const matterCommandId = ({ commandId }: Acting): string => derivedId(commandId, 'matter');
+
+async function afterRefusal(entry: Dated, rejection: Rejection, recording: Recording): Promise<Outcome> {
+  const { visit, acting } = recording;
+  const asked = countQuestionIn(visit, rejection);
+  if (asked) return { state: 'refused', ...asked };
+  const clauses = await clausesBehind(rejection, visit);
+  if (clauses.length > 0 && clauses.every(({ kind }) => kind === 'two-person')) return { state: 'needs-second' };
+  const why = clauses.map((clause) => clauseInWords(visit, clause)).join(' ') || refusalText(visit, rejection);
+  const rules = await rulesBehind(visit, rejection);
+  const reason = { why, ...(rules.length > 0 && { rules }) };
+  if (!entry.hasMoved || !visit.viewer.member || rejection.name === 'NotHappenedYet')
+    return { state: 'refused', ...reason };
+  const { kind, material, quantity, party } = entry;
+  const occurredAt = timeOf(entry, recording);
+  const matter = { kind, material, quantity, party, occurredAt, lot: lotIdOf(entry, acting), refusal: rejection.name };
+  await run(OpenMatter, matter, recording, matterCommandId(acting));
+  return { state: 'open-matter', ...reason };
+}
+
+/** @throws Rejection when the service cannot decide now, so that the phone tries again */
+export async function outcomeOf(entry: Dated, recording: Recording): Promise<Outcome> {
+  const { visit, acting } = recording;
+  // Somebody may be putting the books right already, so an entry that became an open matter is never tried again.
+  const matter = (await visit.read(yardView)).matter.get(derivedId(matterCommandId(acting)));
+  if (matter) return { state: 'open-matter', why: visit.words.refusals(matter.refusal) ?? matter.refusal };
+  try {
+    const { id, position } = await record(entry, recording);
+    if (entry.kind !== 'offer') return { state: 'recorded', id, position };
+    const offer = (await recording.views.read(materialCustody, { waitFor: position })).tables.transfer.get(id);
+    return { state: 'recorded', id, position, ...(offer && { went: { lot: offer.lot, to: offer.to } }) };
+  } catch (error) {
+    if (!(error instanceof Rejection) || error.status >= 500) throw error;
+    return afterRefusal(entry, error, recording);
+  }
+}

@@ -1,0 +1,84 @@
+// The yard's two lists: tares and open matters.
+import { Controller } from '@nestjs/common';
+import { materialCustody } from '#custody';
+import { RecordTare, RemoveTare, ResolveMatter, yardView } from '../index.ts';
+import { Acting, Command, ForRoles, notFound, type Html, type SeeOther } from '#http';
+import { IsText } from '#validation';
+import { Forms } from '#web/forms.ts';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { MatterPage, MattersPage } from './matters.page.tsx';
+import { taresIn, TaresPage } from './tares.page.tsx';
+import { MembersOnly } from './yard.page.tsx';
+
+class FilledTare {
+  @IsText(100)
+  readonly name!: string;
+
+  @IsText(30)
+  readonly mass!: string;
+}
+
+@Controller()
+export class YardListPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('tares')
+  async tares(@Visiting() visit: Visit): Promise<Html> {
+    const { title } = visit.words.custody.intake.tares;
+    const main = visit.viewer.member
+      ? TaresPage({ visit, yard: await visit.read(yardView) })
+      : MembersOnly({ visit, title });
+    return this.pages.show(visit, { title, section: 'yard', main });
+  }
+
+  @Form('tares', 'tares')
+  @ForRoles('keeper', 'steward')
+  async recordTare(
+    @Command(FilledTare) { name, mass }: FilledTare,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const command = Object.assign(new RecordTare(), { name, mass: typedQuantity(visit, 'mass', mass, 'KGM') });
+    return this.forms.edit(command, acting, '/tares', { visit, saved: taresIn(await visit.read(yardView)) });
+  }
+
+  @Form('tares/:tare/removal', 'tares')
+  @ForRoles('keeper', 'steward')
+  removeTare(@Command(RemoveTare) command: RemoveTare, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/tares');
+  }
+
+  @Page('open-matters')
+  async matters(@Visiting() visit: Visit): Promise<Html> {
+    const { title } = visit.words.custody.intake.matters;
+    const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustody)]);
+    const main = visit.viewer.member ? MattersPage({ visit, yard, tables }) : MembersOnly({ visit, title });
+    return this.pages.show(visit, { title, section: 'yard', main });
+  }
+
+  @Page('open-matters/:matter')
+  async matter(@Visiting() visit: Visit): Promise<Html> {
+    const { title } = visit.words.custody.intake.matters;
+    const id = visit.params['matter'] ?? '';
+    const matter = (await visit.read(yardView)).matter.get(id);
+    if (!visit.viewer.member || (visit.isPast && !matter)) return this.matters(visit);
+    const main = MatterPage({
+      visit,
+      matter: matter ?? notFound('matter', id),
+      tables: await visit.read(materialCustody),
+    });
+    return this.pages.show(visit, { title, section: 'yard', main });
+  }
+
+  @Form('open-matters/:matter/resolution', 'matter')
+  @ForRoles('keeper', 'steward')
+  resolve(@Command(ResolveMatter) command: ResolveMatter, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/open-matters');
+  }
+}

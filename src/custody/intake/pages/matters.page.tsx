@@ -1,0 +1,114 @@
+// Open matters: material that moved although its entry was refused.
+import { anyLot, type CustodyTables } from '#custody';
+import type { EntryKind, MatterRow, YardTables } from '../index.ts';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { numberShown, stuffOf } from '../../lots/pages/naming.ts';
+import { quantityOf } from '#kernel';
+import { MOST_LISTED, runsTheYard } from './yard.queries.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+}
+
+function Summary({ visit, tables, matter }: Seen & { readonly matter: MatterRow }) {
+  const { of, did, somebody } = visit.words.custody.intake;
+  const what = of(exactAmount(visit, quantityOf(matter)), stuffOf(visit, tables, matter.material));
+  return (
+    <>
+      <b>{what}</b> {did[matter.kind as EntryKind](matter.party === null ? somebody : visit.name(matter.party))}
+    </>
+  );
+}
+
+export function MattersPage({ yard, ...seen }: Seen & { readonly yard: YardTables }) {
+  const { visit } = seen;
+  const { matters: words, back } = visit.words.custody.intake;
+  const open = yard.matter.list({ where: { state: 'open' }, limit: MOST_LISTED }).rows;
+  const resolved = yard.matter.list({ where: { state: 'resolved' }, order: 'newest' }).rows;
+  const row = (matter: MatterRow) => (
+    <li>
+      <Swatch code={matter.material} />
+      <a href={visit.to(`/open-matters/${matter.key}`)}>
+        <Summary {...seen} matter={matter} />, {visit.when(matter.occurredAt)}
+      </a>
+    </li>
+  );
+  return (
+    <div class="yard">
+      <MaterialPatterns codes={[...open, ...resolved].map(({ material }) => material)} />
+      <a class="back" href="/yard">
+        {back}
+      </a>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{open.length === 0 ? words.none : words.waiting(open.length)}</p>
+      {open.length > 0 && <ul class="yard-rows">{open.map(row)}</ul>}
+      {resolved.length > 0 && (
+        <>
+          <h2>{words.resolved}</h2>
+          <ul class="yard-rows">{resolved.map(row)}</ul>
+        </>
+      )}
+    </div>
+  );
+}
+
+export function MatterPage(props: Seen & { readonly matter: MatterRow }) {
+  const { visit, tables, matter } = props;
+  const {
+    custody: {
+      intake: { matters: words },
+    },
+    materials,
+    refusals,
+  } = visit.words;
+  const lot = matter.lot === null ? undefined : anyLot(tables, matter.lot);
+  return (
+    <div class="yard">
+      <a class="back" href={visit.to('/open-matters')}>
+        {words.title}
+      </a>
+      <p class="when">
+        {visit.name(matter.openedBy)}, {visit.when(matter.occurredAt)}
+      </p>
+      <h1>
+        <Summary {...props} />
+      </h1>
+      <Mend visit={visit} labels={{ resolution: words.resolution }} />
+      <h2>{words.why}</h2>
+      <p>{refusals(matter.refusal) ?? matter.refusal}</p>
+      {lot && (
+        <p>
+          <a href={visit.to(`/lots/${lot.key}`)}>{materials.number(numberShown(lot.number))}</a>
+        </p>
+      )}
+      {matter.resolvedBy !== null && (
+        <>
+          <h2>{words.resolvedBy(visit.name(matter.resolvedBy))}</h2>
+          <Written>{matter.resolution}</Written>
+        </>
+      )}
+      {matter.state === 'open' && runsTheYard(visit) && (
+        <PostForm action={`/open-matters/${matter.key}/resolution`}>
+          <Field
+            visit={visit}
+            name="resolution"
+            label={words.resolution}
+            hint={words.resolutionHint}
+            rows={3}
+            required
+          />
+          <div class="acts">
+            <button class="btn">{words.resolve}</button>
+          </div>
+        </PostForm>
+      )}
+    </div>
+  );
+}

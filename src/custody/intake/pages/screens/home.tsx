@@ -1,0 +1,77 @@
+// The yard's first screen: three things to do, and what waits.
+import type { ComponentChildren } from 'preact';
+import { WaitingList } from '#custody/lots/pages/waiting.tsx';
+import { LotList, type Listing } from './lots.tsx';
+
+/** More would push the phone's own entries out of sight. The rest are under Hand over. */
+const LATEST_ARRIVALS = 3;
+
+const GROUND = 'M2 30h36M2 38h36';
+const ICONS = {
+  in: `M20 0v20M10 11l10 10 10-10${GROUND}`,
+  out: `M20 24V4M10 13 20 3l10 10${GROUND}`,
+  scan: 'M2 13V2h11M27 2h11v11M38 27v11H27M13 38H2V27M9 20h22',
+};
+
+const Act = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'text', string>>) => (
+  <a class="btn" href={href}>
+    <svg viewBox="0 0 40 40" aria-hidden="true">
+      <path d={icon} />
+    </svg>
+    {text}
+  </a>
+);
+
+/** `children`: the entries in this phone. */
+export function Home({
+  offlineSince,
+  children,
+  ...listing
+}: Listing & { offlineSince?: number | undefined; children?: ComponentChildren }) {
+  const { yard, say } = listing;
+  const { home: words, title, takeIn, offer, scan, lots, matters, tares } = say.words;
+  const [lead, point] = offlineSince === undefined ? words.online : words.offline;
+  const toConfirm = yard.offers.filter(({ mayConfirm }) => mayConfirm);
+  const waiting = [
+    ...toConfirm.map((one) => ({
+      title: words.confirm(say.what(one), say.name(one.to)),
+      href: `/lots/${one.id}`,
+      action: words.look,
+    })),
+    ...(yard.openMatters > 0
+      ? [{ title: matters.waiting(yard.openMatters), href: '/open-matters', action: words.look }]
+      : []),
+  ];
+  return (
+    <>
+      <div class="yard-bar">
+        <b>
+          {title}: {yard.keeper.name}
+        </b>
+        <span role="status">{offlineSince !== undefined && words.noNetwork(say.time(offlineSince))}</span>
+      </div>
+      <h1 class="yard-say" tabindex={-1}>
+        {lead} <b>{point}</b>
+      </h1>
+      <div class="yard-acts">
+        <Act href="/yard/take-in" icon={ICONS.in} text={takeIn.title} />
+        <Act href="/yard/hand-over" icon={ICONS.out} text={offer.title} />
+        <Act href="/yard/scan" icon={ICONS.scan} text={scan.title} />
+      </div>
+      {offlineSince === undefined && <WaitingList waiting={waiting} />}
+      <LotList
+        {...listing}
+        title={lots.arriving}
+        lots={yard.offers.filter(({ mayAccept }) => mayAccept).slice(0, LATEST_ARRIVALS)}
+      />
+      {children}
+      {offlineSince === undefined && (
+        <p class="foot">
+          <a href="/tares">{tares.title}</a>
+          <a href="/open-matters">{matters.title}</a>
+          {yard.mayAdd && <a href="/materials/new?to=/yard">{takeIn.newMaterial}</a>}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,89 @@
+// Choosing a lot: from the list, or by its number.
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { matching } from '#engine/kernel/search';
+import { Swatch } from '#web/kit/material.tsx';
+import { Heading } from './controls.tsx';
+import { isSome } from './sums.ts';
+import type { Screen } from './voice.ts';
+import type { YardLot, YardOffer } from './yard.ts';
+
+export interface Listing extends Screen {
+  /** Where a lot is handed over or accepted. */
+  readonly hrefOf: (lot: string) => string;
+}
+
+const MOST_SHOWN = 25;
+
+export function LotList({
+  say,
+  hrefOf,
+  title,
+  lots,
+}: Listing & { readonly title: string; readonly lots: readonly (YardLot | YardOffer)[] }) {
+  if (lots.length === 0) return null;
+  const row = (lot: YardLot | YardOffer) => (
+    <li key={lot.id}>
+      <Swatch code={lot.material} />
+      <a href={hrefOf(lot.id)}>
+        <b>{say.what(lot)}</b> {say.label(lot.id)}, {'giver' in lot ? say.words.lots.from(lot.giver) : lot.location}
+        {lot.hold && `, ${say.words.lots.onHold}`}
+      </a>
+    </li>
+  );
+  return (
+    <>
+      <h2>{title}</h2>
+      <ul class="yard-rows">{lots.slice(0, MOST_SHOWN).map(row)}</ul>
+      {lots.length > MOST_SHOWN && <p class="soft">{say.words.lots.more(lots.length - MOST_SHOWN)}</p>}
+    </>
+  );
+}
+
+/** `children`: the camera. */
+export function FindLot({
+  title,
+  sought = '',
+  children,
+  ...listing
+}: Listing & { title: string; sought?: string; children?: ComponentChildren }) {
+  const { yard, say } = listing;
+  const { lots: words } = say.words;
+  const [search, setSearch] = useState(sought);
+  const isFound = matching(search);
+  const fits = (lot: YardLot) => {
+    const material = yard.materials.find(({ id }) => id === lot.material);
+    const number = [say.label(lot.id), lot.id.slice(0, 8)];
+    return isFound([...number, say.what(lot), material?.wasteCode, lot.location].join(', '));
+  };
+  const arriving = yard.offers.filter((offer) => offer.mayAccept && fits(offer));
+  const held = yard.lots.filter((lot) => isSome(lot.quantity) && fits(lot));
+  const nothing =
+    search === '' ? (
+      words.none
+    ) : (
+      <>
+        {words.notHere} <a href={`/lots?search=${encodeURIComponent(search)}`}>{words.searchAll}</a>
+      </>
+    );
+  return (
+    <>
+      <Heading say={say} title={title} />
+      {children}
+      <form action="/lots" class="field" role="search" onSubmit={(event) => event.preventDefault()}>
+        <label for="search">{words.search}</label>
+        <input
+          id="search"
+          name="search"
+          class="f"
+          autocomplete="off"
+          value={search}
+          onInput={(event) => setSearch(event.currentTarget.value)}
+        />
+      </form>
+      <LotList {...listing} title={words.arriving} lots={arriving} />
+      <LotList {...listing} title={words.held} lots={held} />
+      <div role="status">{arriving.length + held.length === 0 && <p class="big">{nothing}</p>}</div>
+    </>
+  );
+}

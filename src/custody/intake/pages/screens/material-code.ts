@@ -1,0 +1,21 @@
+// The code of a material that somebody has only named. The phone and the service must arrive at the same one.
+import { codeOf } from '#web/kit/code.ts';
+import type { Named } from './yard.ts';
+
+export const isSameName = (one: string, other: string): boolean =>
+  one.trim().toLowerCase() === other.trim().toLowerCase();
+
+const checksum = (name: string): string =>
+  new TextEncoder()
+    .encode(name.trim().toLowerCase())
+    .reduce((sum, byte) => (Math.imul(sum, 31) + byte) >>> 0, 0)
+    .toString(36);
+
+/** The material with that name, or else a code that the catalogue does not have yet. */
+export function materialCodeOf(name: string, catalogue: readonly Named[]): string {
+  const known = catalogue.find((one) => isSameName(one.name, name));
+  if (known) return known.id;
+  const code = codeOf(name);
+  const isUsable = /[a-z]/.test(code) && !catalogue.some(({ id }) => id === code);
+  return isUsable ? code : `${code || 'material'}-${checksum(name)}`;
+}

@@ -1,0 +1,205 @@
+// Taking in: the scale first, then the material and its source. The rest is as it was last time.
+import type { ComponentChildren } from 'preact';
+import { patternOf } from '#web/kit/material.tsx';
+import {
+  bound,
+  Choice,
+  ChoiceOrNew,
+  Fault,
+  fieldClass,
+  Heading,
+  options,
+  Scale,
+  Submit,
+  Text,
+  Tick,
+  useForm,
+  When,
+  type Form,
+  type FormScreen,
+} from './controls.tsx';
+import { asLastTime, checkIntake, followsPlace, heapsFor, INTAKE_UNITS, UNCHOSEN, weighing } from './take-in.form.ts';
+import type { Screen } from './voice.ts';
+import { NAMED_NOW, type Named } from './yard.ts';
+
+type Part = Screen & { readonly form: Form };
+
+const FIRST_MATERIALS = 6;
+
+const NewMaterial = ({ yard, say, form, label }: Part & { readonly label: string }) => (
+  <div class="yard-new-material">
+    <Text form={form} name="newMaterial" label={label} />
+    {yard.protectedHint && <p class="hint">{yard.protectedHint}</p>}
+    <Text form={form} name="wasteCode" label={say.words.takeIn.wasteCode} />
+  </div>
+);
+
+function Materials({ yard, say, form }: Part) {
+  const { materials, mayAdd } = yard;
+  const { takeIn: words } = say.words;
+  if (materials.length === 0)
+    return (
+      <>
+        <input type="hidden" name="material" value={NAMED_NOW} />
+        <NewMaterial yard={yard} say={say} form={form} label={words.material} />
+      </>
+    );
+  const chosen = form.fields['material'];
+  const tile = ({ id, name }: Named) => (
+    <label>
+      <svg aria-hidden="true">
+        <rect width="100%" height="100%" fill={id === NAMED_NOW ? 'none' : patternOf(id)} />
+      </svg>
+      <input
+        type="radio"
+        name="material"
+        value={id}
+        checked={id === chosen}
+        onChange={() => form.set({ material: id })}
+      />
+      <span>{name}</span>
+    </label>
+  );
+  const more = materials.slice(FIRST_MATERIALS);
+  const other = mayAdd ? [{ id: NAMED_NOW, name: words.otherMaterial }] : [];
+  return (
+    <fieldset class={fieldClass(form, 'material')}>
+      <legend>
+        {say.words.takeIn.material}
+        <Fault form={form} name="material" />
+      </legend>
+      <div class="yard-tiles">
+        {(more.length > 0 ? materials.slice(0, FIRST_MATERIALS) : [...materials, ...other]).map(tile)}
+      </div>
+      {more.length > 0 && (
+        <details open={[...more, ...other].some(({ id }) => id === chosen)}>
+          <summary>{say.words.takeIn.more(more.length)}</summary>
+          <div class="yard-tiles">{[...more, ...other].map(tile)}</div>
+        </details>
+      )}
+      {mayAdd && <NewMaterial yard={yard} say={say} form={form} label={words.materialName} />}
+    </fieldset>
+  );
+}
+
+function Question({ yard, say, form }: Part) {
+  const { gross, question } = weighing({ yard, say }, form.fields);
+  const { takeIn: words } = say.words;
+  if (!gross || !question) return null;
+  return (
+    <div class="yours yard-ask">
+      <h2>{words.over(say.amount(question.limit))}</h2>
+      <p>
+        {question.usual && `${words.usual(say.amount(question.usual))} `}
+        {words.lookAgain}
+      </p>
+      <div class={form.faults['confirmed'] && 'bad'}>
+        <Fault form={form} name="confirmed" />
+        <Tick form={form} name="confirmed" value={question.answer} label={words.isRight(say.amount(gross))} />
+      </div>
+    </div>
+  );
+}
+
+const Tare = ({
+  yard,
+  say: {
+    words: { takeIn: words },
+    amount,
+  },
+  form,
+  unit,
+}: Part & { readonly unit: string }) => (
+  <div class="yard-or-new">
+    <Choice form={form} name="tare" label={words.tare}>
+      <option value="">{words.noTare}</option>
+      {yard.tares.map(({ id, name, mass }) => (
+        <option value={id}>{words.empty(name, amount(mass))}</option>
+      ))}
+      <option value="other">{words.otherTare}</option>
+    </Choice>
+    <Text form={form} name="otherTare" label={words.emptyWeight(unit)} isNumber />
+  </div>
+);
+
+function Destination({ yard, say, form }: Part) {
+  const { takeIn: words } = say.words;
+  const heaps = heapsFor(yard, form.fields);
+  return (
+    <>
+      {(heaps.length > 0 || form.faults['into']) && (
+        <Choice form={form} name="into" label={words.into}>
+          <option value="">{words.newHeap}</option>
+          {heaps.map((heap) => (
+            <option value={heap.id}>{`${heap.location}: ${say.what(heap)} (${say.label(heap.id)})`}</option>
+          ))}
+        </Choice>
+      )}
+      <div class="yard-new-heap">
+        <ChoiceOrNew form={form} say={say} name="place" textName="newPlace" label={words.place} known={yard.places} />
+        <details>
+          <summary>{words.whose}</summary>
+          <Choice form={form} name="custodian" label={words.custodian}>
+            {followsPlace(yard) && <option value="">{words.placeHolder}</option>}
+            {options(yard.custodians)}
+          </Choice>
+          <Choice form={form} name="owner" label={words.owner}>
+            {options(yard.owners)}
+          </Choice>
+        </details>
+      </div>
+    </>
+  );
+}
+
+/** `children`: what a posted form needs besides. */
+export function TakeIn({ children, ...screen }: FormScreen & { readonly children?: ComponentChildren }) {
+  const { yard, say, cameBack } = screen;
+  const { takeIn: words } = say.words;
+  const form = useForm(
+    screen,
+    (typed) => (cameBack ? typed : asLastTime(yard, typed)),
+    (fields) => checkIntake(screen, fields),
+  );
+  const { unit, isWeighed, net } = weighing(screen, form.fields);
+  const { material } = form.fields;
+  const part = { yard, say, form };
+  const recent = yard.sources.map((name) => ({ id: name, name }));
+  const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
+  const heading = <Heading say={say} title={words.title} />;
+  if (yard.materials.length === 0 && !yard.mayAdd)
+    return (
+      <>
+        {heading}
+        <p class="big">{words.noMaterial}</p>
+      </>
+    );
+  return (
+    <form method="post" action="/intakes" onSubmit={form.submit}>
+      {heading}
+      {children}
+      <Scale form={form} label={isWeighed ? say.words.scale : say.words.howMuch}>
+        <select {...bound(form, 'unit')} aria-label={words.unit}>
+          {options(INTAKE_UNITS.map((id) => ({ id, name: say.unit(id) })))}
+        </select>
+      </Scale>
+      <div aria-live="polite">
+        <Question {...part} />
+      </div>
+      <Materials {...part} />
+      <ChoiceOrNew form={form} say={say} name="source" textName="newSource" label={words.source} known={sources} />
+      {isWeighed && <Tare {...part} unit={say.unit(unit)} />}
+      <Destination {...part} />
+      <When form={form} summary={words.earlier} label={words.when}>
+        <span class="hint">{words.whenHint}</span>
+      </When>
+      <Submit
+        text={
+          screen.save && net && material && material !== NAMED_NOW
+            ? words.act(say.what({ quantity: net, material }))
+            : words.title
+        }
+      />
+    </form>
+  );
+}

@@ -1,0 +1,61 @@
+// What containers and vehicles weigh when they are empty.
+import type { YardTables } from '../index.ts';
+import { AmountField, exactAmount } from '#web/kit/amount.tsx';
+import { Editing } from '#web/kit/editing.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { quantityOf } from '#kernel';
+import { MOST_LISTED, runsTheYard } from './yard.queries.ts';
+
+/** Saving a name that exists replaces its weight, so the form edits the whole list. */
+export const taresIn = ({ tare }: YardTables) =>
+  tare.list({ limit: MOST_LISTED }).rows.map(({ key, name, ...row }) => ({ key, name, mass: quantityOf(row) }));
+
+export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yard: YardTables }) {
+  const { tares: words, back } = visit.words.custody.intake;
+  const saved = taresIn(yard);
+  const tares = saved.map((row) => (
+    <li>
+      <span>
+        <b>{row.name}</b> {exactAmount(visit, row.mass)}
+      </span>
+      {runsTheYard(visit) && (
+        <PostForm action={`/tares/${row.key}/removal`}>
+          <button class="as-link">
+            {words.remove}
+            <span class="unseen"> {row.name}</span>
+          </button>
+        </PostForm>
+      )}
+    </li>
+  ));
+  return (
+    <div class="yard">
+      <a class="back" href="/yard">
+        {back}
+      </a>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{words.lead}</p>
+      <Mend visit={visit} labels={{ name: words.name, mass: words.mass }} />
+      {tares.length === 0 ? <p class="soft">{words.none}</p> : <ul class="yard-rows">{tares}</ul>}
+      {runsTheYard(visit) && (
+        <PostForm action="/tares">
+          <Editing visit={visit} saved={saved}>
+            {saved.map(({ name, mass }) => (
+              <p>
+                {name}: {exactAmount(visit, mass)}
+              </p>
+            ))}
+          </Editing>
+          <Field visit={visit} name="name" label={words.name} hint={words.nameHint} required autocomplete="off" />
+          <AmountField visit={visit} name="mass" label={words.mass} unit="KGM" required />
+          <div class="acts">
+            <button class="btn">{words.save}</button>
+          </div>
+        </PostForm>
+      )}
+    </div>
+  );
+}

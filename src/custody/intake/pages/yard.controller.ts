@@ -1,0 +1,105 @@
+// The keeper's page.
+import { Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { intakeRejections } from '../index.ts';
+import {
+  Acting,
+  Command,
+  Commands,
+  edgeRejections,
+  ForLinkedPersons,
+  FormRoute,
+  ForRoles,
+  SeeOther,
+  typedIn,
+  Views,
+  type Html,
+} from '#http';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { Adding } from '../../lots/pages/adding.ts';
+import { SentEntry } from './entry.form.ts';
+import { outcomeOf, record, type Recording } from './entry.ts';
+import { refusalByRule } from './refused.ts';
+import { checkIntake, voiceOf, type Outcome } from './screens/index.ts';
+import { MembersOnly, YardPage, type ScreenName } from './yard.page.tsx';
+import { yardOf } from './yard.queries.ts';
+
+@Controller()
+export class YardPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly visits: Visits,
+    private readonly views: Views,
+    private readonly pages: Pages,
+    private readonly adding: Adding,
+  ) {}
+
+  @Page('yard')
+  home(@Visiting() visit: Visit): Promise<Html> {
+    return this.show(visit, 'home');
+  }
+
+  @Page('yard/take-in')
+  takeIn(@Visiting() visit: Visit): Promise<Html> {
+    return this.show(visit, 'takeIn');
+  }
+
+  @Page('yard/hand-over')
+  handOver(@Visiting() visit: Visit): Promise<Html> {
+    return this.show(visit, 'offer');
+  }
+
+  @Page('yard/scan')
+  scan(@Visiting() visit: Visit): Promise<Html> {
+    return this.show(visit, 'scan');
+  }
+
+  @Page('lots/new')
+  newLot(@Visiting() visit: Visit): SeeOther {
+    const { material } = visit.query;
+    return new SeeOther(
+      visit.to(material === undefined ? '/yard/take-in' : `/yard/take-in?${new URLSearchParams({ material })}`),
+    );
+  }
+
+  /** Without script. */
+  @Form('intakes', 'takeIn')
+  @ForRoles('member')
+  async post(@Req() request: FastifyRequest, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
+    const yard = await yardOf(visit);
+    if (!yard) throw edgeRejections.RoleRequired({ roles: ['member'] });
+    const { draft, faults } = checkIntake(
+      { yard, say: voiceOf(yard, visit.words.custody.intake) },
+      Object.fromEntries(typedIn(request)),
+    );
+    if (faults['confirmed']) throw intakeRejections.ImprobableLoad();
+    const problems = Object.entries(faults).flatMap(([property, problem]) => (problem ? { property, problem } : []));
+    if (!draft) throw edgeRejections.MalformedRequest({ problems });
+    const { id } = await record(draft, this.recording(visit, acting));
+    return new SeeOther(`/lots/${draft.lot ?? id}`);
+  }
+
+  /** From the phone's queue. A key belongs to its person: under another sign-in, a resent entry would be recorded twice. */
+  @FormRoute('yard/entries')
+  @ForLinkedPersons()
+  enter(@Command(SentEntry) entry: SentEntry, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<Outcome> {
+    if (entry.keeper !== acting.actor) throw edgeRejections.TokenRequired();
+    return outcomeOf(entry, this.recording(visit, acting));
+  }
+
+  private recording(visit: Visit, acting: Acting): Recording {
+    return { visit, acting, commands: this.commands, visits: this.visits, views: this.views, adding: this.adding };
+  }
+
+  private async show(visit: Visit, screen: ScreenName): Promise<Html> {
+    const yard = await yardOf(visit);
+    const { title } = visit.words.custody.intake;
+    if (!yard) return this.pages.show(visit, { title, section: 'yard', main: MembersOnly({ visit, title }) });
+    const script = visit.refused ? {} : { scripts: [`yard-${visit.say.language}`], refreshesItself: true };
+    const main = YardPage({ visit, yard, screen, refusal: await refusalByRule(visit, visit.refused?.rejection) });
+    return this.pages.show(visit, { title, section: 'yard', main, manifest: 'yard', ...script });
+  }
+}

@@ -1,0 +1,114 @@
+// The yard as the service sends it. It works as it is, and carries what the script needs to go on without a network.
+import { randomUUID } from 'node:crypto';
+import { defined } from '#kernel';
+import { Radios } from '#web/kit/form.tsx';
+import { MaterialPatterns } from '#web/kit/material.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { countQuestionIn } from './refused.ts';
+import { FindLot, Home, TakeIn, voiceOf, YARD_DATA, type Yard } from './screens/index.ts';
+
+export type ScreenName = 'home' | 'takeIn' | 'offer' | 'scan';
+
+interface Props {
+  readonly visit: Visit;
+  readonly yard: Yard;
+  readonly screen: ScreenName;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+/** Why the form came back: a question to answer, or a refusal. */
+function CameBack({ visit, refusal, labels }: Parameters<typeof Refusal>[0]) {
+  const asked = countQuestionIn(visit, visit.refused?.rejection);
+  if (!asked) return <Refusal visit={visit} refusal={refusal} labels={labels ?? {}} />;
+  const { text, yes, no } = asked.question;
+  return (
+    <div class="yours yard-ask" role="alert" tabindex={-1} autofocus>
+      <Radios
+        visit={visit}
+        name="inCount"
+        label={text}
+        hint={asked.why}
+        options={Object.entries({ yes, no })}
+        required
+      />
+    </div>
+  );
+}
+
+function Shown({ visit, yard, screen, refusal }: Props) {
+  const say = voiceOf(yard, visit.words.custody.intake);
+  const listing = { yard, say, hrefOf: (lot: string) => `/lots/${lot}` };
+  if (screen === 'home') return <Home {...listing} />;
+  if (screen !== 'takeIn') return <FindLot {...listing} title={say.words[screen].title} />;
+  const {
+    refused,
+    query: { material, into, place: at, custodian },
+  } = visit;
+  const { source, place, material: what, tare, into: heap, when } = say.words.takeIn;
+  const labels = {
+    amount: say.words.scale,
+    material: what,
+    newMaterial: what,
+    name: what,
+    wasteCode: say.words.takeIn.wasteCode,
+    source,
+    newSource: source,
+    newPlace: place,
+    tare,
+    otherTare: tare,
+    into: heap,
+    when,
+  };
+  return (
+    <TakeIn
+      yard={yard}
+      say={say}
+      typed={refused ? Object.fromEntries(refused.typed) : defined({ material, into, place: at, custodian })}
+      cameBack={refused !== undefined}
+    >
+      <input type="hidden" name="idempotency-key" value={randomUUID()} />
+      <CameBack visit={visit} refusal={refusal} labels={labels} />
+    </TakeIn>
+  );
+}
+
+export function YardPage(props: Props) {
+  // With every < escaped, nothing that people wrote can end the element.
+  const json = JSON.stringify(props.yard).replaceAll('<', '\\u003c');
+  return (
+    <>
+      <div class="yard">
+        <MaterialPatterns codes={props.yard.materials.map(({ id }) => id)} />
+        <Shown {...props} />
+      </div>
+      <script type="application/json" id={YARD_DATA} dangerouslySetInnerHTML={{ __html: json }} />
+    </>
+  );
+}
+
+export function MembersOnly({ visit, title }: { readonly visit: Visit; readonly title: string }) {
+  const {
+    words: {
+      custody: { intake },
+      frame,
+    },
+    viewer,
+  } = visit;
+  return (
+    <>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <p class="big">{viewer.member ? intake.presentOnly : intake.membersOnly}</p>
+      {viewer.person === undefined && (
+        <p>
+          <a class="btn" href={visit.signInPath}>
+            {frame.signIn}
+          </a>
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,218 @@
+// Gathers what a keeper's phone takes along. Every list is bounded, whatever the size of the stock.
+import { correctionsView, correctionsWhere } from '../../corrections/index.ts';
+import { holdOfLot, holdsView, type HoldTables } from '../../holds/index.ts';
+import {
+  anyLot,
+  materialCustody,
+  mayWith,
+  missingSeconds,
+  type Asking,
+  type CustodyTables,
+  type LotRow,
+} from '#custody';
+import { loadLimit, usualLoad, yardView, type YardTables } from '../index.ts';
+import { protocolStatus } from '#governance';
+import { massOf, quantityOf, UNITS } from '#kernel';
+import { unitName } from '#web/kit/amount.tsx';
+import { sizeInWords } from '#web/kit/file.tsx';
+import { partiesNamed } from '#web/kit/members.ts';
+import { holdRefusal } from '#defence/response/pages/hold-words.ts';
+import type { Visit } from '#web/visit.ts';
+import { amountsSent } from '../../handovers/pages/requested-loads.tsx';
+import { stuffOf } from '../../lots/pages/naming.ts';
+import { protectedHint } from '../../lots/pages/protected.ts';
+import { recipientsOf } from '../../lots/pages/recipients.ts';
+import { isKeeper, isRecordedFor, privateBuyers } from '../../sales/pages/possible.ts';
+import { partiesTended, partiesWorked } from '../../lots/pages/worked.ts';
+import {
+  INTAKE_UNITS,
+  type Yard,
+  type YardLot,
+  type YardMaterial,
+  type YardOffer,
+  type YardRequest,
+} from './screens/index.ts';
+
+/** For each party that the keeper acts for. */
+const NEWEST_LOTS = 200;
+const OLDEST_LOTS = 50;
+const FEW_LOTS = 5;
+const MOST_OFFERS = 50;
+const MOST_REQUESTS = 100;
+const LATEST_CORRECTIONS = 100;
+export const MOST_LISTED = 500;
+
+const distinct = <Row extends { readonly key: string }>(rows: readonly Row[]): Row[] => [
+  ...new Map(rows.map((row) => [row.key, row])).values(),
+];
+
+/** Weights are in kilograms, as scales show them. */
+const lotOf = ({ key: id, material, location, owner, custodian, ...row }: LotRow): YardLot => ({
+  id,
+  material,
+  quantity: massOf(quantityOf(row)) ?? quantityOf(row),
+  location,
+  owner,
+  custodian,
+});
+
+/** A heap keeps its id, so the oldest lots are often the most used. Of facilities that the keeper does not represent, a few will do. */
+function lotsAtHand(
+  tables: CustodyTables,
+  parties: readonly string[],
+  own: readonly string[],
+  heaps: readonly string[],
+): YardLot[] {
+  const held = parties.flatMap((custodian) => [
+    ...tables.lot.list({
+      where: { custodian },
+      order: 'newest',
+      limit: own.includes(custodian) ? NEWEST_LOTS : FEW_LOTS,
+    }).rows,
+    ...tables.lot.list({ where: { custodian }, limit: own.includes(custodian) ? OLDEST_LOTS : FEW_LOTS }).rows,
+  ]);
+  const isFree = ({ transfer, container, mergedInto }: LotRow) =>
+    transfer === null && container === null && mergedInto === null;
+  const all = distinct([...heaps.flatMap((id) => anyLot(tables, id) ?? []), ...held]);
+  return all.filter((row) => isFree(row) && parties.includes(row.custodian)).map(lotOf);
+}
+
+function withHold<Lot extends YardLot>(visit: Visit, tables: CustodyTables, holds: HoldTables, lot: Lot): Lot {
+  const row = anyLot(tables, lot.id);
+  const hold = row && holdOfLot(holds, row, visit.now);
+  return hold ? { ...lot, hold: holdRefusal(visit, hold) } : lot;
+}
+
+function openOffers(visit: Visit, tables: CustodyTables, asking: Asking, parties: readonly string[]): YardOffer[] {
+  const ends = parties.flatMap((party) => [{ to: party }, { from: party }]);
+  const open = ends.flatMap(
+    (end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MOST_OFFERS }).rows,
+  );
+  return distinct(open).flatMap((offer) => {
+    const [row, may] = [tables.lot.get(offer.lot), mayWith(tables, asking, offer.lot)];
+    if (!row || !may) return [];
+    return {
+      ...lotOf(row),
+      transfer: offer.key,
+      to: offer.to,
+      giver: visit.name(offer.from),
+      passesOwnership: offer.passes !== 'custody',
+      needsSecond: missingSeconds(asking, offer).length > 0,
+      mayAccept: may.answer.may,
+      mayConfirm: may.confirm.may,
+    };
+  });
+}
+
+function openRequests(visit: Visit, tables: CustodyTables, parties: readonly string[]): YardRequest[] {
+  const open = parties.flatMap(
+    (holder) => tables.request.list({ where: { holder, state: 'open' }, limit: MOST_REQUESTS }).rows,
+  );
+  return open.map((request) => {
+    const { key: id, party, material, lot, amount, unit } = request;
+    const quantity = amount === null || unit === null ? null : quantityOf({ amount, unit });
+    return { id, party, material, lot, quantity, sent: amountsSent({ visit, tables, request }) };
+  });
+}
+
+async function correctedLoads(visit: Visit): Promise<Yard['corrected']> {
+  const tables = await visit.read(correctionsView);
+  const { rows } = correctionsWhere(tables, visit.viewer, { state: 'made' }, { limit: LATEST_CORRECTIONS });
+  const loads = rows.filter(({ cause }) => cause === 'intake').flatMap(({ lot }) => tables.entry.get(lot) ?? []);
+  return Object.fromEntries(loads.map((load) => [load.lot, quantityOf(load)]));
+}
+
+function materialsOf(visit: Visit, tables: CustodyTables, yard: YardTables, lots: readonly YardLot[]): YardMaterial[] {
+  const stock = new Map(
+    [...tables.stock.scan()].toSorted((a, b) => a.changes - b.changes).map((row) => [row.material, row]),
+  );
+  const uses = (material: string): number => stock.get(material)?.changes ?? -1;
+  return [...tables.material.scan()]
+    .toSorted((a, b) => uses(b.key) - uses(a.key))
+    .map(({ key: id, name, wasteCode }) => {
+      const last = lots.find(({ material }) => material === id)?.quantity.unit ?? stock.get(id)?.unit;
+      const unit = INTAKE_UNITS.find((one) => one === last) ?? 'KGM';
+      const limits = Object.fromEntries(INTAKE_UNITS.map((one) => [one, loadLimit(one, usualLoad(yard, id, one))]));
+      return { id, name, wasteCode, stuff: stuffOf(visit, tables, id), unit, limits };
+    });
+}
+
+/** undefined unless a member reads the present. */
+export async function yardOf(visit: Visit): Promise<Yard | undefined> {
+  const {
+    viewer,
+    viewer: { person },
+    community,
+    people,
+    position,
+    now,
+    say,
+    words,
+  } = visit;
+  if (person === undefined || !viewer.member || !community || visit.isPast) return undefined;
+  const [tables, yard, governance, holds] = await Promise.all([
+    visit.read(materialCustody),
+    visit.read(yardView),
+    visit.read(protocolStatus),
+    visit.read(holdsView),
+  ]);
+  const marked = <Lot extends YardLot>(lot: Lot): Lot => withHold(visit, tables, holds, lot);
+  const [actsFor, tended] = [[...partiesWorked(visit), person], partiesTended(visit)];
+  const { us, me } = words.materials.intake;
+  const owners = [{ id: community.community, name: us }, ...partiesNamed(visit, 'facility'), { id: person, name: me }];
+  const habit = yard.habit.get(person);
+  const heaps = (habit?.heaps ?? []) as readonly string[];
+  const lots = lotsAtHand(tables, actsFor, [...viewer.parties, person], heaps).map(marked);
+  const places = tables.place
+    .list({ limit: MOST_LISTED })
+    .rows.filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
+    .map(({ key: id, name, party }) => ({ id, name, party }));
+  const unplaced = partiesNamed(visit, 'facility')
+    .filter(({ id }) => actsFor.includes(id) && !places.some(({ party }) => party === id))
+    .map(({ id, name }) => ({ id, name, party: id }));
+  const shared = isKeeper(visit) && !people.party.get(privateBuyers(visit)) ? [privateBuyers(visit)] : [];
+  const { groups } = await recipientsOf(visit, '', new Map(), undefined);
+  const unregistered = shared.map((id) => {
+    const name = words.custody.sales.privateBuyers;
+    return { label: name, recipients: [{ id, name }] };
+  });
+  const parties = [...people.party.scan()];
+  return {
+    position,
+    actsFor,
+    owners,
+    heaps,
+    lots,
+    keeper: { id: person, name: visit.name(person) },
+    now: say.now,
+    timeZone: say.timeZone,
+    units: Object.fromEntries(
+      UNITS.map((unit) => [unit, [words.units[unit]('', false).trim(), unitName(visit, unit)]]),
+    ),
+    materials: materialsOf(visit, tables, yard, lots),
+    custodians: viewer.roles.includes('keeper') ? owners : owners.filter(({ id }) => actsFor.includes(id)),
+    recipients: [...groups, ...unregistered],
+    outsiders: [...parties.filter(({ kind }) => kind === 'external').map(({ key }) => key), ...shared],
+    withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedFor(visit, id)),
+    mayAdd: runsTheYard(visit),
+    protectedHint: await protectedHint(visit),
+    places: [...places, ...unplaced].toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
+    sources: (habit?.sources ?? []) as readonly string[],
+    tares: yard.tare
+      .list({ limit: MOST_LISTED })
+      .rows.map((row) => ({ id: row.key, name: row.name, mass: quantityOf(row) })),
+    offers: openOffers(visit, tables, { viewer, people, governance, now }, tended).map(marked),
+    requests: openRequests(visit, tables, tended),
+    corrected: await correctedLoads(visit),
+    openMatters: yard.matter.count({ state: 'open' }),
+    photos: {
+      limit: visit.evidenceLimit,
+      tooLarge: words.form.file.tooLarge(sizeInWords(visit, visit.evidenceLimit)),
+      whoSees: words.form.file.original,
+    },
+  };
+}
+
+/** Whether the reader can change tares and resolve open matters. */
+export const runsTheYard = ({ isPast, viewer: { roles } }: Visit): boolean =>
+  !isPast && (roles.includes('keeper') || roles.includes('steward'));

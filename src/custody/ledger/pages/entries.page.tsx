@@ -1,0 +1,260 @@
+// Entries as a statement: what happened, how much, and what was in the lot afterwards.
+import { isMixed, theftOf, type HeapTables } from '../../heaps/index.ts';
+import { anyLot, chainOf, lotById, type LinkRow } from '#custody';
+import {
+  amountIn,
+  timingOfEntry,
+  type LedgerTables,
+  type EntryFilter,
+  type EntryKind,
+  type EntryRow,
+} from '../index.ts';
+import type { Page } from '#runtime';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { byName } from '#web/kit/order.ts';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { BothDates } from '#web/kit/timing.tsx';
+import type { Visit } from '#web/visit.ts';
+import { enteredInWords } from '../../sales/pages/entered.ts';
+import { signedOf, type Method } from '../../lots/pages/lot.ts';
+import { whom } from '../../lots/pages/naming.ts';
+import { address, lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
+
+interface OfEntry {
+  readonly visit: Visit;
+  readonly row: EntryRow;
+}
+
+interface WithHeaps {
+  /** Tells a part that was taken from one that a keeper split off, and a heap from a single load. */
+  readonly heaps: HeapTables;
+}
+
+function Happened({ visit, row, heaps }: OfEntry & WithHeaps) {
+  const { kinds, steps, movements } = visit.words.custody.ledger;
+  const kind = row.kind as EntryKind;
+  const side = row.amount.startsWith('-') ? 'down' : 'up';
+  if (kind === 'split' || kind === 'merged') {
+    const other = row.otherLot ?? '';
+    const theft =
+      kind === 'split' && side === 'down' ? theftOf(heaps, visit.viewer, { key: other, owner: row.owner }) : undefined;
+    return (
+      <a href={visit.to(`/lots/${other}`)}>
+        {theft?.at === row.at ? kinds.taken : steps[side][kind](lotNumber(other))}
+      </a>
+    );
+  }
+  if (row.reweighed !== null) return <>{movements.reweighed}</>;
+  if (kind === 'taken' && side === 'up' && row.corrects === null)
+    return <>{visit.words.custody.heaps.forms.recovered.name}</>;
+  if (row.count !== null && (kind === 'found' || kind === 'lost')) {
+    const counted = row.corrects === null ? movements.counted[kind] : movements.corrected(movements.counted[kind]);
+    return visit.viewer.member ? <a href={visit.to(`/counts/${row.count}`)}>{counted}</a> : <>{counted}</>;
+  }
+  const plain = row.run === null ? kinds[kind] : kind === 'used' ? steps.down.used() : steps.up.made();
+  const text = row.corrects === null ? plain : movements.corrected(plain);
+  return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
+}
+
+/** Who signed for the lot. A handover leads to its record. */
+function Signed({ visit, custody, link }: Reader & { readonly link: LinkRow }) {
+  const entered = link.transfer === null ? undefined : enteredInWords(visit, custody.transfer.get(link.transfer));
+  const text = signedOf(visit, link, anyLot(custody, link.lot)?.method as Method, entered);
+  return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
+}
+
+/** Of a load, whether it is this lot or was added to it. */
+function sourceOf({ visit, custody, heaps, row }: OfEntry & Reader & WithHeaps): (string | null)[] {
+  const load =
+    row.kind === 'merged' && !row.amount.startsWith('-')
+      ? lotById(custody, visit.viewer, row.otherLot ?? '')
+      : undefined;
+  if (load && isMixed(heaps, load.key)) return [visit.words.custody.counts.sheet.heap];
+  const { provenance, ticket } = load ?? row;
+  return [provenance, ticket && visit.words.custody.tickets.ticket(ticket)];
+}
+
+/** Of a part that was split off this lot. */
+function recipientOf({ visit, custody, row: { kind, amount, otherLot } }: OfEntry & Reader): string | undefined {
+  if (kind !== 'split' || !amount.startsWith('-') || otherLot === null) return undefined;
+  const { trace, movements } = visit.words.custody.ledger;
+  const handover = chainOf(custody, visit.viewer, otherLot).find(({ how }) => how === 'handed-over');
+  if (handover) return trace.given(visit.name(handover.custodian));
+  const offeredTo = lotById(custody, visit.viewer, otherLot)?.offeredTo;
+  return offeredTo ? movements.offeredTo(visit.name(offeredTo)) : undefined;
+}
+
+function detailsOf(entry: OfEntry & Reader & WithHeaps, isSigned: boolean, isDated: boolean): string {
+  const { visit, row } = entry;
+  const {
+    words: {
+      custody: { ledger },
+      materials,
+    },
+    say,
+  } = visit;
+  const people = [
+    visit.nameOf(row.by),
+    row.formerCustodian && ledger.heldBy(visit.name(row.custodian)),
+    row.formerOwner && ledger.ownedBy(visit.name(row.owner)),
+  ];
+  return [
+    !isDated && say.dayAndTime(row.at),
+    ...(isSigned ? [] : people),
+    row.kind === 'moved' && row.location,
+    ...sourceOf(entry),
+    recipientOf(entry),
+    row.operation,
+    row.reason && materials.quoted(row.reason),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+export function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
+  return amount === '0'
+    ? ''
+    : `${amount.startsWith('-') ? '−' : '+'}${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
+}
+
+interface Listing extends Reader, WithHeaps {
+  readonly ledger: LedgerTables;
+  readonly page: Page<EntryRow>;
+}
+
+/** The entries of one lot say who signed for it. Those of several each name their lot. */
+function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing & Pick<EntryFilter, 'lot'>) {
+  const { movements } = visit.words.custody.ledger;
+  const chain = lot ? chainOf(custody, visit.viewer, lot) : [];
+  return (
+    <ol class="statement">
+      {rows.map((row) => {
+        const link =
+          row.otherLot === null && row.run === null ? chain.find(({ since }) => since === row.since) : undefined;
+        const timing = timingOfEntry(ledger, visit.viewer, row);
+        return (
+          <li>
+            {!lot && (
+              <a class="of-lot" href={visit.to(`/lots/${row.lot}`)}>
+                {materialName(custody, row.material)}, {lotNumber(row.lot)}
+              </a>
+            )}
+            <div>
+              {link ? (
+                <Signed visit={visit} custody={custody} link={link} />
+              ) : (
+                <Happened visit={visit} row={row} heaps={heaps} />
+              )}
+              <small>{detailsOf({ visit, custody, heaps, row }, link !== undefined, timing !== undefined)}</small>
+              <BothDates visit={visit} timing={timing} />
+            </div>
+            <div class="n">
+              <b>{changeOf({ visit, row })}</b>
+              {row.balance !== row.amount && (
+                <small>{movements.balance(exactAmount(visit, amountIn(row.unit, row.balance)))}</small>
+              )}
+            </div>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
+  const { visit, lot, page } = listing;
+  const { movements, trace } = visit.words.custody.ledger;
+  return (
+    <section>
+      <h2>{movements.ofLot}</h2>
+      <Entries {...listing} />
+      <p class="foot">
+        <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
+        <a href={address(visit, '/movements', { lot })}>
+          {page.next === undefined ? movements.download : movements.all}
+        </a>
+      </p>
+    </section>
+  );
+}
+
+function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFilter }) {
+  const {
+    words: {
+      materials: { stock },
+      custody: { ledger },
+    },
+    people,
+    community,
+    viewer,
+  } = visit;
+  const registered = byName(people.party.scan()).map(({ key }) => key);
+  const parties = [
+    ...new Set([community?.community, viewer.person, ...registered, filter.party].filter((id) => id !== undefined)),
+  ];
+  return (
+    <form class="statement-filters" action="/movements" role="search">
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      <div class="field">
+        <label for="material">{stock.material}</label>
+        <select class="f" id="material" name="material">
+          <option value="">{stock.any}</option>
+          {byName(custody.material.scan()).map(({ key, name }) => (
+            <option value={key} selected={key === filter.material}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </div>
+      <div class="field">
+        <label for="party">{ledger.movements.party}</label>
+        <select class="f" id="party" name="party">
+          <option value="">{stock.anybody}</option>
+          {parties.map((id) => (
+            <option value={id} selected={id === filter.party}>
+              {whom(visit, id)}
+            </option>
+          ))}
+        </select>
+      </div>
+      <button class="btn">{stock.find}</button>
+    </form>
+  );
+}
+
+export function MovementsPage(listing: Listing & { readonly filter: EntryFilter }) {
+  const { visit, custody, filter, page } = listing;
+  const { movements } = visit.words.custody.ledger;
+  const { lot, party } = filter;
+  const subject = lot ? `/lots/${lot}` : party && `/parties/${party}`;
+  return (
+    <>
+      {lot && (
+        <p class="when">
+          <a href={visit.to(`/lots/${lot}`)}>{lotName(visit, lot)}</a>
+        </p>
+      )}
+      <h1>
+        <b>{lot ? movements.ofLot : movements.title}</b>
+      </h1>
+      <p class="quote">{page.rows.length === 0 ? movements.none : movements.order}</p>
+      {!lot && <Filters visit={visit} custody={custody} filter={filter} />}
+      {page.rows.length > 0 && (
+        <>
+          <SpreadsheetLink visit={visit} list="/movements" filters={['lot', 'party', 'material']} />
+          {subject && (
+            <p class="foot no-print">
+              <a href={visit.to(`${subject}/epcis.json`)} download>
+                {movements.epcis}
+              </a>
+            </p>
+          )}
+          <section class="lead">
+            <Entries {...listing} lot={lot} />
+          </section>
+        </>
+      )}
+      <NextPage visit={visit} page={page} />
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+import type { LotRow } from '#custody';
+import type { Page } from '#runtime';
+import { Qr } from '#web/kit/qr.tsx';
+import { quantityOf } from '#kernel';
+import { addressOf, askedIn } from '../../lots/pages/stock.ts';
+import { lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
+
+/** Three by seven on A4. */
+export const LABELS_ON_A_SHEET = 21;
+
+export function LabelsPage({
+  visit,
+  custody,
+  page,
+  url,
+}: Reader & { readonly page: Page<LotRow>; readonly url: string }) {
+  const { labels } = visit.words.custody.ledger;
+  return (
+    <>
+      <div class="no-print">
+        <h1>
+          <b>{labels.title}</b>
+        </h1>
+        <p class="quote">{page.rows.length === 0 ? labels.none : labels.how}</p>
+        <p class="foot">
+          <a href={addressOf(visit, askedIn(visit))}>{labels.choose}</a>
+        </p>
+      </div>
+      <ul class="label-sheet">
+        {page.rows.map((row) => (
+          <li>
+            <Qr text={`${url}/lots/${row.key}`} label={lotName(visit, row.key)} isLasting />
+            <p>
+              <b>{lotNumber(row.key)}</b>
+              <span>{materialName(custody, row.material)}</span>
+              <span>{visit.amount(quantityOf(row))}</span>
+              <small>{visit.community?.name}</small>
+            </p>
+          </li>
+        ))}
+      </ul>
+      <NextPage visit={visit} page={page} />
+    </>
+  );
+}

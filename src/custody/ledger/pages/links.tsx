@@ -1,0 +1,39 @@
+// Addresses and names that the ledger's pages share.
+import { numberOf, type CustodyTables } from '#custody';
+import type { Page } from '#runtime';
+import { defined } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+import { numberShown } from '../../lots/pages/naming.ts';
+
+/** What every part of these pages is drawn with. */
+export interface Reader {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+}
+
+export function address(visit: Visit, path: string, query: Readonly<Record<string, string | undefined>>): string {
+  const text = new URLSearchParams(defined(query) as Record<string, string>).toString();
+  return visit.to(text === '' ? path : `${path}?${text}`);
+}
+
+export const lotNumber = (lot: string): string => numberShown(numberOf(lot)).replace(' ', '\u00a0');
+export const lotName = (visit: Visit, lot: string): string => visit.words.materials.number(lotNumber(lot));
+export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
+
+/** The page of a list in memory that the visit's cursor asks for. */
+export function pageOf<R>({ query }: Visit, rows: readonly R[], size: number): Page<R> {
+  const start = Math.max(0, Math.trunc(Number(query['cursor'])) || 0);
+  return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };
+}
+
+export function NextPage({ visit, page }: { readonly visit: Visit; readonly page: Page<unknown> }) {
+  if (page.next === undefined) return null;
+  const href = address(visit, visit.path, { ...visit.query, asOf: undefined, cursor: page.next });
+  return (
+    <p class="foot no-print">
+      <a class="btn line" href={href}>
+        {visit.words.custody.ledger.next}
+      </a>
+    </p>
+  );
+}

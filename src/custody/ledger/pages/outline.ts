@@ -1,0 +1,57 @@
+// A trace of any size, cut down to what a person can read: the largest parts one by one, and the rest as sums.
+import type { TraceEnd, TraceStep } from '../index.ts';
+import { add, type Quantity } from '#kernel';
+
+export type Direction = 'up' | 'down';
+
+export interface Part {
+  readonly material: string;
+  readonly share: Quantity;
+}
+
+/** A lot or a run, with the steps that lead on from it. */
+export interface Fork {
+  readonly branches: { readonly step: TraceStep; readonly fork: Fork }[];
+  /** Steps that there is no room for. */
+  rest: readonly TraceStep[];
+}
+
+const MOST_BRANCHES = 5;
+const MOST_LEVELS = 6;
+const MOST_STEPS = 30;
+
+export const farEnd = ({ from, to }: TraceStep, direction: Direction): string => (direction === 'up' ? from : to);
+export const nearEnd = ({ from, to }: TraceStep, direction: Direction): string => (direction === 'up' ? to : from);
+
+export const largestFirst = <P extends Part>(parts: readonly P[]): P[] =>
+  parts.toSorted((a, b) => Number(b.share.amount) - Number(a.share.amount));
+
+/** Adds up parts of the same material, unit and key. */
+export function summed<P extends Part>(parts: readonly P[], keyOf: (part: P) => string = () => ''): P[] {
+  const groups = Map.groupBy(parts, (part) => `${part.material} ${part.share.unit} ${keyOf(part)}`);
+  return largestFirst(
+    [...groups.values()].map((group) => group.reduce((sum, { share }) => ({ ...sum, share: add(sum.share, share) }))),
+  );
+}
+
+export const summedEnds = (ends: readonly TraceEnd[]): TraceEnd[] =>
+  summed(ends, ({ kind, provenance, party }) => `${kind} ${provenance ?? party}`);
+
+/** The nearest steps get the room. A lot that is reached twice is continued only once. */
+export function outline(lot: string, steps: readonly TraceStep[], direction: Direction): Fork {
+  const onward = Map.groupBy(largestFirst(steps), (step) => nearEnd(step, direction));
+  const root: Fork = { branches: [], rest: [] };
+  const queue = [{ id: lot, fork: root, level: 0 }];
+  for (const { id, fork, level } of queue) {
+    const own = onward.get(id) ?? [];
+    onward.delete(id);
+    const room = level < MOST_LEVELS && queue.length <= MOST_STEPS ? MOST_BRANCHES : 0;
+    fork.rest = own.slice(room);
+    for (const step of own.slice(0, room)) {
+      const next: Fork = { branches: [], rest: [] };
+      fork.branches.push({ step, fork: next });
+      queue.push({ id: farEnd(step, direction), fork: next, level: level + 1 });
+    }
+  }
+  return root;
+}

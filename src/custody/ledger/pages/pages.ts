@@ -1,0 +1,39 @@
+// The pages for tracing and adding up.
+import { heapsView } from '../../heaps/index.ts';
+import { entries, ledgerView } from '../index.ts';
+import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
+import { askedIn } from '../../lots/pages/stock.ts';
+import { EntriesOfLot } from './entries.page.tsx';
+import { LedgerPages } from './ledger.controller.ts';
+import { address } from './links.tsx';
+
+const ENTRIES_ON_A_LOT = 8;
+
+export const ledgerPages: CustodyPages = {
+  routes: [LedgerPages],
+
+  links(visit) {
+    const { books, movements, labels } = visit.words.custody.ledger;
+    const asked = askedIn(visit);
+    const party = asked.custodian ?? asked.owner;
+    return visit.viewer.person === undefined
+      ? []
+      : [
+          { href: address(visit, '/ledger', { material: asked.material, owner: asked.owner }), text: books.title },
+          {
+            href: address(visit, '/movements', { material: asked.material, party }),
+            text: movements.title,
+            isRare: true,
+          },
+          { href: address(visit, '/labels', { ...asked }), text: labels.title, isRare: true },
+        ];
+  },
+
+  async onLot(visit, { key: lot }, custody) {
+    const ledger = await visit.read(ledgerView);
+    const page = entries(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
+    return page.rows.length === 0
+      ? {}
+      : { section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps: await visit.read(heapsView) }) };
+  },
+};

@@ -1,0 +1,33 @@
+// Amounts of material in CSV: what a keeper calls things comes first, and codes come last.
+import { isMixed } from '../../heaps/index.ts';
+import { numberOf } from '#custody';
+import type { Unit } from '#kernel';
+import { unitName } from '#web/kit/amount.tsx';
+import type { Lookups, Row } from '#web/spreadsheets/columns.ts';
+import type { Visit } from '#web/visit.ts';
+import { numberShown } from '../../lots/pages/naming.ts';
+
+const isOfMaterial = (row: Row): row is Row & { readonly material: string; readonly unit: Unit | null } =>
+  typeof row['material'] === 'string' && 'unit' in row;
+
+const labelOf = (lot: unknown): string | null => (typeof lot === 'string' ? numberShown(numberOf(lot)) : null);
+
+/** Other lists stay as they are. */
+export function withMaterialsNamed(visit: Visit, { custody, heaps }: Lookups, rows: readonly Row[]): readonly Row[] {
+  if (!rows.every(isOfMaterial)) return rows;
+  return rows.map(({ key, since, number, lot, otherLot, place, ...row }) => ({
+    lot: labelOf(lot ?? number),
+    ...row,
+    material: custody.material.get(row.material)?.name ?? row.material,
+    unit: row.unit && unitName(visit, row.unit),
+    ...(number !== undefined &&
+      isMixed(heaps, String(key)) && { provenance: visit.words.custody.counts.sheet.heap, ticket: null }),
+    otherLot: labelOf(otherLot),
+    materialCode: row.material,
+    lotId: lot,
+    otherLotId: otherLot,
+    placeId: place,
+    id: key,
+    logPosition: since,
+  }));
+}

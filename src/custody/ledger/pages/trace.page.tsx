@@ -1,0 +1,255 @@
+// Where a lot came from and where it went: the sums first, then the way there. `?steps=up` and `?ends=up` list all of either.
+import { seesBooksOf, type Trace, type TraceEnd, type TraceStep } from '../index.ts';
+import type { Quantity } from '#kernel';
+import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { stuffOf } from '../../lots/pages/naming.ts';
+import { address, lotName, lotNumber, NextPage, pageOf, type Reader } from './links.tsx';
+import {
+  farEnd,
+  largestFirst,
+  nearEnd,
+  outline,
+  summed,
+  summedEnds,
+  type Direction,
+  type Fork,
+  type Part,
+} from './outline.ts';
+
+const DIRECTIONS = ['up', 'down'] as const;
+const MOST_ENDS = 6;
+const ON_A_PAGE = 100;
+
+type Side = Reader & { readonly trace: Trace; readonly direction: Direction };
+type Of<P = object> = P & { readonly side: Side };
+
+/** To one decimal place, or two significant digits for what is less than one. */
+function rounded({ words, say }: Visit, { amount, unit }: Quantity): string {
+  const digits = String(Math.trunc(Number(amount))).length + 1;
+  return words.units[unit](say.decimal(amount, digits), amount !== '1');
+}
+
+/** Names the material where it is not that of the traced lot. */
+function amountOf({ visit, custody, trace }: Side, { material, share }: Part): string {
+  const amount = rounded(visit, share);
+  return material === trace.material ? amount : visit.words.materials.of(amount, stuffOf(visit, custody, material));
+}
+
+function endName(visit: Visit, { kind, provenance, party }: TraceEnd): string {
+  const { kinds, heldBy, trace: words } = visit.words.custody.ledger;
+  if (kind === 'held') return heldBy(visit.name(party));
+  if (kind === 'received' || kind === 'given') return words[kind](visit.name(party));
+  return kind === 'intake' && provenance !== null ? provenance : `${kinds[kind]}: ${provenance ?? visit.name(party)}`;
+}
+
+function More({ side, rest, list }: Of<{ readonly rest: readonly Part[]; readonly list: 'steps' | 'ends' }>) {
+  const { visit, direction } = side;
+  if (rest.length === 0) return null;
+  const sums = visit.say.list(summed(rest).map((part) => amountOf(side, part)));
+  const text = visit.words.custody.ledger.trace.more(visit.say.number(rest.length), sums);
+  return (
+    <li>
+      <a href={address(visit, visit.path, { [list]: direction })}>{text}</a>
+    </li>
+  );
+}
+
+function Ends({
+  side,
+  ends,
+  rest = [],
+}: Of<{ readonly ends: readonly TraceEnd[]; readonly rest?: readonly TraceEnd[] }>) {
+  const largest = ends[0]?.share;
+  const widthOf = ({ amount }: Quantity) =>
+    `${Math.max(1, Math.round((100 * Number(amount)) / Number(largest?.amount)))}%`;
+  return (
+    <ul class="trace-ends">
+      {ends.map((end) => (
+        <li>
+          <span>{endName(side.visit, end)}</span>
+          <b>{amountOf(side, end)}</b>
+          {end.share.unit === largest?.unit && (
+            <svg height="22" width="100%" aria-hidden="true">
+              <rect width={widthOf(end.share)} height="22" fill={patternOf(end.material)} />
+            </svg>
+          )}
+        </li>
+      ))}
+      <More side={side} rest={rest} list="ends" />
+    </ul>
+  );
+}
+
+const leadsToRun = ({ kind }: TraceStep, direction: Direction): boolean =>
+  kind === (direction === 'up' ? 'made' : 'used');
+
+const endsAt = ({ trace, direction }: Side, id: string): TraceEnd[] =>
+  summedEnds(trace[direction].ends.filter(({ lot, kind }) => lot === id && kind !== 'run-loss'));
+
+/** What begins or ends in the lot itself, listed with its steps so that together they add up. */
+function OwnEnds({ side, lot }: Of<{ readonly lot: string }>) {
+  const { visit } = side;
+  const { firstLoad } = visit.words.custody.ledger.trace;
+  const nameOf = (end: TraceEnd) => (end.kind === 'intake' ? firstLoad(endName(visit, end)) : endName(visit, end));
+  return (
+    <>
+      {endsAt(side, lot).map((end) => (
+        <li>
+          <p>
+            <span>{nameOf(end)}</span>
+            <b>{amountOf(side, end)}</b>
+          </p>
+        </li>
+      ))}
+    </>
+  );
+}
+
+const leadsOn = ({ branches, rest }: Fork): boolean => branches.length + rest.length > 0;
+
+function Step({ side, step, isContinued }: Of<{ readonly step: TraceStep; readonly isContinued?: boolean }>) {
+  const { visit, direction, trace } = side;
+  const words = visit.words.custody.ledger;
+  const far = farEnd(step, direction);
+  const href = visit.to(leadsToRun(step, direction) ? `/runs/${far}` : `/lots/${far}/trace`);
+  const ends = isContinued || far === trace.lot ? [] : endsAt(side, far);
+  const details = [
+    visit.say.day(step.at),
+    step.share.amount !== step.quantity.amount && words.trace.outOf(rounded(visit, step.quantity)),
+    ...ends.map(
+      (end) => endName(visit, end) + (end.share.amount === step.share.amount ? '' : `, ${rounded(visit, end.share)}`),
+    ),
+  ];
+  return (
+    <div>
+      <p>
+        <a href={href}>{words.steps[direction][step.kind](lotNumber(far))}</a>
+        <b>{amountOf(side, step)}</b>
+      </p>
+      <small>{details.filter(Boolean).join(' · ')}</small>
+    </div>
+  );
+}
+
+function Branches({ side, lot, fork: { branches, rest } }: Of<{ readonly lot: string; readonly fork: Fork }>) {
+  return (
+    <ul class="trace-steps">
+      <OwnEnds side={side} lot={lot} />
+      {branches.map(({ step, fork }) => (
+        <li>
+          <Step side={side} step={step} isContinued={leadsOn(fork)} />
+          {leadsOn(fork) && <Branches side={side} lot={farEnd(step, side.direction)} fork={fork} />}
+        </li>
+      ))}
+      <More side={side} rest={rest} list="steps" />
+    </ul>
+  );
+}
+
+function Overview({ side }: Of) {
+  const { visit, trace, direction } = side;
+  const words = visit.words.custody.ledger.trace;
+  const [ends, { steps }] = [summedEnds(trace[direction].ends), trace[direction]];
+  const fork = outline(trace.lot, steps, direction);
+  return (
+    <section>
+      <h2>{words[direction]}</h2>
+      {ends.length === 0 ? (
+        <p>{words.nothing}</p>
+      ) : (
+        <Ends side={side} ends={ends.slice(0, MOST_ENDS)} rest={ends.slice(MOST_ENDS)} />
+      )}
+      {steps.length > 0 && (
+        <>
+          <h3>{words.stepByStep}</h3>
+          <Branches side={side} lot={trace.lot} fork={fork} />
+        </>
+      )}
+    </section>
+  );
+}
+
+function AllEnds({ side }: Of) {
+  const page = pageOf(side.visit, summedEnds(side.trace[side.direction].ends), ON_A_PAGE);
+  return (
+    <>
+      <Ends side={side} ends={page.rows} />
+      <NextPage visit={side.visit} page={page} />
+    </>
+  );
+}
+
+function AllSteps({ side }: Of) {
+  const { visit, trace, direction } = side;
+  const grouped = (steps: readonly TraceStep[]) => Map.groupBy(steps, (step) => nearEnd(step, direction));
+  const page = pageOf(visit, [...grouped(trace[direction].steps).values()].flatMap(largestFirst), ON_A_PAGE);
+  const runs = new Set(trace[direction].steps.filter(({ kind }) => kind === 'used').map(({ to }) => to));
+  return (
+    <>
+      {[...grouped(page.rows)].map(([id, steps]) => (
+        <>
+          <h3>
+            {runs.has(id) ? (
+              <a href={visit.to(`/runs/${id}`)}>{visit.words.custody.ledger.trace.run}</a>
+            ) : (
+              lotName(visit, id)
+            )}
+          </h3>
+          <ul class="trace-steps">
+            {id === trace.lot && !visit.query['cursor'] && <OwnEnds side={side} lot={id} />}
+            {steps.map((step) => (
+              <li>
+                <Step side={side} step={step} />
+              </li>
+            ))}
+          </ul>
+        </>
+      ))}
+      <NextPage visit={visit} page={page} />
+    </>
+  );
+}
+
+function FullList({ side }: Of) {
+  const { visit, direction } = side;
+  const words = visit.words.custody.ledger.trace;
+  return (
+    <section>
+      <h2>{words[direction]}</h2>
+      <p class="foot">
+        <a href={visit.to(visit.path)}>{words.back}</a>
+      </p>
+      {visit.query['steps'] === undefined ? <AllEnds side={side} /> : <AllSteps side={side} />}
+    </section>
+  );
+}
+
+export function TracePage(props: Omit<Side, 'direction'>) {
+  const { visit, custody, trace } = props;
+  const words = visit.words.custody.ledger.trace;
+  const listed = DIRECTIONS.find((direction) => direction === (visit.query['steps'] ?? visit.query['ends']));
+  return (
+    <>
+      <MaterialPatterns codes={[...trace.up.ends, ...trace.down.ends].map(({ material }) => material)} />
+      <p class="when">
+        <a href={visit.to(`/lots/${trace.lot}`)}>{lotName(visit, trace.lot)}</a>
+      </p>
+      <h1>
+        <Phrase of={words.heading(stuffOf(visit, custody, trace.material))} />
+      </h1>
+      <p class="quote ledger-note">
+        {words.how}
+        {!seesBooksOf(visit.viewer) && ` ${words.own}`}
+      </p>
+      <div class="trace lead">
+        {listed ? (
+          <FullList side={{ ...props, direction: listed }} />
+        ) : (
+          DIRECTIONS.map((direction) => <Overview side={{ ...props, direction }} />)
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+// The page of reports.
+import { Controller } from '@nestjs/common';
+import { accounts, dutiesShown, reportsShown } from '#custody';
+import { protocolStatus } from '#governance';
+import { SeeOther, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { MOST_DUTIES } from './duties.ts';
+import { ReportsPage } from './reports.page.tsx';
+
+@Controller('reports')
+export class ReportPages {
+  constructor(private readonly pages: Pages) {}
+
+  @Page('')
+  async reports(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, query } = visit;
+    if (viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const party = query['party'] || undefined;
+    const tables = await visit.read(accounts);
+    const main = ReportsPage({
+      visit,
+      governance: await visit.read(protocolStatus),
+      duties: dutiesShown(tables, viewer, MOST_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
+      filed: reportsShown(tables, viewer, { party, after: query['cursor'] || undefined, limit: 20 }),
+    });
+    return this.pages.show(visit, { title: visit.words.custody.reports.title, section: 'materials', main });
+  }
+
+  @Page('due')
+  due(@Visiting() visit: Visit): SeeOther {
+    return new SeeOther(visit.to('/reports'));
+  }
+}

@@ -1,0 +1,333 @@
+// What is asked of lots: which there are, what they add up to, and through whose hands one has come.
+import { isAbout, paging, visiblePage, type Clause, type PageOf } from '#community';
+import {
+  add,
+  dimensionOf,
+  inBaseUnit,
+  maySee,
+  type Audience,
+  type Instant,
+  type Quantity,
+  type Unit,
+  type Viewer,
+} from '#kernel';
+import type { Page } from '#runtime';
+import { among, type CustodyTables, type LinkRow, type LotRow } from './material-custody.queries.ts';
+
+type Lots = Pick<CustodyTables, 'lot' | 'material'>;
+
+/** A lot is the matter of the community, of who owns and holds it, and of whom it is offered to while it is. */
+const ofLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
+  'community',
+  ...among(owner, custodian, offeredTo),
+];
+/** A link of its chain is that of both its ends. */
+const ofLink = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
+  'community',
+  ...among(from, custodian, formerOwner, owner),
+];
+
+export interface LotFilter {
+  readonly custodian?: string | undefined;
+  readonly owner?: string | undefined;
+  readonly material?: string | undefined;
+  readonly place?: string | undefined;
+}
+
+export interface LotsAsked extends LotFilter {
+  /** Words of its number, provenance or place, or of its material's code, names or waste code. */
+  readonly search?: string | undefined;
+}
+
+const matches = (filter: LotFilter, row: LotRow): boolean =>
+  (filter.custodian ?? row.custodian) === row.custodian &&
+  (filter.owner ?? row.owner) === row.owner &&
+  (filter.place ?? row.place) === row.place &&
+  (filter.material ?? row.material) === row.material;
+
+/** The narrowest of the table's lists that the filter names. */
+function listOf({ custodian, owner, material, place }: LotFilter) {
+  if (place !== undefined) return { where: { place } };
+  if (custodian !== undefined) return { where: { custodian } };
+  if (owner !== undefined) return { where: { owner } };
+  return material === undefined ? {} : { where: { material } };
+}
+
+/** Lots in the order of their intake. */
+export function lots({ lot }: Pick<Lots, 'lot'>, viewer: Viewer, filter: PageOf & LotFilter = {}): Page<LotRow> {
+  return visiblePage(viewer, ofLot, (later) => {
+    const page = lot.list({ ...listOf(filter), ...paging(filter, later) });
+    return { ...page, rows: page.rows.filter((row) => matches(filter, row)) };
+  });
+}
+
+/** `c22e 3d1c`, as labels have it, and a whole id, as addresses do, stand for the number that they are. */
+const asNumber = (search: string): string =>
+  search
+    .trim()
+    .replace(/^([0-9a-f]{4})[\s-]+([0-9a-f]{1,4})$/i, '$1$2')
+    .replace(/^([0-9a-f]{8})-[0-9a-f-]+$/i, '$1');
+
+/** What lots are searched for. The catalogue knows what their materials are called. */
+function textOf({ material }: Lots, search: string) {
+  const names = [...material.scan()].map(
+    ({ key, name, formerNames, wasteCode }) =>
+      [key, [name, ...(formerNames as readonly string[]), wasteCode].join(', ')] as const,
+  );
+  return { text: asNumber(search), names: new Map(names) };
+}
+
+/** What a search of the table takes. */
+function searchOf(tables: Lots, { search, ...filter }: LotsAsked) {
+  const where = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined)) as {
+    readonly [K in keyof LotFilter]?: string;
+  };
+  return { where, ...(search === undefined ? {} : textOf(tables, search)) };
+}
+
+/** Lots read at once. */
+const MOST_READ = 500;
+
+/** Every lot of one of the table's lists, or every one with the words that are asked for. */
+function* lotsIn(tables: Lots, where: Partial<LotRow>, { search }: LotsAsked): Generator<LotRow, void> {
+  if (search === undefined) return yield* tables.lot.scan(where);
+  const text = textOf(tables, search);
+  for (let after: string | undefined; ;) {
+    const page = tables.lot.find({ where, ...text, limit: MOST_READ, ...paging({ after }) });
+    yield* page.rows;
+    if (page.next === undefined) return;
+    after = page.next;
+  }
+}
+
+/** How lots are a party's own: others than members see these alone. */
+const OWN = ['custodian', 'owner', 'offeredTo'] as const;
+
+/** Every lot that the viewer may see, once, and whether it is asked for: those that are not take their time, too. */
+function* lotsSeen(
+  tables: Lots,
+  viewer: Viewer,
+  asked: LotsAsked,
+): Generator<readonly [row: LotRow, isAsked: boolean], void> {
+  if (maySee(viewer, ['community'])) {
+    for (const row of lotsIn(tables, listOf(asked).where ?? {}, asked)) yield [row, matches(asked, row)];
+    return;
+  }
+  const seen = new Set<string>();
+  const own = viewer.person === undefined ? viewer.parties : [viewer.person, ...viewer.parties];
+  for (const where of own.flatMap((party) => OWN.map((as) => ({ [as]: party })))) {
+    for (const row of lotsIn(tables, where, asked)) {
+      yield [row, matches(asked, row) && !seen.has(row.key)];
+      seen.add(row.key);
+    }
+  }
+}
+
+/** Where nobody says how many. */
+const PAGE = 50;
+
+/** Lots by words and by all parts of a filter, the last that came in first; others than members see their own, the last that they got first. */
+export function lotsFound(
+  tables: Lots,
+  viewer: Viewer,
+  { after, limit = PAGE, ...asked }: PageOf & LotsAsked,
+): Page<LotRow> {
+  if (maySee(viewer, ['community']))
+    return tables.lot.find({ ...searchOf(tables, asked), ...paging({ after, limit }), order: 'newest' });
+  const found = [...lotsSeen(tables, viewer, asked)].flatMap(([row, isAsked]) => (isAsked ? [row] : []));
+  const own = found.toSorted((a, b) =>
+    a.heldFrom === b.heldFrom ? (a.key < b.key ? -1 : 1) : a.heldFrom < b.heldFrom ? 1 : -1,
+  );
+  const from = after === undefined ? 0 : own.findIndex(({ key }) => key === after) + 1;
+  const rows = own.slice(from, from + limit);
+  const last = rows.at(-1);
+  return last === undefined || from + limit >= own.length ? { rows } : { rows, next: last.key };
+}
+
+/** Lots that have been with their custodian for too long, the most overdue first: at most `limit`, and where `custodians` are given of these alone. */
+export function overdueLots(
+  { lot }: Pick<Lots, 'lot'>,
+  viewer: Viewer,
+  limit: number,
+  custodians?: readonly string[],
+): readonly LotRow[] {
+  const isAsked = (row: LotRow): boolean =>
+    row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, ofLot(row));
+  // Others' may come first: then more are looked at, as long as there are overdue ones.
+  for (let read = limit; ; read *= 4) {
+    const rows = lot.first('leaveBy', undefined, read);
+    const asked = rows.filter(isAsked);
+    if (asked.length >= limit || rows.length < read || rows.at(-1)?.overdue === null) return asked.slice(0, limit);
+  }
+}
+
+type AllLots = Pick<CustodyTables, 'lot' | 'emptied'>;
+
+/** Empty or not, whoever asks. */
+export const anyLot = ({ lot, emptied }: AllLots, id: string): LotRow | undefined => lot.get(id) ?? emptied.get(id);
+
+export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | undefined {
+  const row = anyLot(tables, id);
+  return row && maySee(viewer, ofLot(row)) ? row : undefined;
+}
+
+/** Empty lots are in no list, but the full number on an old label finds them. */
+export const emptiedByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
+  emptied
+    .list({ where: { number: asNumber(search).toLowerCase() }, order: 'newest' })
+    .rows.find((row) => maySee(viewer, ofLot(row)));
+
+/** The lot that this one ended up in, through any number of merges; itself if it was never merged. */
+export function successorOf(tables: AllLots, lot: LotRow): LotRow {
+  for (let last = lot; ;) {
+    const next = last.mergedInto === null ? undefined : anyLot(tables, last.mergedInto);
+    if (!next) return last;
+    last = next;
+  }
+}
+
+/** What a label says to everybody who scans it: whose the lot is, and who answers for it. */
+export interface LotTold {
+  readonly owner: string;
+  readonly custodian: string;
+}
+
+export function lotTold(tables: AllLots, id: string): LotTold | undefined {
+  const row = anyLot(tables, id);
+  if (!row) return undefined;
+  const { owner, custodian } = successorOf(tables, row);
+  return { owner, custodian };
+}
+
+/** Links shown: a lot passes from hand to hand a few times a year. */
+const MOST_LINKS = 500;
+
+/** The chain of custody, from the intake on. Others than members see the links that they are an end of. */
+export const chainOf = ({ link }: Pick<CustodyTables, 'link'>, viewer: Viewer, lot: string): readonly LinkRow[] =>
+  link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, ofLink(row)));
+
+export interface Balance {
+  readonly material: string;
+  /** Exact sum, in the dimension's base unit. */
+  readonly quantity: Quantity;
+  readonly lots: number;
+}
+
+export interface Balances {
+  /** By material, in kilograms. */
+  readonly balanced: readonly Balance[];
+  /** Lots whose quantity is no mass, by material and dimension: listed, never converted by assumption. */
+  readonly unbalanced: readonly Balance[];
+}
+
+/** Lots summed between two steps: about a millisecond. */
+const STEP = 250;
+
+/** Sums in the order of their materials: those of mass, and the others. */
+function balancesIn(sums: readonly Balance[]): Balances {
+  const keyOf = ({ material, quantity }: Balance): string => `${material}/${quantity.unit}`;
+  const all = sums.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const isMass = ({ quantity }: Balance): boolean => dimensionOf(quantity.unit) === 'mass';
+  return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
+}
+
+type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding'>;
+
+const isByCustodianAndMaterial = (viewer: Viewer, { search, owner, place }: LotsAsked): boolean =>
+  maySee(viewer, ['community']) && search === undefined && owner === undefined && place === undefined;
+
+/** The whole stock, or a party's, is summed already; undefined for what has to be added up. */
+function known({ stock, holder, holding }: SumTables, viewer: Viewer, asked: LotsAsked): Balances | undefined {
+  const { custodian, material } = asked;
+  if (!isByCustodianAndMaterial(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
+  const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter(
+    (row) => row.lots > 0 && (material ?? row.material) === row.material,
+  );
+  return balancesIn(
+    rows.map(({ material: of, amount, unit, lots: n }) => ({
+      material: of,
+      quantity: { amount, unit: unit as Unit },
+      lots: n,
+    })),
+  );
+}
+
+/** How many lots fit a filter, where that is known without reading them. */
+export function lotCount(tables: SumTables, viewer: Viewer, asked: LotsAsked): number | undefined {
+  const sums = known(tables, viewer, asked);
+  if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
+  const { custodian, material } = asked;
+  return custodian && !material && isByCustodianAndMaterial(viewer, asked)
+    ? tables.lot.count({ custodian })
+    : undefined;
+}
+
+/**
+ * What a holder or owner has, or the whole stock, as far as the viewer may see it. Where no sum is kept up it reads every lot, in steps between
+ * which others may have their turn: the past that is read stays as it is.
+ */
+export function* summing(tables: SumTables, viewer: Viewer, asked: LotsAsked = {}): Generator<void, Balances> {
+  return known(tables, viewer, asked) ?? (yield* addingUp(lotsSeen(tables, viewer, asked)));
+}
+
+/** Those of the given lots that the viewer may see and asks for, and their sums. In steps, like `summing`. */
+export function* gathering(
+  given: Iterable<LotRow>,
+  viewer: Viewer,
+  filter: LotFilter,
+): Generator<void, { rows: LotRow[]; sums: Balances }> {
+  const rows: LotRow[] = [];
+  let read = 0;
+  for (const row of given) {
+    if (++read % STEP === 0) yield;
+    if (matches(filter, row) && maySee(viewer, ofLot(row))) rows.push(row);
+  }
+  return { rows, sums: yield* addingUp(rows.map((row) => [row, true])) };
+}
+
+function* addingUp(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Generator<void, Balances> {
+  const sums = new Map<string, Balance>();
+  let read = 0;
+  for (const [{ material, amount, unit }, isAsked] of seen) {
+    read += 1;
+    if (read % STEP === 0) yield;
+    if (!isAsked) continue;
+    const quantity = inBaseUnit({ amount, unit: unit as Unit });
+    const key = `${material}/${quantity.unit}`;
+    const before = sums.get(key);
+    sums.set(key, {
+      material,
+      quantity: before ? add(before.quantity, quantity) : quantity,
+      lots: (before?.lots ?? 0) + 1,
+    });
+  }
+  return balancesIn([...sums.values()]);
+}
+
+/** `summing`, in one go. */
+export function balances(...of: Parameters<typeof summing>): Balances {
+  const steps = summing(...of);
+  for (;;) {
+    const { done, value } = steps.next();
+    if (done) return value;
+  }
+}
+
+/** Whether a party has something that a clause is about, or has got some since an instant. In steps, like `summing`. */
+export function* hadSince(
+  { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,
+  party: string,
+  clause: Clause,
+  since: Instant,
+): Generator<void, boolean> {
+  let read = 0;
+  for (const { material } of lot.scan({ custodian: party })) {
+    if (isAbout(clause, material)) return true;
+    if (++read % STEP === 0) yield;
+  }
+  for (const { material, settledAt } of transfer.scan({ to: party, state: 'accepted' })) {
+    if (isAbout(clause, material) && settledAt !== null && settledAt >= since) return true;
+    if (++read % STEP === 0) yield;
+  }
+  return false;
+}

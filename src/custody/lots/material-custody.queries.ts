@@ -1,0 +1,151 @@
+// What is asked of the catalogue, of transfers and of requests. Tables come bound to a position; rows come filtered by who asks.
+import { paging, visiblePage, type PageOf } from '#community';
+import { maySee, type Audience, type Viewer } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
+import type { materialCustody } from './material-custody.view.ts';
+
+type T = (typeof materialCustody)['tables'];
+export type CustodyTables = ReaderOf<T>;
+export type MaterialRow = Read<T['material']['columns']>;
+export type LotRow = Read<T['lot']['columns']>;
+export type LinkRow = Read<T['link']['columns']>;
+export type TransferRow = Read<T['transfer']['columns']>;
+export type RequestRow = Read<T['request']['columns']>;
+
+/** Parties among ids, each once. */
+export const among = (...ids: readonly (string | null)[]): Audience[] =>
+  [...new Set(ids)].flatMap((party) => (party === null ? [] : { party }));
+
+const ofTransfer = ({ from, owner, to }: TransferRow): readonly Audience[] => ['community', ...among(from, owner, to)];
+const ofRequest = ({ party, holder }: RequestRow): readonly Audience[] => ['community', ...among(party, holder)];
+
+/** The catalogue, which is public. */
+export const materials = ({ material }: CustodyTables, page: PageOf = {}): Page<MaterialRow> =>
+  material.list(paging(page));
+
+export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed'] as const;
+export type TransferState = (typeof TRANSFER_STATES)[number];
+
+export interface TransferFilter {
+  readonly lot?: string | undefined;
+  readonly to?: string | undefined;
+  readonly from?: string | undefined;
+  /** Goes with `to` or `from`; default `offered`. */
+  readonly state?: TransferState | undefined;
+}
+
+/** Transfers, newest first: of a lot, to a party, from a party, or all. */
+export function transfers(
+  { transfer }: CustodyTables,
+  viewer: Viewer,
+  { lot, to, from, state, ...page }: PageOf & TransferFilter = {},
+): Page<TransferRow> {
+  const at = state ?? 'offered';
+  const list =
+    lot !== undefined
+      ? { where: { lot } }
+      : to !== undefined
+        ? { where: { to, state: at } }
+        : from !== undefined
+          ? { where: { from, state: at } }
+          : {};
+  return visiblePage(viewer, ofTransfer, (later) => {
+    const { rows, ...rest } = transfer.list({ ...list, order: 'newest', ...paging(page, later) });
+    const wanted = rows.filter(
+      (row) => (to ?? row.to) === row.to && (from ?? row.from) === row.from && (state ?? row.state) === row.state,
+    );
+    return { ...rest, rows: wanted };
+  });
+}
+
+/** Counts the lists that stay short as the log grows: one lot's transfers, and one party's open offers. */
+export function transferCount(
+  { transfer }: CustodyTables,
+  viewer: Viewer,
+  { lot, to, from, state }: TransferFilter,
+): number | undefined {
+  if ([lot, to, from].filter((id) => id !== undefined).length !== 1) return undefined;
+  if (!maySee(viewer, ['community', ...among(to ?? from ?? null)])) return undefined;
+  if (lot !== undefined) return state === undefined ? transfer.count({ lot }) : undefined;
+  if ((state ?? 'offered') !== 'offered') return undefined;
+  return transfer.count(to === undefined ? { from: from as string, state: 'offered' } : { to, state: 'offered' });
+}
+
+export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
+  const row = transfer.get(id);
+  return row && maySee(viewer, ofTransfer(row)) ? row : undefined;
+}
+
+/** Transfers whose difference waits for the giver's answer, oldest first. */
+export function openDifferences(
+  tables: CustodyTables,
+  viewer: Viewer,
+  { from, ...page }: PageOf & Pick<TransferFilter, 'from'>,
+): Page<TransferRow> {
+  return visiblePage(viewer, ofTransfer, (later) => {
+    const { rows, ...rest } = tables.unexplained.list({
+      ...(from === undefined ? {} : { where: { from } }),
+      ...paging(page, later),
+    });
+    return { ...rest, rows: rows.flatMap(({ key }) => tables.transfer.get(key) ?? []) };
+  });
+}
+
+export const REQUEST_STATES = ['open', 'offered', 'met', 'declined', 'withdrawn', 'lapsed'] as const;
+export type RequestState = (typeof REQUEST_STATES)[number];
+
+export interface RequestFilter {
+  readonly party?: string | undefined;
+  readonly lot?: string | undefined;
+  readonly holder?: string | undefined;
+  /** Goes with `holder`; default `open`. */
+  readonly state?: RequestState | undefined;
+}
+
+/** Requests, newest first: by a party, for a lot, to a holder, or all. */
+export function requests(
+  { request }: CustodyTables,
+  viewer: Viewer,
+  { party, lot, holder, state, ...page }: PageOf & RequestFilter = {},
+): Page<RequestRow> {
+  const list =
+    party !== undefined
+      ? { where: { party } }
+      : lot !== undefined
+        ? { where: { lot } }
+        : holder !== undefined
+          ? { where: { holder, state: state ?? 'open' } }
+          : {};
+  return visiblePage(viewer, ofRequest, (later) => {
+    const { rows, ...rest } = request.list({ ...list, order: 'newest', ...paging(page, later) });
+    const wanted = rows.filter(
+      (row) =>
+        (lot ?? row.lot) === row.lot && (holder ?? row.holder) === row.holder && (state ?? row.state) === row.state,
+    );
+    return { ...rest, rows: wanted };
+  });
+}
+
+/** Counts the lists that stay short as the log grows: one lot's requests, and those that wait for one holder. */
+export function requestCount(
+  { request }: CustodyTables,
+  viewer: Viewer,
+  { party, lot, holder, state }: RequestFilter,
+): number | undefined {
+  if (party !== undefined || !maySee(viewer, ['community', ...among(holder ?? null)])) return undefined;
+  if (lot !== undefined) return holder === undefined && state === undefined ? request.count({ lot }) : undefined;
+  return holder !== undefined && (state ?? 'open') === 'open' ? request.count({ holder, state: 'open' }) : undefined;
+}
+
+export function requestById({ request }: CustodyTables, viewer: Viewer, id: string): RequestRow | undefined {
+  const row = request.get(id);
+  return row && maySee(viewer, ofRequest(row)) ? row : undefined;
+}
+
+/** Up to `limit` offers open to the party, newest first. */
+export const offersTo = ({ transfer }: CustodyTables, party: string, limit: number): readonly TransferRow[] =>
+  transfer.list({ where: { to: party, state: 'offered' }, order: 'newest', limit }).rows;
+
+/** Up to `limit` requests that wait for the party's answer, newest first. */
+export const requestsTo = ({ request }: CustodyTables, party: string, limit: number): readonly RequestRow[] =>
+  request.list({ where: { holder: party, state: 'open' }, order: 'newest', limit }).rows;

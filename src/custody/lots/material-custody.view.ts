@@ -1,0 +1,167 @@
+// The material custody projection: who owns and holds each lot, where it is, and its open offers and requests.
+import { formerNamesAfter, type CharterEvent, type PartyEvent } from '#community';
+import { instantOf, negated, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
+import type { DifferenceEvent } from '../handovers/difference.ts';
+import type { PhotosEvent } from '../handovers/photos.ts';
+import type { LotEvent } from './lot.events.ts';
+import type { MaterialEvent } from './material.ts';
+import type { RequestEvent } from './request.events.ts';
+import type { MovementEvent } from '../movements/movement.events.ts';
+import type { PlaceEvent } from '../movements/place.ts';
+import type { SourceCorrected } from '../names/source.ts';
+import { sourced } from './rows/stock.rows.ts';
+import { link, linkTables } from './rows/link.rows.ts';
+import { booked, changeLot, lotTables, merged, ofLot, registered, split } from './rows/lot.rows.ts';
+import { passRequests, requested, requestTables, settleRequest } from './rows/request.rows.ts';
+import {
+  accepted,
+  calledOff,
+  confirmed,
+  explained,
+  offered,
+  photosAdded,
+  reweigh,
+  transferTables,
+} from './rows/transfer.rows.ts';
+
+const tables = {
+  material: temporal({ name: 'text', wasteCode: 'text?', productClass: 'text?', formerNames: 'json' }),
+  /** By material: a name that waits for a second steward. */
+  renaming: temporal({ name: 'text', by: 'text' }),
+  ...lotTables,
+  place: temporal({ name: 'text', party: 'text' }, [['party']]),
+  ...linkTables,
+  ...transferTables,
+  ...requestTables,
+} as const;
+
+/** Moves a lot into or out of trust, which needs no offer. */
+function passed(
+  event: Recorded<Extract<LotEvent, { type: 'CustodyEntrusted' | 'CustodyReturned' }>>,
+  rows: RowsOf<typeof tables>,
+): void {
+  const { lot, owner, person, community } = event.data;
+  const isEntrusted = event.type === 'CustodyEntrusted';
+  const [from, custodian] = isEntrusted ? [person, community] : [community, person];
+  link(rows, event, isEntrusted ? 'entrusted' : 'returned', { lot, owner, from, custodian });
+  changeLot(rows, lot, {
+    custodian,
+    inTrustFor: isEntrusted ? person : null,
+    heldFrom: instantOf(event.time),
+    overdue: null,
+  });
+  passRequests(rows, lot, custodian);
+}
+
+/** A load that goes into a heap, or comes out of a run, repeats a location that may have been renamed since. */
+function relabel(
+  { lot, place, location }: { readonly lot: string; readonly place?: string; readonly location: string },
+  rows: RowsOf<typeof tables>,
+): void {
+  const name = place === undefined ? undefined : rows.place.cell(place, 'name');
+  if (name !== undefined && name !== location) changeLot(rows, lot, { location: name });
+}
+
+type CustodyEvent =
+  | SourceCorrected
+  | MaterialEvent
+  | PlaceEvent
+  | LotEvent
+  | MovementEvent
+  | RequestEvent
+  | GrandfatheringEvent
+  | DifferenceEvent
+  | PhotosEvent;
+
+export const materialCustody = view<CharterEvent | PartyEvent | CustodyEvent>()({
+  name: 'material-custody',
+  version: 12,
+  tables,
+  project: {
+    CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
+    PartyRegistered({ data: { party, kind } }, rows) {
+      rows.holder.open(party, {});
+      if (kind !== 'facility') rows.outsider.open(party, {});
+    },
+    MaterialRegistered({ data }, rows) {
+      rows.material.open(data.material, {
+        name: data.name,
+        wasteCode: data.wasteCode ?? null,
+        productClass: data.productClass ?? null,
+        formerNames: [],
+      });
+    },
+    MaterialRenamed({ data: { material, name } }, rows) {
+      const { name: before = name, formerNames = [] } = rows.material.current(material) ?? {};
+      rows.material.change(material, { name, formerNames: formerNamesAfter(formerNames as string[], before, name) });
+      if (rows.renaming.current(material)) rows.renaming.close(material);
+    },
+    MaterialRenameProposed: ({ data: { material, name }, actor }, rows) =>
+      rows.renaming[rows.renaming.current(material) ? 'change' : 'open'](material, { name, by: actor }),
+    MaterialRenameDropped: ({ data }, rows) => rows.renaming.close(data.material),
+
+    LotRegistered(event, rows) {
+      registered(event, rows);
+      relabel(event.data, rows);
+      link(rows, event, event.data.cause ?? 'taken-in', event.data);
+    },
+
+    PlaceRegistered: ({ data: { place, name, party } }, rows) => rows.place.open(place, { name, party }),
+    PlaceRenamed({ data: { place, name, lots } }, rows) {
+      rows.place.change(place, { name });
+      for (const lot of lots) if (ofLot(rows, lot, 'place') === place) changeLot(rows, lot, { location: name });
+    },
+    SourceCorrected({ data: { lot, material, provenance, former, quantity, parts } }, rows) {
+      for (const one of [lot, ...parts]) changeLot(rows, one, { provenance });
+      sourced(rows, { material, provenance: former }, negated(quantity), -1);
+      sourced(rows, { material, provenance }, quantity, 1);
+    },
+    LotSplit(event, rows) {
+      const { part: lot, custodian, owner } = event.data;
+      split(event, rows);
+      link(rows, event, 'split-off', { lot, custodian, owner });
+    },
+    LotMerged: merged,
+    QuantityBooked(event, rows) {
+      booked(event, rows);
+      if (event.data.reweighed) reweigh(event.data.reweighed, rows);
+    },
+    LotMoved: ({ data: { lot, place, location } }, rows) => changeLot(rows, lot, { place, location }),
+    LotPacked: ({ data: { lot, container } }, rows) => changeLot(rows, lot, { container }),
+
+    CustodyOffered: offered,
+    TransferConfirmed: confirmed,
+    OfferAccepted: accepted,
+    DifferenceExplained: explained,
+    ArrivalPhotosAdded: photosAdded,
+    OfferDeclined: calledOff,
+    OfferWithdrawn: calledOff,
+    OfferLapsed: calledOff,
+
+    CustodyEntrusted: passed,
+    CustodyReturned: passed,
+    OwnershipGivenUp(event, rows) {
+      const { lot, custodian, person, community } = event.data;
+      link(rows, event, 'given-up', { lot, custodian, owner: community, formerOwner: person });
+      changeLot(rows, lot, {
+        owner: community,
+        ...(ofLot(rows, lot, 'inTrustFor') === person ? { inTrustFor: null } : {}),
+      });
+    },
+
+    StayJudged: ({ data: { lot, clauses, leaveBy = null } }, rows) =>
+      changeLot(rows, lot, clauses.length > 0 ? { overdue: clauses } : { leaveBy, overdue: null }),
+    Grandfathered({ data: { stays = [] } }, rows) {
+      // The lot may have moved on since. Its new holder gets a deadline of their own.
+      for (const { lot, since, leaveBy } of stays)
+        if (rows.lot.current(lot)?.heldFrom === since) changeLot(rows, lot, { leaveBy });
+    },
+
+    MaterialRequested: requested,
+    RequestDeclined: ({ data }, rows) => settleRequest(rows, data.request, 'declined'),
+    RequestWithdrawn: ({ data }, rows) => settleRequest(rows, data.request, 'withdrawn'),
+    RequestLapsed: ({ data }, rows) => settleRequest(rows, data.request, 'lapsed', data.because),
+  },
+});

@@ -1,0 +1,298 @@
+// Forms for what the reader can do with a lot.
+import type { ComponentChildren } from 'preact';
+import { kindsRegisteredBy } from '#community';
+import { compare, quantityOf } from '#kernel';
+import { AmountField, exactAmount } from '#web/kit/amount.tsx';
+import { Earlier } from '#web/kit/earlier.tsx';
+import { materialWord } from '#web/kit/clause.ts';
+import { Field, NEW, PostForm, Select } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { deadlines, onBehalfOf, type Acts } from './acts.ts';
+import { NEW_FACILITY } from './adding.ts';
+import { offersOf, Passes, type Props } from './answers.page.tsx';
+import { Afterwards, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
+import { whoIs, whom } from './naming.ts';
+
+/** An offer that waits for somebody else. */
+function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
+  const {
+    words: {
+      materials: { offered: words, answer },
+      clauses,
+    },
+    say,
+  } = visit;
+  if (!offer || may.answer.may) return null;
+  const seconds = (offer.confirmedBy as readonly string[]).map((person) => visit.name(person));
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      <p>
+        {words.text(visit.name(offer.offeredBy), whom(visit, offer.to), say.dayAndTime(offer.offeredAt))}
+        {offer.expiresAt !== null && ` ${answer.until(visit.deadline(offer.expiresAt))}`}
+      </p>
+      {seconds.length > 0 && <p>{words.confirmed(say.list(seconds))}</p>}
+      {missing.length > 0 && (
+        <p>
+          <b>
+            {answer.second(
+              say.list(
+                missing.map((role) => clauses.roles[role]),
+                'disjunction',
+              ),
+            )}
+          </b>
+        </p>
+      )}
+      {may.withdraw.may && (
+        <PostForm action={`${offersOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, may.withdraw.as)}>
+          <div class="acts">
+            <button class="btn line">{words.withdraw}</button>
+          </div>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+function ToWhom({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) {
+  const { offer: words } = visit.words.materials;
+  const chosen = visit.refused?.typed.get('to');
+  const kinds = kindsRegisteredBy(visit.viewer.roles);
+  const others = [
+    ...(kinds.includes('facility') ? [[NEW_FACILITY, words.newFacility]] : []),
+    ...(kinds.includes('external') ? [[NEW, words.newParty]] : []),
+  ];
+  return (
+    <div class="or-new">
+      <div class="field">
+        <label for="to">{words.to}</label>
+        <select class="f" id="to" name="to" required>
+          <option value="">{words.choose}</option>
+          {recipients?.groups.map(({ label, isClosed, recipients: some }) => (
+            <optgroup label={label}>
+              {some.map(({ id, name }) => (
+                <option value={id} disabled={isClosed} selected={id === chosen}>
+                  {name}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+          {others.map(([value, label]) => (
+            <option value={value} selected={value === chosen}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </div>
+      <Field visit={visit} name="newParty" label={words.newName} autocomplete="off" />
+    </div>
+  );
+}
+
+export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
+  const {
+    words: {
+      materials: { offer: words },
+      custody: {
+        handovers: { offer: load },
+      },
+    },
+    say,
+  } = visit;
+  const held = quantityOf(row);
+  const { may, recipients, purposes } = acts;
+  if (!may.offer.may)
+    return may.offer.why === 'HeldInTrust' ? (
+      <section>
+        <h2>{words.title}</h2>
+        <p>{words.inTrust(visit.name(row.inTrustFor ?? ''))}</p>
+      </section>
+    ) : null;
+  return (
+    <section id="hand-over">
+      <h2>{words.title}</h2>
+      <p class="soft">{words.as(whoIs(visit, may.offer.as))}</p>
+      {!request && recipients?.areMany && (
+        <form class="seek" action={`/lots/${row.key}#hand-over`}>
+          <div class="field">
+            <label for="member">{words.name}</label>
+            <span class="hint" id="member-hint">
+              {words.nameHint}
+            </span>
+            <input class="f" id="member" name="member" value={visit.query['member']} aria-describedby="member-hint" />
+          </div>
+          <button class="btn line">{words.find}</button>
+        </form>
+      )}
+      <PostForm action={`/lots/${row.key}/handover`} onBehalfOf={onBehalfOf(visit, may.offer.as)}>
+        {request ? (
+          <>
+            <input type="hidden" name="to" value={request.party} />
+            <input type="hidden" name="request" value={request.key} />
+          </>
+        ) : (
+          <ToWhom visit={visit} acts={acts} />
+        )}
+        <input type="hidden" name="unit" value={held.unit} />
+        <AmountField
+          visit={visit}
+          name="amount"
+          label={load.amount}
+          hint={load.amountHint(exactAmount(visit, held))}
+          unit={held.unit}
+          value={wanted && compare(wanted, held) < 0 ? wanted.amount : undefined}
+        />
+        {request && <Afterwards visit={visit} held={held} wanted={wanted} />}
+        <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
+        {purposes.length > 0 && (
+          <Select
+            visit={visit}
+            name="purpose"
+            label={words.purpose}
+            options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]}
+          />
+        )}
+        <Select
+          visit={visit}
+          name="expiresAt"
+          label={words.expires}
+          options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]}
+        />
+        <Earlier visit={visit} summary={load.earlier} label={load.when} />
+        <div class="acts">
+          <button class="btn">{words.act}</button>
+        </div>
+        <p class="soft">{words.note}</p>
+      </PostForm>
+    </section>
+  );
+}
+
+interface AskProps {
+  readonly visit: Visit;
+  readonly action: string;
+  readonly as: readonly string[];
+  readonly children?: ComponentChildren;
+}
+
+export function AskForm({ visit, action, as, children }: AskProps) {
+  const { ask: words } = visit.words.materials;
+  const [only, ...others] = as;
+  return (
+    <PostForm action={action} onBehalfOf={others.length > 0 ? undefined : only}>
+      {others.length > 0 ? (
+        <Select visit={visit} name="party" label={words.as} options={as.map((party) => [party, visit.name(party)])} />
+      ) : (
+        <>
+          <p class="soft">{words.asParty(visit.name(only ?? ''))}</p>
+          <input type="hidden" name="party" value={only} />
+        </>
+      )}
+      {children}
+      <Field visit={visit} name="purpose" label={words.purpose} rows={2} required />
+      <div class="acts">
+        <button class="btn">{words.act}</button>
+      </div>
+      <p class="soft">{words.note}</p>
+    </PostForm>
+  );
+}
+
+/** For who acts for a party, may not see the lot, and stands before it with its label. */
+export function Ask({
+  visit,
+  lot,
+  acts: { may, requests },
+}: {
+  readonly visit: Visit;
+  readonly lot: string;
+  readonly acts: Acts;
+}) {
+  const { ask: words } = visit.words.materials;
+  if (may.ask.may)
+    return (
+      <section>
+        <h2>{words.title}</h2>
+        <AskForm visit={visit} action={`/lots/${lot}/requests`} as={may.ask.as} />
+      </section>
+    );
+  const own = requests.find(({ party }) => visit.viewer.parties.includes(party));
+  return own ? (
+    <section>
+      <h2>{words.title}</h2>
+      <p>{words.already}</p>
+      <p>
+        <a href={`/requests/${own.key}`}>{words.request}</a>
+      </p>
+    </section>
+  ) : null;
+}
+
+/** A member who acts for one of our places has other ways, too: this one is folded. */
+function AskToo({ visit, row, acts: { may } }: Props) {
+  const { ask: words } = visit.words.materials;
+  if (!may.ask.may || may.reply.may) return null;
+  return (
+    <section class="fold">
+      <details open={visit.refused?.typed.has('purpose')}>
+        <summary>{words.title}</summary>
+        <AskForm visit={visit} action={`/lots/${row.key}/requests`} as={may.ask.as} />
+      </details>
+    </section>
+  );
+}
+
+/** Who else waits for it. */
+function Requested({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'acts'>) {
+  const {
+    words: {
+      materials: { requested },
+    },
+    say,
+  } = visit;
+  if (may.reply.may || requests.length === 0) return null;
+  return (
+    <section>
+      <h2>{requested.others}</h2>
+      <ul class="news">
+        {requests.map(({ key, party, purpose, requestedAt }) => (
+          <li>
+            <a href={visit.to(`/requests/${key}`)}>{visit.name(party)}</a> {requested.since(say.day(requestedAt))}
+            <Written as="span">{visit.words.materials.quoted(purpose)}</Written>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function GiveUp({ visit, row, acts: { may } }: Props) {
+  const { giveUp: words } = visit.words.materials;
+  if (!may.giveUp.may) return null;
+  return (
+    <section class="fold">
+      <details>
+        <summary>{words.title}</summary>
+        <p>{words.text}</p>
+        <PostForm action={`/lots/${row.key}/relinquishment`}>
+          <div class="acts">
+            <button class="btn line">{words.act}</button>
+          </div>
+        </PostForm>
+      </details>
+    </section>
+  );
+}
+
+/** What can be done besides, beside the rest of the page. */
+export const Possible = (props: Props) => (
+  <>
+    <Offered {...props} />
+    <HandOver {...props} />
+    <Requested {...props} />
+    <AskToo {...props} />
+    <GiveUp {...props} />
+  </>
+);

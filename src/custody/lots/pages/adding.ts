@@ -1,0 +1,119 @@
+// Adding a material, a place, a facility or a buyer from within another form.
+import { applyDecorators, Injectable } from '@nestjs/common';
+import { IsUUID, ValidateIf } from 'class-validator';
+import { RegisterParty } from '#community/commands';
+import { languageOf } from '#community';
+import { RegisterPlace } from '../../commands/index.ts';
+import { materialCustody } from '#custody';
+import { checked, Commands, edgeRejections, type Acting } from '#http';
+import { defined, derivedId } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { NEW } from '#web/kit/form.tsx';
+import { partiesNamed, type Named } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { WORDS } from '#web/words';
+import { FilledMaterial, materialOf } from './intake.form.ts';
+import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
+import { privateBuyers, privateBuyersCommand } from '../../sales/pages/possible.ts';
+
+/** In a list of recipients, where `NEW` stands for an outside party. */
+export const NEW_FACILITY = ':facility';
+
+export const IsIdOrNew = (...others: readonly string[]) =>
+  applyDecorators(
+    ValidateIf((_, value: string) => ![NEW, ...others].includes(value)),
+    IsUUID(),
+  );
+
+/** What a `PlaceField` sends. */
+export class ChosenPlace {
+  @IsIdOrNew()
+  readonly place!: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+}
+
+export class ChosenRecipient {
+  @IsIdOrNew(NEW_FACILITY)
+  readonly to!: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newParty?: string;
+}
+
+export const mayCatalogue = ({ viewer: { roles } }: Visit): boolean =>
+  roles.includes('keeper') || roles.includes('steward');
+
+export const catalogueIn = async (visit: Visit): Promise<Named[]> =>
+  byName((await visit.read(materialCustody)).material.scan()).map(({ key, name }) => ({ id: key, name }));
+
+/** Whose a new place is. An officer who holds the community's material keeps it at the community's place, not their own. */
+export const hostFor = (
+  visit: Visit,
+  { custodian, owner }: { readonly custodian: string; readonly owner: string },
+): string =>
+  custodian === visit.viewer.person && owner === visit.community?.community && mayCatalogue(visit) ? owner : custodian;
+
+/** @throws Rejection MalformedRequest, which marks the field when the form comes back */
+function typedName(property: string, name: string | undefined): string {
+  if (name?.trim()) return name.trim();
+  throw edgeRejections.MalformedRequest({
+    problems: [{ property, problem: `${property} is missing`, code: 'missing' }],
+  });
+}
+
+/** Each method gives an id or a code. A name that is known already is not added twice, so a refused form can be sent again. */
+@Injectable()
+export class Adding {
+  constructor(
+    private readonly commands: Commands,
+    private readonly visits: Visits,
+  ) {}
+
+  async material(visit: Visit, acting: Acting, typed: NonNullable<Draft['newMaterial']>): Promise<string> {
+    const filled = (await checked(FilledMaterial).transform(defined({ ...typed }), {
+      type: 'custom',
+    })) as FilledMaterial;
+    const catalogue = await catalogueIn(visit);
+    const material = materialCodeOf(filled.name, catalogue);
+    if (!catalogue.some(({ id }) => id === material))
+      await this.run(materialOf(filled, catalogue), acting, derivedId(acting.commandId, `material ${material}`));
+    return material;
+  }
+
+  async place(visit: Visit, acting: Acting, name: string, party: string): Promise<string> {
+    const { place } = await visit.read(materialCustody);
+    const known = [...place.scan({ party })].find((one) => isSameName(one.name, name));
+    const command = Object.assign(new RegisterPlace(), { name, party });
+    return known?.key ?? this.run(command, acting, derivedId(acting.commandId, 'place'));
+  }
+
+  async chosenPlace(visit: Visit, acting: Acting, { place, newPlace }: ChosenPlace, host: string): Promise<string> {
+    return place === NEW ? this.place(visit, acting, typedName('newPlace', newPlace), host) : place;
+  }
+
+  /** The shared entry for private buyers is registered when it is first chosen. */
+  async chosenRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
+    if (to === privateBuyers(visit) && !visit.people.party.get(to)) {
+      const name = WORDS[languageOf(visit.community?.language ?? null)].custody.sales.privateBuyers;
+      const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
+      return this.run(shared, acting, privateBuyersCommand(visit));
+    }
+    if (to !== NEW && to !== NEW_FACILITY) return to;
+    const [kind, name] = [to === NEW ? 'external' : 'facility', typedName('newParty', newParty)] as const;
+    const known = partiesNamed(visit, kind).find((one) => isSameName(one.name, name));
+    const command = Object.assign(new RegisterParty(), { kind, name });
+    return known?.id ?? this.run(command, acting, derivedId(acting.commandId, 'party'));
+  }
+
+  /** In the actor's own name, whoever the form itself acts for. */
+  private async run(command: object, { actor, dryRun }: Acting, commandId: string): Promise<string> {
+    await this.visits.shown(await this.commands.run(command, { actor, commandId, ...defined({ dryRun }) }));
+    return derivedId(commandId);
+  }
+}

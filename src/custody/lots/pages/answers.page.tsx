@@ -1,0 +1,219 @@
+// Forms that answer an offer or a request. They are yellow, and come first on the page.
+import type { ComponentChildren } from 'preact';
+import { hasNoAccount, type LotRow, type RequestRow } from '#custody';
+import { PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { onBehalfOf, type Acts } from './acts.ts';
+import { whoIs, whom } from './naming.ts';
+import { isKeeper } from '../../sales/pages/possible.ts';
+
+export interface Props {
+  readonly visit: Visit;
+  readonly row: LotRow;
+  readonly acts: Acts;
+}
+
+export const offersOf = (row: Pick<LotRow, 'key'>, transfer?: string): string =>
+  `/lots/${row.key}/offers${transfer === undefined ? '' : `/${transfer}`}`;
+
+const Yours = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <div class="yours deed">
+    <h2>{title}</h2>
+    {children}
+  </div>
+);
+
+function Answer({ visit, row, acts: { may, offer } }: Props) {
+  const {
+    words: {
+      materials: { answer: words },
+      clauses,
+    },
+    say,
+  } = visit;
+  if (!may.answer.may || !offer) return null;
+  const { as, missing } = may.answer;
+  const to = offersOf(row, offer.key);
+  return (
+    <Yours title={words.title(whoIs(visit, as))}>
+      <p>
+        {words.terms(
+          visit.name(offer.from === offer.to ? offer.owner : offer.from),
+          offer.passes !== 'custody',
+          whom(visit, offer.owner),
+        )}
+        {offer.expiresAt !== null && ` ${words.until(visit.deadline(offer.expiresAt))}`}
+      </p>
+      {missing.length > 0 && (
+        <p>
+          <b>
+            {words.second(
+              say.list(
+                missing.map((role) => clauses.roles[role]),
+                'disjunction',
+              ),
+            )}
+          </b>
+        </p>
+      )}
+      <PostForm action={`${to}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
+        <div class="acts">
+          {missing.length === 0 && (
+            <a class="btn" href={`/transfers/${offer.key}/arrival`}>
+              {visit.words.custody.handovers.arrival.open}
+            </a>
+          )}
+          <button class="btn line">{words.decline}</button>
+        </div>
+      </PostForm>
+    </Yours>
+  );
+}
+
+/** An offer to somebody without an account would wait for ever. */
+function Collected({ visit, row, acts: { offer, missing } }: Props) {
+  const { collected: words } = visit.words.custody.sales;
+  if (!offer || missing.length > 0 || row.container !== null || !hasNoAccount(visit, offer.to)) return null;
+  const buyer = visit.name(offer.to);
+  if (!isKeeper(visit)) return <p class="quote">{words.askKeeper(buyer)}</p>;
+  return (
+    <Yours title={words.title(buyer)}>
+      <p>{words.text}</p>
+      <PostForm action={`${offersOf(row, offer.key)}/collection`}>
+        <div class="acts">
+          <button class="btn">{words.act}</button>
+        </div>
+      </PostForm>
+    </Yours>
+  );
+}
+
+function Confirm({ visit, row, acts: { may, offer } }: Props) {
+  const { confirm: words } = visit.words.materials;
+  if (!may.confirm.may || !offer) return null;
+  return (
+    <Yours title={words.title}>
+      <p>
+        {words.text(visit.name(offer.offeredBy), whom(visit, offer.to))}
+        {offer.enteredBy !== null && ` ${visit.words.custody.sales.completes}`}
+      </p>
+      <PostForm action={`${offersOf(row, offer.key)}/confirmation`}>
+        <div class="acts">
+          <button class="btn">{words.act}</button>
+        </div>
+      </PostForm>
+    </Yours>
+  );
+}
+
+/** What passes: custody alone, or ownership with it, where the reader can give that. Neither is preselected: a wrong one is hard to undo. */
+export function Passes({
+  visit,
+  row,
+  owned,
+  id,
+}: {
+  readonly visit: Visit;
+  readonly row: LotRow;
+  readonly owned: boolean;
+  readonly id: string;
+}) {
+  const { offer: words } = visit.words.materials;
+  if (!owned)
+    return (
+      <>
+        <input type="hidden" name="passes" value="custody" />
+        <p class="soft load-note">{words.custodyOnly}</p>
+      </>
+    );
+  const chosen = visit.refused?.typed.get('passes');
+  return (
+    <fieldset class="field">
+      <legend>{words.passes}</legend>
+      {(['custody', 'ownership-and-custody'] as const).map((passes) => (
+        <label class="tick-box" for={`${id}-${passes}`}>
+          <input
+            type="radio"
+            id={`${id}-${passes}`}
+            name="passes"
+            value={passes}
+            checked={passes === chosen}
+            required
+          />
+          {passes === 'custody' ? words.custody(whom(visit, row.owner)) : words.ownership}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** A request that waits for the reader: met by an offer, or refused. `isAlone`: on a page that has said who asks, and what for. */
+export function Reply({
+  visit,
+  row,
+  acts: { may, closed },
+  request,
+  isAlone = false,
+}: Props & { readonly request: RequestRow; readonly isAlone?: boolean }) {
+  const { requested: words, offer } = visit.words.materials;
+  if (!may.reply.may) return null;
+  const { as } = may.reply;
+  const [party, forbidden, id] = [visit.name(request.party), closed.get(request.party), `r-${request.key}`];
+  const offers = may.offer.may && forbidden === undefined;
+  return (
+    <Yours title={isAlone ? words.answer : words.title(party)}>
+      {!isAlone && <Written>{visit.words.materials.quoted(request.purpose)}</Written>}
+      {forbidden !== undefined && (
+        <p>
+          <b>{offer.closed(forbidden)}.</b>
+        </p>
+      )}
+      {forbidden === undefined && !may.offer.may && <p>{words.taken}</p>}
+      {may.offer.may && offers && (
+        <PostForm id={id} action={offersOf(row)} onBehalfOf={onBehalfOf(visit, as)}>
+          <input type="hidden" name="to" value={request.party} />
+          <input type="hidden" name="request" value={request.key} />
+          <Passes visit={visit} row={row} owned={may.offer.owned} id={id} />
+        </PostForm>
+      )}
+      <PostForm id={`${id}-no`} action={`/requests/${request.key}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
+        <></>
+      </PostForm>
+      <div class="acts">
+        {offers && (
+          <button class="btn" form={id}>
+            {words.offer(party)}
+          </button>
+        )}
+        {offers && (
+          <a class="btn line" href={`/lots/${row.key}/handover?request=${request.key}`}>
+            {visit.words.custody.handovers.offer.part}
+          </a>
+        )}
+        <button class="btn line" form={`${id}-no`}>
+          {words.decline}
+        </button>
+      </div>
+    </Yours>
+  );
+}
+
+/** What waits for the reader: above everything else. */
+export function Awaited(props: Props) {
+  const {
+    acts: { requests },
+  } = props;
+  return (
+    <>
+      <Answer {...props} />
+      <Confirm {...props} />
+      <Collected {...props} />
+      {requests
+        .filter(({ state }) => state === 'open')
+        .map((request) => (
+          <Reply {...props} request={request} />
+        ))}
+    </>
+  );
+}

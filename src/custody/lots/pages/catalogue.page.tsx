@@ -1,0 +1,121 @@
+// The catalogue: what we reclaim, how much of it there is for those who may know, and what rules say about it.
+import type { Balances, CustodyTables, MaterialRow } from '#custody';
+import { bindingOn, type GovernanceTables } from '#governance';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { mayCatalogue } from './adding.ts';
+import { UNCLASSIFIED } from './intake.form.ts';
+import { MaterialNames } from '../../names/pages/material-names.page.tsx';
+import { withoutOutsiders } from './ours.ts';
+import { inLargeUnits } from './stock.ts';
+
+export interface CatalogueSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly governance: GovernanceTables;
+  readonly heading: Sentence;
+  readonly rows: readonly MaterialRow[];
+  /** undefined for who is not told any. */
+  readonly balances: Balances | undefined;
+  readonly next: string | undefined;
+}
+
+function Amount({
+  visit,
+  material,
+  balances,
+}: {
+  readonly visit: Visit;
+  readonly material: string;
+  readonly balances: Balances;
+}) {
+  const {
+    words: { materials },
+    say,
+  } = visit;
+  const sums = [...balances.balanced, ...balances.unbalanced].filter((one) => one.material === material);
+  // Outsiders see only their own lots, which says nothing about the community's stock.
+  if (sums.length === 0) return visit.viewer.member ? <p class="soft">{materials.catalogue.none}</p> : null;
+  const lots = sums.reduce((all, one) => all + one.lots, 0);
+  return (
+    <p>
+      <a href={visit.to(`/lots?material=${material}`)}>
+        {materials.catalogue.sum(
+          say.list(sums.map(({ quantity }) => visit.amount(inLargeUnits(quantity)))),
+          materials.lots(lots, say.number(lots)),
+        )}
+      </a>
+    </p>
+  );
+}
+
+function Rules({
+  visit,
+  governance,
+  material,
+}: {
+  readonly visit: Visit;
+  readonly governance: GovernanceTables;
+  readonly material: string;
+}) {
+  const bindings = bindingOn(governance, material, visit.now).filter(({ clauses }) => clauses.length > 0);
+  if (bindings.length === 0) return <p class="soft small">{visit.words.materials.catalogue.free}</p>;
+  return (
+    <>
+      {bindings.map(({ protocol, title, clauses }) => (
+        <p class="small">
+          {clauses.map((clause) => clauseInWords(visit, { ...clause, materials: [material] })).join(' ')}{' '}
+          <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function CataloguePage({ visit, tables, governance, heading, rows, balances, next }: CatalogueSeen) {
+  const { catalogue } = visit.words.materials;
+  const ours = balances && withoutOutsiders(visit, tables, {}, balances);
+  return (
+    <>
+      <MaterialPatterns codes={rows.map(({ key }) => key)} />
+      <h1>
+        <Phrase of={heading} />
+      </h1>
+      {rows.length === 0 && <p class="big">{catalogue.empty}</p>}
+      {!visit.isPast && mayCatalogue(visit) && (
+        <p class="acts">
+          <a class="btn" href="/materials/new">
+            {visit.words.materials.intake.newMaterial}
+          </a>
+        </p>
+      )}
+      <ul class="stuffs">
+        {rows.map(({ key, name, wasteCode, productClass, formerNames }) => (
+          <li>
+            <svg width="100%" height="72" aria-hidden="true">
+              <rect width="100%" height="72" fill={patternOf(key)} />
+            </svg>
+            <h2>{name}</h2>
+            {productClass !== UNCLASSIFIED && (
+              <p class="soft small">{wasteCode === null ? productClass : catalogue.waste(wasteCode)}</p>
+            )}
+            {ours && <Amount visit={visit} material={key} balances={ours} />}
+            <Rules visit={visit} governance={governance} material={key} />
+            <MaterialNames visit={visit} tables={tables} row={{ key, name, formerNames }} />
+          </li>
+        ))}
+      </ul>
+      {next !== undefined && (
+        <p class="foot">
+          <a class="btn line" href={next}>
+            {catalogue.next}
+          </a>
+        </p>
+      )}
+      {rows.length > 0 && <SpreadsheetLink visit={visit} list="/materials" />}
+    </>
+  );
+}

@@ -1,0 +1,214 @@
+import type { LinkRow } from '#custody';
+import type { BindingProtocol } from '#governance';
+import { msOf } from '#kernel';
+import { leftOf } from '#web/speech.ts';
+import type { Visit } from '#web/visit.ts';
+import { placedLabels, staysOf, ticksOf, type Placed, type Stay } from './hands.ts';
+import { whoIs, whom } from './naming.ts';
+
+const percent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
+
+const MINUTE = 60_000;
+
+/** `132 days`, `2 hours`. */
+function lengthOf({ words: { time } }: Visit, { from, to }: Stay): string {
+  const { days, hours, minutes } = leftOf(to - from);
+  return time.lasting([days > 0 ? [days, 'days'] : hours > 0 ? [hours, 'hours'] : [minutes, 'minutes']]);
+}
+
+function toldLength(visit: Visit, stay: Stay, isLast: boolean): string {
+  const { hands } = visit.words.materials;
+  if (isLast && stay.to - stay.from < MINUTE) return hands.just;
+  return isLast ? (visit.isPast ? hands.untilThen : hands.untilNow)(lengthOf(visit, stay)) : lengthOf(visit, stay);
+}
+
+/** Less of the whole time cannot be seen. */
+const SEEN = 0.004;
+
+/** Parts one after the other, every second one paler, so that neighbours are told apart. */
+const Band = ({
+  stays,
+  kind,
+  height,
+}: {
+  readonly stays: readonly Stay[];
+  readonly kind: 'custody' | 'community';
+  readonly height: number;
+}) => (
+  <svg class="band" width="100%" height={height} aria-hidden="true">
+    {stays
+      .filter(({ part }) => part >= SEEN)
+      .map(({ at, part }, i) => {
+        const box = { x: percent(at), width: percent(part), height };
+        return (
+          <g class={i % 2 === 1 ? 'pale' : undefined}>
+            <rect {...box} class={`k-${kind}`} />
+            <rect {...box} fill={`url(#c-${kind})`} />
+          </g>
+        );
+      })}
+    {stays.slice(1).map(({ at }) => (
+      <line x1={percent(at)} x2={percent(at)} y2={height} class="cut" />
+    ))}
+  </svg>
+);
+
+const LINE = 26;
+
+function Below({ visit, placed }: { readonly visit: Visit; readonly placed: readonly Placed[] }) {
+  const below = placed.filter(({ label }) => label !== 'above');
+  if (below.length === 0) return null;
+  const height = (Math.max(...below.map(({ label }) => label as number)) + 1) * LINE + 4;
+  return (
+    <svg class="names" width="100%" height={height} aria-hidden="true">
+      {below.map((one) => {
+        const [x, y] = [percent(one.at + one.part / 2), (one.label as number) * LINE + 20];
+        const side = one.at < 0.5 ? { dx: 9 } : { dx: -9, 'text-anchor': 'end' as const };
+        return (
+          <>
+            <line x1={x} x2={x} y1="-62" y2={y + 3} />
+            <text x={x} y={y} {...side}>
+              <tspan class="strong">{one.name}</tspan>{' '}
+              {one === placed.at(-1)
+                ? toldLength(visit, one, true)
+                : visit.words.materials.hands.short(lengthOf(visit, one))}
+            </text>
+          </>
+        );
+      })}
+    </svg>
+  );
+}
+
+const Above = ({ visit, placed }: { readonly visit: Visit; readonly placed: readonly Placed[] }) => (
+  <svg class="names" width="100%" height="46" aria-hidden="true">
+    {placed.map(
+      (one, i) =>
+        one.label === 'above' && (
+          <>
+            <text x={percent(one.at)} y="17" class="strong">
+              {one.name}
+            </text>
+            <text x={percent(one.at)} y="37" class="pale">
+              {toldLength(visit, one, i === placed.length - 1)}
+            </text>
+          </>
+        ),
+    )}
+  </svg>
+);
+
+/** Days begin elsewhere earlier and later than in UTC: at noon it is the same one. */
+const NOON = 43_200_000;
+
+function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly from: number; readonly to: number }) {
+  return (
+    <svg class="axis" width="100%" height="24" aria-hidden="true">
+      {ticksOf(from, to).map(
+        ({ at, ms, by }, i) =>
+          at < 0.97 && (
+            <text x={percent(at)} y="18" class={i % 2 === 1 || at > 0.85 ? 'odd' : undefined}>
+              {(by === 'year' ? say.year : by === 'month' ? say.month : say.short)(ms + NOON)}
+            </text>
+          ),
+      )}
+    </svg>
+  );
+}
+
+/** From here on there is room for words before the bar, and little above it. */
+const LATE = 0.5;
+
+/** Rules that bind the lot, each from when it came into force. */
+function Under({
+  visit,
+  bindings,
+  from,
+  to,
+}: {
+  readonly visit: Visit;
+  readonly bindings: readonly BindingProtocol[];
+  readonly from: number;
+  readonly to: number;
+}) {
+  const {
+    words: {
+      materials: { hands },
+    },
+    say,
+  } = visit;
+  return (
+    <>
+      {bindings.map(({ protocol, title, enactedAt }) => {
+        const at = Math.max(0, (msOf(enactedAt) - from) / (to - from));
+        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since(say.day(enactedAt))];
+        return (
+          <div class={at > LATE ? 'late' : undefined}>
+            <p>
+              {hands.under}{' '}
+              <a href={href}>
+                <b>{title}</b>
+              </a>{' '}
+              {since}
+            </p>
+            <svg class="band" width="100%" height="20">
+              <text class="beside" x={percent(at)} dx="-10" y="16" text-anchor="end">
+                {hands.under}{' '}
+                <a href={href}>
+                  <tspan class="strong">{title}</tspan>
+                </a>{' '}
+                {since}
+              </text>
+              <rect x={percent(at)} width={percent(1 - at)} height="20" class="k-defence" />
+              <rect x={percent(at)} width={percent(1 - at)} height="20" fill="url(#c-defence)" />
+            </svg>
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+export function Hands({
+  visit,
+  chain,
+  bindings,
+}: {
+  readonly visit: Visit;
+  readonly chain: readonly LinkRow[];
+  readonly bindings: readonly BindingProtocol[];
+}) {
+  const {
+    words: {
+      materials: { hands },
+    },
+    say,
+  } = visit;
+  const first = chain[0];
+  if (!first) return null;
+  const nameOf = (party: string): string => visit.words.materials.who(whoIs(visit, party));
+  const [stays, owners] = [staysOf(chain, 'custodian', say.now), staysOf(chain, 'owner', say.now)];
+  const placed = placedLabels(stays, nameOf);
+  const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
+  return (
+    <section class={placed ? 'hands drawn' : 'hands'}>
+      <h2>{hands.title}</h2>
+      {placed && <Above visit={visit} placed={placed} />}
+      <Band stays={stays} kind="custody" height={56} />
+      {placed && <Below visit={visit} placed={placed} />}
+      <ol>
+        {stays.map((stay, i) => (
+          <li>
+            <b>{nameOf(stay.party)}</b> <span>{toldLength(visit, stay, i === stays.length - 1)}</span>
+          </li>
+        ))}
+      </ol>
+      <p>
+        {hands.owned(owners.map(({ party, from }, i) => [whom(visit, party), i === 0 ? undefined : say.day(from)]))}
+      </p>
+      <Band stays={owners} kind="community" height={20} />
+      <Under visit={visit} bindings={bindings} {...span} />
+      <Axis visit={visit} {...span} />
+    </section>
+  );
+}

@@ -1,0 +1,31 @@
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { ownPage } from '#community/people/pages/account.ts';
+import type { Visit } from '#web/visit.ts';
+
+export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readonly hint: string | undefined }) {
+  const {
+    words: {
+      materials: { intake: words, title },
+    },
+  } = visit;
+  const to = ownPage(visit.refused?.typed.get('to') ?? visit.query['to'] ?? '/materials');
+  return (
+    <>
+      <a class="back" href={to}>
+        {to === '/materials' ? title : visit.words.form.cancel}
+      </a>
+      <h1>
+        <b>{words.newMaterial}</b>
+      </h1>
+      <Mend visit={visit} labels={{ name: words.name, wasteCode: words.wasteCode }} />
+      <PostForm action="/materials" class="proposing">
+        <input type="hidden" name="to" value={to} />
+        <Field visit={visit} name="name" label={words.name} hint={hint} required autocomplete="off" />
+        <Field visit={visit} name="wasteCode" label={words.wasteCode} hint={words.wasteCodeHint} autocomplete="off" />
+        <div class="acts">
+          <button class="btn">{words.enter}</button>
+        </div>
+      </PostForm>
+    </>
+  );
+}

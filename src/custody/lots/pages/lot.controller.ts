@@ -1,0 +1,192 @@
+// A lot's page: the address on its label, which opens it for good, with what the reader can do with it.
+import { Controller } from '@nestjs/common';
+import { admissionsOf, isAbout, type Clause } from '#community';
+import {
+  AcceptOffer,
+  ConfirmTransfer,
+  DeclineOffer,
+  GiveUpOwnership,
+  OfferCustody,
+  RequestMaterial,
+  WithdrawOffer,
+} from '../../commands/index.ts';
+import { chainOf, lotById, lotTold, materialCustody, type CustodyTables, type LotRow } from '#custody';
+import { RecordAcceptance } from '../../sales/index.ts';
+import {
+  ballotsAwaited,
+  barriersOn,
+  bindingOn,
+  mandatesView,
+  protocolStatus,
+  type GovernanceTables,
+  type Measure,
+} from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { instantOf, maySee } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Histories } from '#history/record/pages/histories.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { actsOf } from './acts.ts';
+import { partsOfLot } from './capabilities.ts';
+import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
+import { marksOf, type Present } from './lot.ts';
+import { LotPage } from './lot.page.tsx';
+import { inputsOf, numberShown } from './naming.ts';
+import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { NotYetPage, ToldPage } from './told.page.tsx';
+
+/** Open votes on rules for a material that the reader has not voted in. */
+function votesOn(
+  { viewer, people, isPast }: Visit,
+  governance: GovernanceTables,
+  material: string,
+): readonly { readonly proposal: string; readonly title: string }[] {
+  if (isPast || !viewer.member || viewer.person === undefined) return [];
+  return ballotsAwaited(governance, viewer.person, admissionsOf(people, viewer.person)).filter(({ proposal }) => {
+    const measure = governance.proposal.get(proposal)?.measure as Measure | undefined;
+    return (
+      measure?.kind === 'adopt-protocol' &&
+      (measure.clauses as readonly Clause[]).some((clause) => isAbout(clause, material))
+    );
+  });
+}
+
+@Controller('lots')
+export class LotPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly histories: Histories,
+    private readonly views: Views,
+    private readonly publicUrl: PublicUrl,
+  ) {}
+
+  @Page(':lot')
+  async lot(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const id = visit.params['lot'] ?? '';
+    const tables = await visit.read(materialCustody);
+    const row = lotById(tables, visit.viewer, id);
+    return row ? this.shown(visit, tables, row) : this.told(visit, id);
+  }
+
+  @Form(':lot/offers', 'lot')
+  @ForLinkedPersons()
+  offer(@Command(OfferCustody) command: OfferCustody, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/offers/:transfer/acceptance', 'lot')
+  @ForLinkedPersons()
+  accept(@Command(AcceptOffer) command: AcceptOffer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/offers/:transfer/refusal', 'lot')
+  @ForLinkedPersons()
+  decline(@Command(DeclineOffer) command: DeclineOffer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/offers/:transfer/withdrawal', 'lot')
+  @ForLinkedPersons()
+  withdraw(@Command(WithdrawOffer) command: WithdrawOffer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/offers/:transfer/confirmation', 'lot')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmTransfer) command: ConfirmTransfer, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/offers/:transfer/collection', 'lot')
+  @ForLinkedPersons()
+  collected(@Command(RecordAcceptance) command: RecordAcceptance, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/requests', 'lot')
+  @ForLinkedPersons()
+  ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  @Form(':lot/relinquishment', 'lot')
+  @ForLinkedPersons()
+  giveUp(@Command(GiveUpOwnership) command: GiveUpOwnership, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
+  }
+
+  private async shown(visit: Visit, tables: CustodyTables, row: LotRow): Promise<Html> {
+    const {
+      viewer,
+      now,
+      words: { materials },
+    } = visit;
+    const [governance, mandates] = [await visit.read(protocolStatus), await visit.read(mandatesView)];
+    const chain = chainOf(tables, viewer, row.key);
+    const seen = {
+      visit,
+      tables,
+      row,
+      chain,
+      parts: await partsOfLot(visit, row, tables),
+      bindings: bindingOn(governance, row.material, now, inputsOf(row)),
+      barriers: barriersOn(mandates, row.material, now, inputsOf(row)),
+      votes: votesOn(visit, governance, row.material),
+      acts: await actsOf(visit, tables, governance, row.key),
+      refusal: explainedRefusal(visit, governance, mandates),
+      present: visit.isPast ? await this.present(visit, row) : undefined,
+      address: `${this.publicUrl.url}/lots/${row.key}`,
+    };
+    const marks = marksOf(visit, seen.present?.chain ?? chain);
+    return this.pages.show(visit, {
+      title: materials.number(numberShown(row.number)),
+      section: 'materials',
+      marks,
+      replay: await this.histories.replay(visit, row.key),
+      main: await withLaterEntries(visit, this.views, { lot: row.key }, LotPage({ seen })),
+    });
+  }
+
+  private async present({ viewer, say }: Visit, lot: LotRow): Promise<Present> {
+    const [custody, governance] = await Promise.all([
+      this.views.read(materialCustody),
+      this.views.read(protocolStatus),
+    ]);
+    return {
+      row: lotById(custody.tables, viewer, lot.key),
+      chain: chainOf(custody.tables, viewer, lot.key),
+      bindings: bindingOn(governance.tables, lot.material, instantOf(say.now), inputsOf(lot)),
+    };
+  }
+
+  /** A label tells everybody how things are now, and nothing of the past. Who acts for a party can ask for the lot. */
+  private async told(visit: Visit, id: string): Promise<Html | SeeOther> {
+    const { tables } = await this.views.read(materialCustody);
+    const told = lotTold(tables, id) ?? notFound('lot', id);
+    const {
+      viewer,
+      words: { materials },
+    } = visit;
+    const [intake] = maySee(viewer, ['community']) ? chainOf(tables, viewer, id) : [];
+    if (visit.isPast && !intake) return new SeeOther(visit.path);
+    if (intake)
+      return this.pages.show(visit, {
+        title: materials.title,
+        section: 'materials',
+        main: await withLaterEntries(visit, this.views, { lot: id }, NotYetPage({ visit, intake })),
+      });
+    const [governance, mandates] = [await visit.read(protocolStatus), await visit.read(mandatesView)];
+    const seen = {
+      visit,
+      lot: id,
+      told,
+      acts: await actsOf(visit, tables, governance, id),
+      refusal: explainedRefusal(visit, governance, mandates),
+    };
+    return this.pages.show(visit, { title: materials.title, section: 'materials', main: ToldPage(seen) });
+  }
+}

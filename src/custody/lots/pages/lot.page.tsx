@@ -1,0 +1,208 @@
+import type { CustodyTables, LinkRow, LotRow } from '#custody';
+import type { BindingProtocol, StandingBarrier } from '#governance';
+import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { clauseOnLot } from '#web/kit/clause.ts';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Qr } from '#web/kit/qr.tsx';
+import { Steps } from '#web/kit/steps.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Acts } from './acts.ts';
+import { Possible } from './acts.page.tsx';
+import { Awaited } from './answers.page.tsx';
+import type { LotParts } from './custody-pages.ts';
+import { Hands } from './hands.page.tsx';
+import { changesSince, differencesSince, headingOf, originOf, rulesGone, type Present } from './lot.ts';
+import { inputsOf, numberShown, stuffOf } from './naming.ts';
+import { quantityOf } from '#kernel';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+
+export interface LotSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly row: LotRow;
+  readonly parts: readonly LotParts[];
+  readonly chain: readonly LinkRow[];
+  readonly bindings: readonly BindingProtocol[];
+  readonly barriers: readonly StandingBarrier[];
+  /** Open votes on rules for this material that wait for the reader. */
+  readonly votes: readonly { readonly proposal: string; readonly title: string }[];
+  /** How things are now, where the past is read. */
+  readonly present: Present | undefined;
+  /** undefined where the past is read. */
+  readonly acts: Acts | undefined;
+  readonly refusal: RefusalExplained | undefined;
+  /** That the label's code opens. */
+  readonly address: string;
+}
+
+function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } }: { readonly seen: LotSeen }) {
+  const {
+    words: {
+      materials: { rules },
+    },
+    say,
+  } = visit;
+  return (
+    <section>
+      <h2>{rules.title}</h2>
+      {bindings.length + barriers.length === 0 && (
+        <>
+          <p class="big">{parts.some(({ isOnHold }) => isOnHold) ? visit.words.holds.forbidden : rules.none}</p>
+          <p>{rules.free(stuffOf(visit, tables, row.material))}</p>
+        </>
+      )}
+      {barriers.map(({ title, until }) => (
+        <p class="big">{rules.barrier(title, say.end.dayAndTime(until))}</p>
+      ))}
+      {bindings.map(({ protocol, title, enactedAt, until, clauses, suspended }) => {
+        const link = linkTo(visit.to(`/protocols/${protocol}`));
+        return (
+          <>
+            {clauses.map((clause) => (
+              <p class="big">{clauseOnLot(visit, clause, row.material, inputsOf(row))}</p>
+            ))}
+            <p>
+              <Phrase
+                of={
+                  clauses.length > 0
+                    ? rules.saysSo(link, title, say.day(enactedAt), until === null ? undefined : say.end.day(until))
+                    : rules.suspended(link, title)
+                }
+              />
+            </p>
+            {clauses.length > 0 && suspended.length > 0 && (
+              <p>
+                <Phrase of={rules.suspended(link, title)} />
+              </p>
+            )}
+          </>
+        );
+      })}
+      {votes.map(({ proposal, title }) => (
+        <p class="wait">
+          <a href={`/proposals/${proposal}`}>{rules.vote(title)}</a>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotSeen }) {
+  const {
+    words: { materials },
+    community,
+  } = visit;
+  return (
+    <section class="print">
+      <h2>{materials.label.title}</h2>
+      <div class="label">
+        <Qr text={address} label={materials.label.code} isLasting />
+        <p>
+          <b>{tables.material.get(row.material)?.name ?? row.material}</b>
+          <b>{visit.amount(quantityOf(row))}</b>
+          {materials.number(numberShown(row.number))}
+          <br />
+          {community?.name}
+        </p>
+      </div>
+      <p class="soft">{materials.label.print}</p>
+    </section>
+  );
+}
+
+function Changed({ seen: { visit, row, bindings }, present }: { readonly seen: LotSeen; readonly present: Present }) {
+  const { changed } = visit.words.materials;
+  const [steps, gone] = [changesSince(visit, bindings, present), rulesGone(bindings, present)];
+  const differences = differencesSince(visit, row, present);
+  return (
+    <section>
+      <h2>{changed.title}</h2>
+      {steps.length + gone.length + differences.length === 0 ? (
+        <p>{changed.nothing}</p>
+      ) : (
+        <Steps visit={visit} steps={steps} />
+      )}
+      {differences.map((text) => (
+        <p>{text}</p>
+      ))}
+      {gone.map(({ title }) => (
+        <p class="quiet">{changed.binding(title)}</p>
+      ))}
+    </section>
+  );
+}
+
+function Stay({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; readonly row: LotRow }) {
+  const { lot } = visit.words.materials;
+  return leaveBy === null ? null : <b> {(overdue === null ? lot.leaveBy : lot.overdue)(visit.say.end.day(leaveBy))}</b>;
+}
+
+export function LotPage({ seen }: { readonly seen: LotSeen }) {
+  const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
+  const links = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
+  const { materials } = visit.words;
+  const exact = exactAmount(visit, quantityOf(row));
+  const isFilled = row.amount !== '0';
+  return (
+    <>
+      <p class="when">
+        {materials.number(numberShown(row.number))}
+        {exact !== visit.amount(quantityOf(row)) && ` · ${exact}`}
+      </p>
+      <h1>
+        <Phrase of={headingOf(visit, tables, row)} />
+      </h1>
+      <p class="quote">
+        {originOf(
+          visit,
+          row,
+          chain[0],
+          parts.some(({ isMixed }) => isMixed),
+        ).join(' ')}
+        <Stay visit={visit} row={row} />
+      </p>
+      <Refusal visit={visit} refusal={refusal} />
+      {parts.map(({ notice }) => notice)}
+      {acts && <Awaited visit={visit} row={row} acts={acts} />}
+      {links.length > 0 && (
+        <p class="foot lot-acts no-print">
+          {links
+            .filter(({ isMain }) => isMain)
+            .map(({ href, text }) => (
+              <a class="btn" href={href}>
+                {text}
+              </a>
+            ))}
+          {isFilled && acts?.may.offer.may && (
+            <a class="btn" href="#hand-over">
+              {materials.offer.title}
+            </a>
+          )}
+          {links
+            .filter(({ isMain }) => !isMain)
+            .map(({ href, text }) => (
+              <a href={href}>{text}</a>
+            ))}
+        </p>
+      )}
+      <div class="lead">
+        {isFilled && chain.length > 1 && (
+          <Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} />
+        )}
+      </div>
+      <div class={isFilled ? 'two near' : 'lead slim'}>
+        <div>
+          {isFilled && <Rules seen={seen} />}
+          {parts.map(({ section }) => section)}
+        </div>
+        <div>
+          {acts && isFilled && <Possible visit={visit} row={row} acts={acts} />}
+          {present ? <Changed seen={seen} present={present} /> : isFilled && <Label seen={seen} />}
+          {visit.viewer.member && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
+        </div>
+      </div>
+    </>
+  );
+}

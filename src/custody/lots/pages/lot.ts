@@ -1,0 +1,145 @@
+// One lot as a page shows it: who signed for it, the moments that it can be read as of, and what has changed since a past one.
+import type { CustodyTables, LinkRow, LotRow } from '#custody';
+import type { BindingProtocol } from '#governance';
+import { quantityOf, type Instant } from '#kernel';
+import type { Mark } from '#web/frame/core.tsx';
+import { exactAmount } from '#web/kit/amount.tsx';
+import type { Sentence } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { lotNumber, stuffOf, what, whom } from './naming.ts';
+
+export type Method = 'weighed' | 'counted' | 'estimated';
+
+/** A short name stays on one line. */
+const unbroken = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
+
+export function headingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
+  const { lot } = visit.words.materials;
+  if (row.mergedInto !== null) return lot.merged(stuffOf(visit, tables, row.material), lotNumber(row.mergedInto));
+  if (row.amount === '0') return lot.empty(stuffOf(visit, tables, row.material));
+  const isCarried = visit.people.party.get(row.custodian)?.kind === 'carrier';
+  return lot.title(
+    what(visit, tables, row),
+    unbroken(whom(visit, row.custodian)),
+    unbroken(whom(visit, row.owner)),
+    isCarried,
+  );
+}
+
+/** How a lot can begin other than by intake. */
+const isBeginning = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
+
+/** Where it is from, how its amount was found, and how it is kept. */
+export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined, isMixed = false): readonly string[] {
+  const { provenance, method, model, location, custodian, amount } = row;
+  const {
+    words: {
+      materials: { lot, severalLoads },
+    },
+    say,
+  } = visit;
+  return [
+    lot.from(isMixed ? severalLoads : provenance),
+    ...(intake?.how === 'taken-in' && !isMixed
+      ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])]
+      : []),
+    ...(intake && isBeginning(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
+    // A facility's place has its name.
+    ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place(location)]),
+  ];
+}
+
+interface Signed {
+  readonly at: Instant;
+  readonly text: string;
+}
+
+/** Who acted, and for whom, where that is somebody else. A person whom the reader may not know is called by the party. */
+function signer(visit: Visit, person: string, party: string): readonly [who: string, party?: string] {
+  const name = visit.nameOf(person);
+  return name === undefined || person === party ? [whom(visit, party)] : [name, whom(visit, party)];
+}
+
+export function signedOf(
+  visit: Visit,
+  { how, from, custodian, owner, formerOwner, by, offeredBy, confirmedBy }: LinkRow,
+  method: Method,
+  /** Says who recorded the handover, if one side had no account. */
+  entered?: string,
+): string {
+  const { signed } = visit.words.materials;
+  if (isBeginning(how)) return signed.began(how, ...signer(visit, by, custodian));
+  switch (how) {
+    case 'taken-in': {
+      const [who, party] = signer(visit, by, custodian);
+      return signed.takenIn(who, method, party);
+    }
+    case 'entrusted':
+      return signed.entrusted(visit.name(from ?? ''));
+    case 'returned':
+      return signed.returned(visit.name(custodian));
+    case 'given-up':
+      return signed.givenUp(visit.name(formerOwner ?? ''));
+    default: {
+      const [to, party] = signer(visit, by, custodian);
+      const [giver] = offeredBy === null || from === null ? [undefined] : signer(visit, offeredBy, from);
+      const seconds = (confirmedBy as readonly string[]).flatMap((person) => visit.nameOf(person) ?? []);
+      const inPerson = giver === undefined ? signed.tookOver(to, party) : signed.handedOver(giver, to, party);
+      return [
+        entered === undefined ? inPerson : `${visit.words.custody.sales.wentTo(whom(visit, custodian))} ${entered}`,
+        ...seconds.map(signed.confirmed),
+        ...(formerOwner === null ? [] : [signed.owned(whom(visit, owner))]),
+      ].join(' ');
+    }
+  }
+}
+
+/** Its handovers, by who got it. */
+export const marksOf = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[] =>
+  chain.map(({ since, at, how, custodian }) => ({
+    at: since,
+    time: at,
+    title: how === 'taken-in' ? visit.words.materials.signed.cameIn : visit.name(custodian),
+  }));
+
+export interface Present {
+  readonly row?: LotRow | undefined;
+  readonly chain: readonly LinkRow[];
+  readonly bindings: readonly BindingProtocol[];
+}
+
+/** What has come of it since the moment that is read: other hands, and other rules. */
+export function changesSince(
+  visit: Visit,
+  then: readonly BindingProtocol[],
+  { row, chain, bindings }: Present,
+): readonly (Signed & { readonly isAhead: false })[] {
+  const { changed } = visit.words.materials;
+  const passed = chain
+    .filter(({ since }) => since > visit.position)
+    .map(({ at, custodian }, i, all) => ({
+      at,
+      text: changed.passed(whom(visit, custodian), i === all.length - 1 && row?.amount !== '0'),
+    }));
+  const known = new Map(then.map((one) => [one.protocol, one]));
+  const enacted = bindings
+    .filter(({ protocol, proposal }) => known.get(protocol)?.proposal !== proposal)
+    .map(({ title, enactedAt }) => ({ at: enactedAt, text: changed.binds(title) }));
+  return [...passed, ...enacted]
+    .toSorted((a, b) => (a.at < b.at ? -1 : 1))
+    .map((one) => ({ ...one, isAhead: false as const }));
+}
+
+/** How its amount and place differ today from the moment that is read. */
+export function differencesSince(visit: Visit, then: LotRow, { row = then }: Present): readonly string[] {
+  const { changed } = visit.words.materials;
+  if (row.mergedInto !== null && then.mergedInto === null) return [changed.merged(lotNumber(row.mergedInto))];
+  return [
+    ...(row.amount === then.amount ? [] : [changed.amount(exactAmount(visit, quantityOf(row)))]),
+    ...(row.location === then.location ? [] : [changed.place(row.location)]),
+  ];
+}
+
+/** Rules that bound it then, and do not any more. */
+export const rulesGone = (then: readonly BindingProtocol[], { bindings }: Present): readonly BindingProtocol[] =>
+  then.filter(({ protocol }) => !bindings.some((one) => one.protocol === protocol));

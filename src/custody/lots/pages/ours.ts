@@ -1,0 +1,45 @@
+// What was sold stays on the books under its buyer's name. It must not be taken for the community's stock.
+import type { Balance, Balances, CustodyTables, LotsAsked } from '#custody';
+import { add, massOf, quantityOf, subtract } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+
+export const isOutsider = ({ people }: Visit, party: string): boolean =>
+  (people.party.get(party)?.kind ?? 'facility') !== 'facility';
+
+/** A member looks at the whole stock, or at one material. */
+const isOverview = ({ viewer }: Visit, asked: LotsAsked): boolean =>
+  viewer.member && Object.entries(asked).every(([filter, value]) => filter === 'material' || value === undefined);
+
+const outside = (tables: CustodyTables, { material }: LotsAsked, claim: 'owned' | 'held') =>
+  [...tables.outside.scan({ claim })].filter((row) => (material ?? row.material) === row.material);
+
+/** In an overview, the sums leave out what outside parties own. */
+export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: LotsAsked, all: Balances): Balances {
+  if (!isOverview(visit, asked)) return all;
+  const owned = new Map(outside(tables, asked, 'owned').map((row) => [`${row.material} ${row.unit}`, row]));
+  const ours = (sum: Balance): Balance[] => {
+    const theirs = owned.get(`${sum.material} ${sum.quantity.unit}`);
+    if (!theirs) return [sum];
+    const lots = sum.lots - theirs.lots;
+    return lots === 0 ? [] : [{ ...sum, lots, quantity: subtract(sum.quantity, quantityOf(theirs)) }];
+  };
+  return { balanced: all.balanced.flatMap(ours), unbalanced: all.unbalanced.flatMap(ours) };
+}
+
+/** How a heading begins. Only an overview can say "we have" once outsiders own something. */
+export function whoseStock(visit: Visit, tables: CustodyTables, asked: LotsAsked): string {
+  const { has, booked } = visit.words.materials.stock;
+  if (!visit.viewer.member) return has.you();
+  return isOverview(visit, asked) || outside(tables, asked, 'owned').length === 0 ? has.us() : booked;
+}
+
+/** Sentences that follow an overview's heading: what outsiders hold of ours, and what they own besides. */
+export function outsideNotes(visit: Visit, tables: CustodyTables, asked: LotsAsked): string[] {
+  if (!isOverview(visit, asked)) return [];
+  return (['held', 'owned'] as const).flatMap((claim) => {
+    const masses = outside(tables, asked, claim).flatMap((row) => massOf(quantityOf(row)) ?? []);
+    return masses.length === 0
+      ? []
+      : ` ${visit.words.materials.stock[`${claim}Outside`](visit.amount(masses.reduce(add)))}`;
+  });
+}

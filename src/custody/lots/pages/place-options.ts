@@ -1,0 +1,14 @@
+// Places to choose from in a form.
+import type { CustodyTables } from '#custody';
+import type { Visit } from '#web/visit.ts';
+import { placesSeen } from '../../heaps/pages/possible.ts';
+
+/** The places of `party` come first. */
+export const placeOptions = (
+  visit: Visit,
+  tables: CustodyTables,
+  party?: string,
+): (readonly [id: string, name: string])[] =>
+  placesSeen(visit, tables)
+    .toSorted((a, b) => Number(b.party === party) - Number(a.party === party))
+    .map(({ key, name }) => [key, name]);

@@ -1,0 +1,15 @@
+// A protocol names materials by their codes, so a similar material under a new name escapes it. Whoever adds one is told.
+import type { Clause } from '#community';
+import { materialCustody } from '#custody';
+import { protocolStatus } from '#governance';
+import type { Visit } from '#web/visit.ts';
+
+/** undefined if no protocol in force names a material. */
+export async function protectedHint(visit: Visit): Promise<string | undefined> {
+  const [{ protocol }, { material }] = await Promise.all([visit.read(protocolStatus), visit.read(materialCustody)]);
+  const clauses = [...protocol.scan()].flatMap((row) => row.clauses as readonly Clause[]);
+  const codes = new Set(clauses.flatMap(({ materials }) => (typeof materials === 'string' ? [] : materials)));
+  const { materials: said, custody } = visit.words;
+  const names = [...codes].map((code) => said.quoted(material.get(code)?.name ?? code));
+  return names.length === 0 ? undefined : custody.intake.takeIn.notCovered(visit.say.list(names));
+}

@@ -1,0 +1,57 @@
+// To whom a lot can be offered: the community's own places first, then carriers, outsiders and members.
+import { isActiveParty } from '#community';
+import { areManyMembers, membersNamed } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface Recipient {
+  readonly id: string;
+  readonly name: string;
+}
+
+export interface Recipients {
+  readonly groups: readonly {
+    readonly label: string;
+    readonly isClosed?: true;
+    readonly recipients: readonly Recipient[];
+  }[];
+  /** There are too many members to list: they are looked for by name. */
+  readonly areMany: boolean;
+}
+
+/** @param closed parties that a rule keeps the material from, with the rule's title */
+export async function recipientsOf(
+  visit: Visit,
+  custodian: string,
+  closed: ReadonlyMap<string, string>,
+  search: string | undefined,
+): Promise<Recipients> {
+  const {
+    people,
+    community,
+    viewer,
+    words: {
+      materials: { offer },
+    },
+  } = visit;
+  const sorted = (some: readonly Recipient[]): Recipient[] => byName(some.filter(({ id }) => id !== custodian));
+  const parties = [...people.party.scan()]
+    .filter(isActiveParty)
+    .map(({ key, name, kind }) => ({ id: key, name, kind }));
+  const open = (kind: string): Recipient[] => sorted(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
+  const areMany = viewer.member && areManyMembers(visit);
+  const members = viewer.member && (!areMany || search !== undefined) ? await membersNamed(visit, search) : [];
+  const store = community ? [{ id: community.community, name: viewer.member ? offer.store : community.name }] : [];
+  const groups = [
+    { label: offer.ours, recipients: [...store.filter(({ id }) => id !== custodian), ...open('facility')] },
+    { label: offer.carriers, recipients: open('carrier') },
+    { label: offer.outside, recipients: open('external') },
+    { label: offer.members, recipients: sorted(members) },
+    ...[...new Set(closed.values())].map((title) => ({
+      label: offer.closed(title),
+      isClosed: true as const,
+      recipients: sorted(parties.filter(({ id }) => closed.get(id) === title)),
+    })),
+  ];
+  return { groups: groups.filter(({ recipients }) => recipients.length > 0), areMany };
+}

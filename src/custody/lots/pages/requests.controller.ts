@@ -1,0 +1,141 @@
+// Requests: what parties have asked for and what became of it, and for who holds it, what waits for an answer.
+import { Controller } from '@nestjs/common';
+import { DeclineRequest, WithdrawRequest } from '../../commands/index.ts';
+import { lotById, materialCustody, mayTakeBack, requestById, requests, requestsTo, transferById } from '#custody';
+import { defenceLog, refusedRequests } from '#defence/defence-log';
+import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, timeOfPosition, type Html } from '#http';
+import { instantOf, isUuid } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { actsOf } from './acts.ts';
+import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { RequestPage, RequestsPage } from './requests.page.tsx';
+import { whatWasAsked } from './requests.ts';
+
+const ROWS = 20;
+/** Open requests that are counted. */
+const MOST = 100;
+
+@Controller()
+export class RequestPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly log: LogReader,
+  ) {}
+
+  @Page('requests')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer,
+      query,
+      words: {
+        materials: { requests: words, waits },
+      },
+      isPast,
+    } = visit;
+    const [tables, governance, defence] = [
+      await visit.read(materialCustody),
+      await visit.read(protocolStatus),
+      await visit.read(defenceLog),
+    ];
+    const party = isUuid(query['party'] ?? '') ? query['party'] : undefined;
+    const isKnown = viewer.person !== undefined;
+    const page = isKnown
+      ? requests(tables, viewer, { party, limit: ROWS, after: query['cursor'] || undefined })
+      : { rows: [] };
+    const barred = isKnown
+      ? refusedRequests(defence, viewer, { party, limit: ROWS, after: query['barred'] || undefined })
+      : { rows: [] };
+    const holders = isPast || !isKnown ? [] : [viewer.person, ...viewer.parties];
+    const waiting = holders
+      .flatMap((holder) => requestsTo(tables, holder, MOST))
+      .map((row) => ({
+        title: waits.request(visit.name(row.party), whatWasAsked(visit, tables, row)),
+        href: `/requests/${row.key}`,
+        action: waits.answer,
+      }));
+    const open = isKnown
+      ? requests(tables, viewer, { party, limit: MOST }).rows.filter(({ state }) => state === 'open').length
+      : 0;
+    const heading =
+      waiting.length > 0
+        ? words.waiting(waiting.length)
+        : words.open(open, party === undefined ? undefined : visit.name(party));
+    const address = (name: string, cursor: string | undefined): string | undefined =>
+      cursor === undefined
+        ? undefined
+        : visit.to(
+            `/requests?${new URLSearchParams({ ...(party === undefined ? {} : { party }), [name]: cursor }).toString()}`,
+          );
+    const seen = {
+      visit,
+      tables,
+      governance,
+      heading,
+      waiting,
+      rows: page.rows,
+      next: address('cursor', page.next),
+      barred: barred.rows,
+      nextBarred: address('barred', barred.next),
+    };
+    return this.pages.show(visit, { title: words.title, section: 'materials', main: RequestsPage(seen) });
+  }
+
+  @Page('requests/:request')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, people, now, isPast, params, words } = visit;
+    const [tables, governance, mandates] = [
+      await visit.read(materialCustody),
+      await visit.read(protocolStatus),
+      await visit.read(mandatesView),
+    ];
+    if (viewer.person === undefined) membersOnly(viewer);
+    const id = params['request'] ?? '';
+    const request = requestById(tables, viewer, id) ?? notFound('request', id);
+    const back = mayTakeBack({ viewer, people, governance, now }, request);
+    const seen = {
+      visit,
+      tables,
+      governance,
+      request,
+      lot: request.lot === null ? undefined : lotById(tables, viewer, request.lot),
+      acts: request.lot === null ? undefined : await actsOf(visit, tables, governance, request.lot),
+      takesBack: !isPast && back.may ? back.as : undefined,
+      refusal: explainedRefusal(visit, governance, mandates),
+      since: instantOf(timeOfPosition(this.log)(request.since)),
+    };
+    const marks = [{ at: request.since, time: seen.since, title: words.materials.request.mark }];
+    return this.pages.show(visit, {
+      title: words.materials.requests.title,
+      section: 'materials',
+      marks,
+      main: RequestPage({ seen }),
+    });
+  }
+
+  @Form('requests/:request/refusal', 'one')
+  @ForLinkedPersons()
+  decline(@Command(DeclineRequest) command: DeclineRequest, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/requests/${command.request}`);
+  }
+
+  @Form('requests/:request/withdrawal', 'one')
+  @ForLinkedPersons()
+  withdraw(@Command(WithdrawRequest) command: WithdrawRequest, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/requests/${command.request}`);
+  }
+
+  /** Letters lead here: an offer is shown with its lot until it is accepted. Whoever is not signed in is asked to, whether there is one or not. */
+  @Page('transfers/:transfer')
+  async transfer(@Visiting() visit: Visit): Promise<SeeOther> {
+    if (visit.viewer.person === undefined) membersOnly(visit.viewer);
+    const id = visit.params['transfer'] ?? '';
+    const { lot, state } =
+      transferById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('transfer', id);
+    return new SeeOther(visit.to(state === 'accepted' ? `/transfers/${id}/arrival` : `/lots/${lot}`));
+  }
+}

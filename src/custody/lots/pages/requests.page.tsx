@@ -1,0 +1,223 @@
+import { actsAs, transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
+import type { RefusedRequest } from '#defence/defence-log';
+import type { GovernanceTables } from '#governance';
+import { PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { Steps } from '#web/kit/steps.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Acts } from './acts.ts';
+import { Reply } from './answers.page.tsx';
+import { AskLink } from '../../handovers/pages/ask-link.tsx';
+import { ChooseLot } from '../../handovers/pages/asking.page.tsx';
+import { RequestedLoads } from '../../handovers/pages/requested-loads.tsx';
+import { stuffOf } from './naming.ts';
+import { quantityOf } from '#kernel';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { becameOf, isWaiting, whatWasAsked } from './requests.ts';
+import { WaitingList, type TaskLine } from './waiting.tsx';
+
+export interface RequestsSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly governance: GovernanceTables;
+  readonly heading: Sentence;
+  readonly waiting: readonly TaskLine[];
+  readonly rows: readonly RequestRow[];
+  readonly next: string | undefined;
+  /** Refused at once, by a rule. */
+  readonly barred: readonly RefusedRequest[];
+  readonly nextBarred: string | undefined;
+}
+
+function Asked({ visit, tables, governance, rows, next }: RequestsSeen) {
+  const {
+    words: {
+      materials: { requests: words },
+    },
+    say,
+  } = visit;
+  return (
+    <section>
+      <h2>{words.asked}</h2>
+      <ul class="news pieces">
+        {rows.map((row) => (
+          <li>
+            <Swatch code={row.material} />
+            <div>
+              <a href={visit.to(`/requests/${row.key}`)}>
+                {words.row(visit.name(row.party), whatWasAsked(visit, tables, row))}
+              </a>
+              <span>
+                {visit.words.materials.quoted(row.purpose)}, {say.day(row.requestedAt)}
+              </span>
+              <b class={isWaiting(row) ? undefined : 'past-one'}>{becameOf(visit, governance, row)}</b>
+            </div>
+          </li>
+        ))}
+      </ul>
+      {next !== undefined && (
+        <p class="foot">
+          <a class="btn line" href={next}>
+            {words.more}
+          </a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Barred({ visit, tables, governance, barred, nextBarred }: RequestsSeen) {
+  const {
+    words: { materials },
+    say,
+  } = visit;
+  const { requests: words } = materials;
+  if (barred.length === 0) return null;
+  const rulesOf = ({ clauses, barriers }: RefusedRequest): string => {
+    const codes = [...new Set((clauses as readonly { readonly protocol: string }[]).map(({ protocol }) => protocol))];
+    const titles = codes.map((code) => materials.quoted(governance.protocol.get(code)?.title ?? code));
+    return say.list(
+      titles.length > 0 ? titles : (barriers as readonly { readonly words: string }[]).map((one) => one.words),
+    );
+  };
+  return (
+    <section id="barred">
+      <h2>{words.barred}</h2>
+      <p class="soft">{words.barredWhy}</p>
+      <ul class="news pieces">
+        {barred.map((row) => (
+          <li>
+            <Swatch code={row.material} />
+            <div>
+              <a href={visit.to(row.lot === null ? `/refused-requests/${row.key}` : `/lots/${row.lot}`)}>
+                {words.row(
+                  visit.name(row.party),
+                  materials.of(visit.amount(quantityOf(row)), stuffOf(visit, tables, row.material)),
+                )}
+              </a>
+              <span>
+                {say.dayAndTime(row.at)}, {words.by(rulesOf(row))}
+              </span>
+            </div>
+          </li>
+        ))}
+      </ul>
+      {nextBarred !== undefined && (
+        <p class="foot">
+          <a class="btn line" href={nextBarred}>
+            {words.more}
+          </a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function RequestsPage(seen: RequestsSeen) {
+  const { visit, heading, waiting, rows, barred } = seen;
+  const {
+    words: {
+      materials: { requests: words },
+    },
+    viewer,
+  } = visit;
+  if (viewer.person === undefined)
+    return (
+      <h1>
+        <b>{words.closed}</b>
+      </h1>
+    );
+  return (
+    <>
+      <MaterialPatterns codes={[...rows, ...barred].map(({ material }) => material)} />
+      <h1>
+        <Phrase of={heading} />
+      </h1>
+      <WaitingList waiting={waiting} />
+      {rows.length + barred.length === 0 && <p class="big">{viewer.member ? words.none : words.ownNone}</p>}
+      <AskLink visit={visit} />
+      <div class="lead">
+        {rows.length > 0 && <Asked {...seen} />}
+        <Barred {...seen} />
+      </div>
+      {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
+    </>
+  );
+}
+
+export interface RequestSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly governance: GovernanceTables;
+  readonly request: RequestRow;
+  /** For who may see it. */
+  readonly lot: LotRow | undefined;
+  readonly acts: Acts | undefined;
+  /** Whom it is taken back for; undefined for who cannot. */
+  readonly takesBack: string | undefined;
+  readonly refusal: RefusalExplained | undefined;
+  /** When its state came about. */
+  readonly since: string;
+}
+
+export function RequestPage({ seen }: { readonly seen: RequestSeen }) {
+  const { visit, tables, governance, request, lot, acts, takesBack, refusal, since } = seen;
+  const { request: words } = visit.words.materials;
+  const party = visit.name(request.party);
+  const steps = [
+    { at: request.requestedAt, text: words.asked(visit.nameOf(request.requestedBy) ?? party), isAhead: false },
+    ...(request.state === 'open'
+      ? []
+      : [{ at: since, text: `${becameOf(visit, governance, request)}.`, isAhead: false }]),
+  ];
+  const lotId = (request.transfer && transferById(tables, visit.viewer, request.transfer)?.lot) ?? request.lot;
+  const isOffered = !visit.isPast && request.state === 'offered' && actsAs(visit, request.party, 'transfers');
+  return (
+    <>
+      <h1>
+        <Phrase of={words.title(party, whatWasAsked(visit, tables, request), isWaiting(request))} />
+      </h1>
+      <Written class="quote">{visit.words.materials.quoted(request.purpose)}</Written>
+      <Refusal visit={visit} refusal={refusal} />
+      {acts && lot && request.state === 'open' && (
+        <Reply visit={visit} row={lot} acts={acts} request={request} isAlone />
+      )}
+      {request.lot === null && request.state === 'open' && (
+        <ChooseLot visit={visit} tables={tables} request={request} />
+      )}
+      {isOffered && (
+        <p class="yours row deed">
+          <span>{becameOf(visit, governance, request)}</span>
+          <a class="btn" href={`/lots/${lotId}`}>
+            {words.answerOffer}
+          </a>
+        </p>
+      )}
+      <div class="lead slim">
+        <RequestedLoads visit={visit} tables={tables} request={request} />
+        <section>
+          <h2>{words.story}</h2>
+          <Steps visit={visit} steps={steps} />
+          {request.state === 'open' && <p class="quiet">{becameOf(visit, governance, request)}.</p>}
+          {lotId !== null && (
+            <p>
+              <a href={visit.to(`/lots/${lotId}`)}>{words.lot}</a>
+            </p>
+          )}
+        </section>
+        {takesBack !== undefined && (
+          <section>
+            <PostForm action={`/requests/${request.key}/withdrawal`} onBehalfOf={takesBack}>
+              <button class="btn line">{words.withdraw}</button>
+              <p class="soft">{words.withdrawNote}</p>
+            </PostForm>
+          </section>
+        )}
+      </div>
+    </>
+  );
+}

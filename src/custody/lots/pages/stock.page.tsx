@@ -1,0 +1,322 @@
+import type { CustodyTables, LotRow, LotsAsked } from '#custody';
+import { MaterialPatterns, patternOf, Swatch } from '#web/kit/material.tsx';
+import { byName } from '#web/kit/order.ts';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Link } from './custody-pages.ts';
+import { numberShown, what, whom } from './naming.ts';
+import { isOutsider } from './ours.ts';
+import { addressOf, type Stock, type Sum } from './stock.ts';
+import { WaitingList, type TaskLine } from './waiting.tsx';
+
+export interface StockSeen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly asked: LotsAsked;
+  readonly isNarrowed: boolean;
+  readonly stock: Stock;
+  readonly rows: readonly LotRow[];
+  readonly waiting: readonly TaskLine[];
+  readonly links: readonly Link[];
+  readonly next: string | undefined;
+}
+
+/** What can be chosen: all, and the one that is chosen even where it is not among the others. */
+function Choice({
+  name,
+  label,
+  all,
+  options,
+  chosen,
+}: {
+  readonly name: string;
+  readonly label: string;
+  readonly all: string;
+  readonly options: readonly (readonly [value: string, text: string])[];
+  readonly chosen: string | undefined;
+}) {
+  return (
+    <div class="field">
+      <label for={name}>{label}</label>
+      <select class="f" id={name} name={name}>
+        <option value="">{all}</option>
+        {options.map(([value, text]) => (
+          <option value={value} selected={value === chosen}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** Who can hold and own: the community, registered parties, the reader, and whoever is asked for. */
+function holdersIn(visit: Visit, ...chosen: readonly (string | undefined)[]): (readonly [string, string])[] {
+  const { people, community, viewer } = visit;
+  const parties = byName(people.party.scan()).map(({ key }) => key);
+  const ids = new Set([community?.community, viewer.person, ...parties, ...chosen].filter((id) => id !== undefined));
+  return [...ids].map((id) => [id, whom(visit, id)] as const);
+}
+
+function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | 'asked'>) {
+  const {
+    words: {
+      materials: { stock: words },
+    },
+    isPast,
+    position,
+  } = visit;
+  const holders = holdersIn(visit, asked.custodian, asked.owner);
+  return (
+    <form class="sift" action="/lots" role="search">
+      {isPast && <input type="hidden" name="asOf" value={position} />}
+      <div class="field">
+        <label for="search">{words.search}</label>
+        <input class="f" id="search" name="search" type="search" value={asked.search} placeholder={words.searchHint} />
+      </div>
+      <Choice
+        name="material"
+        label={words.material}
+        all={words.any}
+        chosen={asked.material}
+        options={byName(tables.material.scan()).map(({ key, name }) => [key, name] as const)}
+      />
+      <Choice name="custodian" label={words.holder} all={words.anybody} chosen={asked.custodian} options={holders} />
+      <Choice name="owner" label={words.owner} all={words.anybody} chosen={asked.owner} options={holders} />
+      <button class="btn">{words.find}</button>
+    </form>
+  );
+}
+
+/** What has a mass, as bars of the largest; the rest below, as no bar can compare it. */
+export function Sums({ visit, asked, stock: { weighed, unweighed } }: Pick<StockSeen, 'visit' | 'asked' | 'stock'>) {
+  const { materials } = visit.words;
+  if (weighed.length + unweighed.length === 0) return null;
+  const address = (material: string): string => addressOf(visit, { ...asked, material });
+  const Name = ({ sum }: { readonly sum: Sum }) => (
+    <th scope="row">
+      <a href={address(sum.material)}>{sum.name}</a>
+    </th>
+  );
+  return (
+    <section>
+      <h2 id="sums">{materials.stock.sums}</h2>
+      <table class="stocked" aria-labelledby="sums">
+        <tbody>
+          {weighed.map((sum) => (
+            <tr>
+              <Name sum={sum} />
+              <td class="bar-cell">
+                <svg height="30" width="100%" aria-hidden="true">
+                  <rect
+                    width={`${Math.max(0.4, Math.round((sum.part ?? 0) * 1000) / 10)}%`}
+                    height="30"
+                    fill={patternOf(sum.material)}
+                  />
+                </svg>
+              </td>
+              <td class="n">{sum.amount}</td>
+            </tr>
+          ))}
+        </tbody>
+        {unweighed.length > 0 && (
+          <tbody>
+            <tr>
+              <th colSpan={3} scope="rowgroup" class="soft">
+                {materials.stock.notWeighed}
+              </th>
+            </tr>
+            {unweighed.map((sum) => (
+              <tr>
+                <Name sum={sum} />
+                <td class="bar-cell soft">{materials.lots(sum.lots, visit.say.number(sum.lots))}</td>
+                <td class="n">{sum.amount}</td>
+              </tr>
+            ))}
+          </tbody>
+        )}
+      </table>
+    </section>
+  );
+}
+
+function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: CustodyTables; readonly row: LotRow }) {
+  const {
+    words: {
+      materials: { stock },
+    },
+    say,
+  } = visit;
+  return (
+    <tr>
+      <td class="piece">
+        <Swatch code={row.material} />
+      </td>
+      <th scope="row">
+        <a href={visit.to(`/lots/${row.key}`)}>{what(visit, tables, row)}</a>
+        <small>
+          {numberShown(row.number)}
+          {isOutsider(visit, row.owner) && `, ${stock.ownedBy(visit.name(row.owner))}`}
+          {row.offeredTo !== null && `, ${stock.offered(whom(visit, row.offeredTo))}`}
+        </small>
+      </th>
+      <td>
+        <span class="tag">{stock.holder} </span>
+        {whom(visit, row.custodian)}
+      </td>
+      <td>
+        <span class="tag"> {stock.rowSince} </span>
+        {say.day(row.heldFrom)}
+      </td>
+      <td>
+        <span class="tag">{stock.rowFrom} </span>
+        {row.provenance}
+      </td>
+    </tr>
+  );
+}
+
+export function Lots({ visit, tables, rows, next }: Pick<StockSeen, 'visit' | 'tables' | 'rows' | 'next'>) {
+  const {
+    words: {
+      materials: { stock },
+    },
+  } = visit;
+  return (
+    <section>
+      <h2 id="lots">{stock.list}</h2>
+      <p class="soft">{stock.newest}</p>
+      <table class="lots" aria-labelledby="lots">
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">{stock.lot}</th>
+            <th scope="col">{stock.holder}</th>
+            <th scope="col">{stock.since}</th>
+            <th scope="col">{stock.from}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <Lot visit={visit} tables={tables} row={row} />
+          ))}
+        </tbody>
+      </table>
+      {next !== undefined && (
+        <p class="foot">
+          <a class="btn line" href={next}>
+            {stock.next}
+          </a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** Where there is nothing to show: why, and the way on. */
+function Empty({ visit, isNarrowed }: Pick<StockSeen, 'visit' | 'isNarrowed'>) {
+  const {
+    viewer,
+    words: {
+      materials: { stock },
+    },
+  } = visit;
+  if (isNarrowed)
+    return (
+      <>
+        <h1>
+          <b>{stock.none}</b>
+        </h1>
+        <p class="big">
+          <a href={visit.to('/lots')}>{stock.all}</a>
+        </p>
+      </>
+    );
+  const [title, why] =
+    viewer.person === undefined
+      ? [stock.closed, stock.closedWhy]
+      : viewer.member
+        ? [stock.empty, stock.emptyWhy]
+        : [stock.ownEmpty, stock.ownEmptyWhy];
+  return (
+    <>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <p class="big">{why}</p>
+    </>
+  );
+}
+
+function Links({ visit, links }: Pick<StockSeen, 'visit' | 'links'>) {
+  const {
+    words: {
+      materials: { stock: words },
+    },
+    viewer,
+  } = visit;
+  const all: Link[] = [
+    ...links,
+    ...(viewer.member ? [{ href: visit.to('/totals'), text: visit.words.stories.totals.title }] : []),
+    { href: visit.to('/materials'), text: words.catalogue, isRare: viewer.member },
+    ...(viewer.person === undefined
+      ? []
+      : [{ href: visit.to('/requests'), text: words.requests, isRare: viewer.member }]),
+  ];
+  const rare = all.filter(({ isRare }) => isRare);
+  const row = (some: readonly Link[]) => (
+    <p class="foot stock-links">
+      {some.map(({ href, text }) => (
+        <a href={href}>{text}</a>
+      ))}
+    </p>
+  );
+  return (
+    <>
+      {row(all.filter(({ isRare }) => !isRare))}
+      {rare.length > 0 && (
+        <details class="stock-more">
+          <summary>{words.otherPages}</summary>
+          {row(rare)}
+        </details>
+      )}
+    </>
+  );
+}
+
+export function StockPage(seen: StockSeen) {
+  const { visit, tables, asked, stock, rows, isNarrowed, waiting } = seen;
+  const {
+    words: {
+      materials: { stock: words },
+    },
+  } = visit;
+  const isEmpty = rows.length + stock.weighed.length + stock.unweighed.length === 0;
+  const codes = [...stock.weighed, ...stock.unweighed, ...rows].map(({ material }) => material);
+  return (
+    <>
+      <MaterialPatterns codes={codes} />
+      {isEmpty ? (
+        <Empty visit={visit} isNarrowed={isNarrowed} />
+      ) : (
+        <h1>
+          <Phrase of={stock.heading} />
+        </h1>
+      )}
+      {asked.search !== undefined && !isEmpty && <p class="quote">{words.found(asked.search)}</p>}
+      <WaitingList waiting={waiting} />
+      <Links {...seen} />
+      {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
+      {!isEmpty && (
+        <>
+          <Sums visit={visit} asked={asked} stock={stock} />
+          <Lots {...seen} />
+        </>
+      )}
+      {!isEmpty && (
+        <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />
+      )}
+    </>
+  );
+}

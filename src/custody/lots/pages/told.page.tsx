@@ -1,0 +1,53 @@
+// What somebody reads who has scanned a label and may not see the lot: whose it is, and whom to turn to.
+import type { LinkRow, LotTold } from '#custody';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Acts } from './acts.ts';
+import { Ask } from './acts.page.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+
+export interface ToldSeen {
+  readonly visit: Visit;
+  readonly lot: string;
+  readonly told: LotTold;
+  readonly acts: Acts | undefined;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+export function ToldPage({ visit, lot, told, acts, refusal }: ToldSeen) {
+  const {
+    words: { materials },
+    community,
+  } = visit;
+  const name = community?.name ?? '';
+  return (
+    <>
+      <h1>
+        <Phrase of={materials.told.title(visit.nameOf(told.owner), name)} />
+      </h1>
+      <p class="big">{materials.told.holder(visit.nameOf(told.custodian), name)}</p>
+      <Refusal visit={visit} refusal={refusal} />
+      {acts && (
+        <div class="lead slim">
+          <Ask visit={visit} lot={lot} acts={acts} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** A moment is read at which nobody had taken the lot in. */
+export function NotYetPage({ visit, intake }: { readonly visit: Visit; readonly intake: LinkRow }) {
+  const { lot } = visit.words.materials;
+  return (
+    <>
+      <h1>
+        <b>{lot.notYet}</b>
+      </h1>
+      <p class="big">
+        <a href={`${visit.path}?asOf=${intake.since}`}>{lot.first}</a>
+      </p>
+    </>
+  );
+}

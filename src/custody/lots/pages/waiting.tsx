@@ -1,0 +1,18 @@
+// What waits for the reader, one line each.
+import type { Task } from '#personal/my-page';
+
+export type TaskLine = Pick<Task, 'title' | 'href' | 'action'>;
+
+export const WaitingList = ({ waiting }: { readonly waiting: readonly TaskLine[] }) =>
+  waiting.length === 0 ? null : (
+    <ul class="waits">
+      {waiting.map(({ title, href, action }) => (
+        <li class="yours row">
+          <span>{title}</span>
+          <a class="btn" href={href}>
+            {action}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );

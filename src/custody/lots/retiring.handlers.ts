@@ -1,0 +1,28 @@
+// Retires a party. The decision is the community's, but only custody knows whether a party was ever used.
+import { CommandHandler } from '@nestjs/cqrs';
+import { RetireParty } from '#community/commands';
+import { loadRetiring, partyRetiring, partyStream } from '#community';
+import { DeciderHandler } from '#http';
+import type { ReaderOf } from '#runtime';
+import { materialCustody } from './material-custody.view.ts';
+
+type Tables = ReaderOf<typeof materialCustody.tables>;
+
+const hasDealings = ({ lot, holding, place, request, transfer }: Tables, party: string): boolean =>
+  [
+    lot.find({ where: { owner: party }, limit: 1 }),
+    holding.find({ where: { custodian: party }, limit: 1 }),
+    place.find({ where: { party }, limit: 1 }),
+    request.find({ where: { party }, limit: 1 }),
+    transfer.find({ where: { to: party }, limit: 1 }),
+    transfer.find({ where: { from: party }, limit: 1 }),
+  ].some(({ rows }) => rows.length > 0);
+
+@CommandHandler(RetireParty)
+export class RetirePartyHandler extends DeciderHandler(partyRetiring, RetireParty, {
+  stream: ({ party }) => partyStream(party),
+  context: async ({ party }, load, { actor, now }) => ({
+    ...loadRetiring(party, actor, load),
+    isUsed: await load.closedSet(materialCustody, load.positionAt(now), (tables) => hasDealings(tables, party)),
+  }),
+}) {}

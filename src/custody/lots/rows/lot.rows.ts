@@ -1,0 +1,163 @@
+// Rows of lots, and how movements change them. An empty lot is in no list or sum, but its label still leads to it.
+import { instantOf, type Recorded } from '#kernel';
+import { temporal, type Row, type RowsOf } from '#runtime';
+import type { LotEvent } from '../lot.events.ts';
+import type { LotMerged, LotSplit, QuantityBooked } from '../../movements/movement.events.ts';
+import { changedHands, restocked, sourced, stockTables, type Stocked } from './stock.rows.ts';
+
+const columns = {
+  /** What people call it: the first eight digits of its id. */
+  number: 'text',
+  material: 'text',
+  /** Exact decimal. */
+  amount: 'text',
+  /** UN/CEFACT Recommendation 20. */
+  unit: 'text',
+  method: 'text',
+  instrument: 'text?',
+  ticket: 'text?',
+  owner: 'text',
+  custodian: 'text',
+  /** The community holds it for this person, who owns it or had custody: until the person is back. */
+  inTrustFor: 'text?',
+  /** Since when. */
+  heldFrom: 'instant',
+  location: 'text',
+  place: 'text?',
+  container: 'text?',
+  /** The lot that it went into. */
+  mergedInto: 'text?',
+  /** Materials whose restrictions it carries. */
+  madeOf: 'json?',
+  provenance: 'text',
+  model: 'text',
+  /** The open offer, and to whom. */
+  transfer: 'text?',
+  offeredTo: 'text?',
+  /** Ids of requests that wait for an answer. */
+  requests: 'json',
+  /** When a clause forbids it to be there any longer. */
+  leaveBy: 'instant?',
+  /** Clauses by which it should have left. */
+  overdue: 'json?',
+} as const;
+
+export const lotTables = {
+  lot: temporal(columns, [['custodian'], ['owner'], ['material'], ['inTrustFor'], ['offeredTo'], ['place']], {
+    ordered: ['leaveBy'],
+    text: ['number', 'material', 'provenance', 'location'],
+    code: 'material',
+  }),
+  emptied: temporal(columns, [['number']]),
+  ...stockTables,
+};
+
+type Rows = RowsOf<typeof lotTables>;
+type Lot = Row<typeof columns>;
+
+/** Eight digits are enough to find a lot by, and few enough to be read out. */
+export const numberOf = (lot: string): string => lot.slice(0, 8);
+
+function lotIn(rows: Rows, id: string): Lot {
+  const row = rows.lot.current(id) ?? rows.emptied.current(id);
+  if (!row) throw new Error(`there is no lot ${id}`);
+  return row;
+}
+
+const tableOf = (rows: Rows, { amount }: Lot): Rows['lot'] => (amount === '0' ? rows.emptied : rows.lot);
+const tableWith = (rows: Rows, id: string): Rows['lot'] =>
+  rows.lot.cell(id, 'amount') === undefined ? rows.emptied : rows.lot;
+
+export function ofLot<N extends keyof Lot>(rows: Rows, id: string, column: N): Lot[N] {
+  const value = tableWith(rows, id).cell(id, column);
+  if (value === undefined) throw new Error(`there is no lot ${id}`);
+  return value;
+}
+
+const stockedOf = (rows: Rows, id: string): Stocked => ({
+  material: ofLot(rows, id, 'material'),
+  amount: ofLot(rows, id, 'amount'),
+  unit: ofLot(rows, id, 'unit'),
+  custodian: ofLot(rows, id, 'custodian'),
+  owner: ofLot(rows, id, 'owner'),
+});
+
+function openLot(rows: Rows, id: string, row: Lot): void {
+  rows.lot.open(id, row);
+  restocked(rows, { amount: '0', unit: row.unit }, row);
+}
+
+/** Changes anything but its amount. */
+export function changeLot(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amount' | 'unit'>>): void {
+  if (patch.custodian !== undefined || patch.owner !== undefined) {
+    const before = stockedOf(rows, id);
+    changedHands(rows, before, { ...before, ...patch });
+  }
+  tableWith(rows, id).change(id, patch);
+}
+
+/** Keeps the sums of the stock in step, and moves the row when the lot is emptied or filled again. */
+function changeAmount(rows: Rows, id: string, patch: Partial<Omit<Lot, 'custodian' | 'owner'>>): void {
+  const before = lotIn(rows, id);
+  const after = { ...before, ...patch };
+  restocked(rows, before, after);
+  if (tableOf(rows, before) === tableOf(rows, after)) return tableOf(rows, before).change(id, patch);
+  tableOf(rows, before).close(id);
+  tableOf(rows, after).open(id, { ...after, leaveBy: patch.leaveBy ?? null, overdue: null });
+}
+
+export function registered({ data, time }: Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>, rows: Rows): void {
+  const { lot, material, quantity, method, owner, custodian, location, provenance, model } = data;
+  const { instrument = null, ticket = null, place = null, madeOf = null, leaveBy = null } = data;
+  openLot(rows, lot, {
+    number: numberOf(lot),
+    material,
+    amount: quantity.amount,
+    unit: quantity.unit,
+    method,
+    instrument,
+    ticket,
+    provenance,
+    model,
+    madeOf,
+    owner,
+    custodian,
+    heldFrom: instantOf(time),
+    leaveBy,
+    location,
+    place,
+    inTrustFor: null,
+    container: null,
+    mergedInto: null,
+    transfer: null,
+    offeredTo: null,
+    requests: [],
+    overdue: null,
+  });
+  sourced(rows, data, quantity, 1);
+}
+
+export function split({ data: { lot, part, quantity, left, leaveBy } }: LotSplit, rows: Rows): void {
+  const own = {
+    number: numberOf(part),
+    ticket: null,
+    instrument: null,
+    container: null,
+    inTrustFor: null,
+    transfer: null,
+    offeredTo: null,
+    requests: [],
+  };
+  openLot(rows, part, { ...lotIn(rows, lot), ...own, ...quantity, leaveBy: leaveBy ?? null, overdue: null });
+  changeAmount(rows, lot, left);
+}
+
+export function merged({ data: { lot, into, total, heldFrom, leaveBy, madeOf } }: LotMerged, rows: Rows): void {
+  changeAmount(rows, lot, { amount: '0', mergedInto: into });
+  changeAmount(rows, into, { ...total, heldFrom, leaveBy: leaveBy ?? null, madeOf: madeOf ?? null });
+}
+
+export function booked({ data: { lot, load = lot, cause, change, left, leaveBy } }: QuantityBooked, rows: Rows): void {
+  changeAmount(rows, lot, leaveBy === undefined ? left : { ...left, leaveBy });
+  if (cause === 'intake' || cause === 'made') sourced(rows, lotIn(rows, load), change);
+}

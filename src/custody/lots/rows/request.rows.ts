@@ -1,0 +1,72 @@
+// Rows of requests. One that names a lot is also listed with that lot until it is settled.
+import { instantOf, type Recorded } from '#kernel';
+import { temporal, type RowsOf } from '#runtime';
+import type { RequestEvent } from '../request.events.ts';
+import { changeLot, ofLot, type lotTables } from './lot.rows.ts';
+
+export const requestTables = {
+  request: temporal(
+    {
+      party: 'text',
+      /** A request names a lot or an amount. */
+      lot: 'text?',
+      material: 'text',
+      amount: 'text?',
+      unit: 'text?',
+      /** The lot's custodian, who has to answer; moves with custody while the request is open. */
+      holder: 'text',
+      purpose: 'text',
+      /** open, offered (an offer that answers it is open), then met, declined, withdrawn or lapsed */
+      state: 'text',
+      transfer: 'text?',
+      /** Every transfer that was offered for it. */
+      loads: 'json',
+      requestedBy: 'text',
+      requestedAt: 'instant',
+      /** The protocol that it lapsed by. */
+      because: 'json?',
+    },
+    [['party'], ['lot'], ['holder', 'state']],
+  ),
+};
+
+type Rows = RowsOf<typeof requestTables & typeof lotTables>;
+
+const waitingFor = (rows: Rows, lot: string) => ofLot(rows, lot, 'requests') as readonly string[];
+
+export function requested(
+  { data, actor, time }: Recorded<Extract<RequestEvent, { type: 'MaterialRequested' }>>,
+  rows: Rows,
+): void {
+  const { request, party, lot = null, material, quantity, holder, purpose } = data;
+  const asked = { party, lot, material, holder, purpose, state: 'open', transfer: null, loads: [], requestedBy: actor };
+  rows.request.open(request, {
+    ...asked,
+    amount: null,
+    unit: null,
+    ...quantity,
+    requestedAt: instantOf(time),
+    because: null,
+  });
+  if (lot !== null) changeLot(rows, lot, { requests: [...waitingFor(rows, lot), request] });
+}
+
+export function addLoad(rows: Rows, request: string, transfer: string): void {
+  rows.request.change(request, { loads: [...(rows.request.cell(request, 'loads') as readonly string[]), transfer] });
+}
+
+export function settleRequest(
+  rows: Rows,
+  request: string,
+  state: 'met' | 'declined' | 'withdrawn' | 'lapsed',
+  because: object | null = null,
+): void {
+  rows.request.change(request, { state, because });
+  const lot = rows.request.cell(request, 'lot');
+  if (lot) changeLot(rows, lot, { requests: waitingFor(rows, lot).filter((id) => id !== request) });
+}
+
+/** Requests for a lot are answered by whoever holds it now. */
+export function passRequests(rows: Rows, lot: string, holder: string): void {
+  for (const request of waitingFor(rows, lot)) rows.request.change(request, { holder });
+}

@@ -1,0 +1,117 @@
+// What is in stock: how much there is of what, who holds it, and where it came from. Kept up with every change of a lot, so that nobody has to add up lots
+// to see it.
+import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '#kernel';
+import { temporal, type RowsOf } from '#runtime';
+
+/** An exact sum in the base unit of its dimension, and of how many lots. */
+const summed = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
+
+export const stockTables = {
+  /** By material and unit. It counts every change, and stays when no lot is left: what was worked out of the other tables holds until it changes. */
+  stock: temporal({ ...summed, changes: 'integer' }),
+  /** The community and registered parties. People are many and hold few lots each, so theirs are added up when somebody asks. */
+  holder: temporal({}),
+  /** By holder, material and unit: what it has. */
+  holding: temporal({ ...summed, custodian: 'text' }, [['custodian']]),
+  /** Carriers and external parties. */
+  outsider: temporal({}),
+  /** By claim, material and unit: what outsiders own wherever it is, and what they only hold. */
+  outside: temporal({ ...summed, claim: 'text' }, [['claim']]),
+  /** By material, unit and provenance, of all that was taken in. */
+  source: temporal({ ...summed, provenance: 'text' }),
+};
+
+type Rows = RowsOf<typeof stockTables>;
+
+/** A lot, as far as it adds to the stock. */
+export interface Stocked {
+  readonly material: string;
+  readonly amount: string;
+  readonly unit: string;
+  readonly custodian: string;
+  readonly owner: string;
+}
+
+type Amount = Pick<Stocked, 'amount' | 'unit'>;
+
+const baseOf = ({ amount, unit }: Amount): Quantity => inBaseUnit({ amount, unit: unit as Unit });
+const countOf = ({ amount }: Amount): number => (amount === '0' ? 0 : 1);
+const plus = (sum: { readonly amount: string }, change: Quantity): string =>
+  add(change, { amount: sum.amount, unit: change.unit }).amount;
+
+function hold(
+  { holder, holding }: Rows,
+  { custodian, material }: Pick<Stocked, 'custodian' | 'material'>,
+  change: Quantity,
+  lots: number,
+): void {
+  if (!holder.current(custodian)) return;
+  const key = `${custodian} ${material} ${change.unit}`;
+  const [amount, before = 0] = [holding.cell(key, 'amount'), holding.cell(key, 'lots')];
+  if (amount === undefined) holding.open(key, { material, amount: change.amount, unit: change.unit, lots, custodian });
+  else if (before + lots === 0) holding.close(key);
+  else holding.change(key, { amount: plus({ amount }, change), lots: before + lots });
+}
+
+export type OutsideClaim = 'owned' | 'held';
+
+function claimOn({ outsider }: Rows, { owner, custodian }: Stocked): OutsideClaim | undefined {
+  if (outsider.current(owner)) return 'owned';
+  return outsider.current(custodian) ? 'held' : undefined;
+}
+
+function sumOutside(rows: Rows, lot: Stocked, change: Quantity, lots: number): void {
+  const claim = claimOn(rows, lot);
+  if (!claim) return;
+  const key = `${claim} ${lot.material} ${change.unit}`;
+  const sum = rows.outside.current(key);
+  if (!sum) rows.outside.open(key, { material: lot.material, ...change, lots, claim });
+  else if (sum.lots + lots === 0) rows.outside.close(key);
+  else rows.outside.change(key, { amount: plus(sum, change), lots: sum.lots + lots });
+}
+
+/** A lot has another owner or custodian. */
+export function changedHands(rows: Rows, before: Stocked, after: Stocked): void {
+  passedTo(rows, before, after.custodian);
+  if (before.amount === '0' || claimOn(rows, before) === claimOn(rows, after)) return;
+  sumOutside(rows, before, negated(baseOf(before)), -1);
+  sumOutside(rows, after, baseOf(after), 1);
+}
+
+/** A lot has another amount. A new lot had the amount zero before. */
+export function restocked(rows: Rows, before: Amount, after: Stocked): void {
+  if (before.amount === '0' && after.amount === '0') return;
+  const [change, lots] = [subtract(baseOf(after), baseOf(before)), countOf(after) - countOf(before)];
+  hold(rows, after, change, lots);
+  sumOutside(rows, after, change, lots);
+  const key = `${after.material} ${change.unit}`;
+  const sum = rows.stock.current(key);
+  if (sum) rows.stock.change(key, { amount: plus(sum, change), lots: sum.lots + lots, changes: sum.changes + 1 });
+  else rows.stock.open(key, { material: after.material, ...change, lots, changes: 0 });
+}
+
+/** A lot has another custodian, and there is as much of it as before. */
+function passedTo(rows: Rows, lot: Stocked, custodian: string): void {
+  if (lot.amount === '0' || !(rows.holder.current(lot.custodian) ?? rows.holder.current(custodian))) return;
+  const { material } = lot;
+  const quantity = baseOf(lot);
+  hold(rows, lot, negated(quantity), -1);
+  hold(rows, { material, custodian }, quantity, 1);
+  const key = `${material} ${quantity.unit}`;
+  rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
+}
+
+/** So much more has come from a source, or by a correction less. */
+export function sourced(
+  { source }: Rows,
+  { material, provenance }: { readonly material: string; readonly provenance: string },
+  quantity: Quantity,
+  lots = 0,
+): void {
+  const change = inBaseUnit(quantity);
+  const key = `${material} ${change.unit} ${provenance}`;
+  const before = source.current(key);
+  if (before && before.lots + lots === 0) source.close(key);
+  else if (before) source.change(key, { amount: plus(before, change), lots: before.lots + lots });
+  else source.open(key, { material, ...change, lots, provenance });
+}

@@ -1,0 +1,253 @@
+// Rows of transfers: from the offer to what arrived, and the giver's answer for a difference.
+import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
+import { temporal, type RowsOf } from '#runtime';
+import { differenceBetween } from '../../handovers/arrival.ts';
+import type { DifferenceEvent } from '../../handovers/difference.ts';
+import type { PhotosEvent } from '../../handovers/photos.ts';
+import type { Entered, LotEvent } from '../lot.events.ts';
+import type { Booking } from '../../movements/movement.events.ts';
+import { link, type linkTables } from './link.rows.ts';
+import { changeLot, ofLot, type lotTables } from './lot.rows.ts';
+import { addLoad, passRequests, settleRequest, type requestTables } from './request.rows.ts';
+
+export const transferTables = {
+  transfer: temporal(
+    {
+      lot: 'text',
+      material: 'text',
+      from: 'text',
+      owner: 'text',
+      to: 'text',
+      passes: 'text',
+      request: 'text?',
+      /** offered, then accepted, declined, withdrawn or lapsed */
+      state: 'text',
+      offeredBy: 'text',
+      offeredAt: 'instant',
+      expiresAt: 'instant?',
+      settledBy: 'text?',
+      settledAt: 'instant?',
+      /** PersonIds of second persons. */
+      confirmedBy: 'json',
+      /** The protocol that it lapsed by. */
+      because: 'json?',
+      /** What was offered. The other amounts have the same unit. */
+      amount: 'text',
+      unit: 'text',
+      arrived: 'text?',
+      accepted: 'text?',
+      refused: 'text?',
+      refusedLot: 'text?',
+      reason: 'text?',
+      evidence: 'json?',
+      place: 'text?',
+      /** When the load left and arrived, if that was written down later. */
+      sentAt: 'instant?',
+      arrivedAt: 'instant?',
+      /** tolerated; or open, then agreed or disputed */
+      difference: 'text?',
+      explanation: 'text?',
+      explainedBy: 'text?',
+      explainedAt: 'instant?',
+      /** The keeper who entered it, and the parties that did not confirm it. */
+      enteredBy: 'text?',
+      enteredFor: 'json?',
+    },
+    [['lot'], ['to', 'state'], ['from', 'state']],
+  ),
+  /** By lot: those that are on offer now. */
+  onOffer: temporal({ transfer: 'text' }),
+  /** Transfers whose difference waits for the giver's answer. */
+  unexplained: temporal({ from: 'text' }, [['from']]),
+};
+
+type Rows = RowsOf<typeof transferTables & typeof lotTables & typeof linkTables & typeof requestTables>;
+type Of<T extends LotEvent['type']> = Recorded<Extract<LotEvent, { type: T }>>;
+
+const enteredColumns = ({ entered }: { readonly entered?: Entered }) => ({
+  enteredBy: entered?.by ?? null,
+  enteredFor: entered?.for ?? null,
+});
+
+export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows): void {
+  const {
+    lot,
+    material,
+    transfer,
+    from,
+    owner,
+    to,
+    passes,
+    towards = null,
+    request = towards,
+    expiresAt = null,
+    occurredAt: sentAt = null,
+  } = data;
+  rows.transfer.open(transfer, {
+    lot,
+    material,
+    from,
+    owner,
+    to,
+    passes,
+    request,
+    amount: ofLot(rows, lot, 'amount'),
+    unit: ofLot(rows, lot, 'unit'),
+    state: 'offered',
+    offeredBy: actor,
+    offeredAt: instantOf(time),
+    sentAt,
+    expiresAt,
+    confirmedBy: [],
+    settledBy: null,
+    settledAt: null,
+    because: null,
+    arrived: null,
+    accepted: null,
+    refused: null,
+    refusedLot: null,
+    reason: null,
+    evidence: null,
+    place: null,
+    arrivedAt: null,
+    difference: null,
+    explanation: null,
+    explainedBy: null,
+    explainedAt: null,
+    ...enteredColumns(data),
+  });
+  changeLot(rows, lot, { transfer, offeredTo: to });
+  rows.onOffer.open(lot, { transfer });
+  if (request === null) return;
+  addLoad(rows, request, transfer);
+  if (towards === null) rows.request.change(request, { state: 'offered', transfer });
+}
+
+export function confirmed({ data: { transfer, by } }: Of<'TransferConfirmed'>, rows: Rows): void {
+  rows.transfer.change(transfer, {
+    confirmedBy: [...(rows.transfer.cell(transfer, 'confirmedBy') as readonly string[]), by],
+  });
+}
+
+/** By now the lot contains exactly what is accepted. */
+function received({ data, actor, time }: Of<'OfferAccepted'>, rows: Rows): void {
+  const { lot, transfer, from, arrival, place = null, occurredAt: arrivedAt = null } = data;
+  const amount = ofLot(rows, lot, 'amount');
+  rows.transfer.change(transfer, {
+    state: 'accepted',
+    settledBy: actor,
+    settledAt: instantOf(time),
+    accepted: amount,
+    arrived: amount,
+    place,
+    arrivedAt,
+    ...enteredColumns(data),
+  });
+  if (!arrival) return;
+  rows.transfer.change(transfer, {
+    ...arrival,
+    arrived: arrival.arrived.amount,
+    refused: arrival.refused?.amount ?? null,
+  });
+  if (arrival.difference === 'open') rows.unexplained.open(transfer, { from });
+}
+
+export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
+  const {
+    lot,
+    transfer,
+    from,
+    owner: before,
+    to: custodian,
+    passes,
+    request,
+    location,
+    place = null,
+    leaveBy = null,
+  } = event.data;
+  const owner = passes === 'custody' ? before : custodian;
+  const [offeredBy = null, confirmedBy] = [
+    rows.transfer.cell(transfer, 'offeredBy'),
+    rows.transfer.cell(transfer, 'confirmedBy'),
+  ];
+  link(rows, event, 'handed-over', {
+    lot,
+    custodian,
+    from,
+    owner,
+    formerOwner: owner === before ? null : before,
+    transfer,
+    offeredBy,
+    confirmedBy,
+  });
+  received(event, rows);
+  const heldFrom = from === custodian ? ofLot(rows, lot, 'heldFrom') : instantOf(event.time);
+  changeLot(rows, lot, {
+    custodian,
+    owner,
+    heldFrom,
+    leaveBy,
+    inTrustFor: null,
+    overdue: null,
+    transfer: null,
+    offeredTo: null,
+  });
+  rows.onOffer.close(lot);
+  if (location !== undefined) changeLot(rows, lot, { location, place });
+  if (request !== undefined) settleRequest(rows, request, 'met');
+  passRequests(rows, lot, custodian);
+}
+
+const ENDED = { OfferDeclined: 'declined', OfferWithdrawn: 'withdrawn', OfferLapsed: 'lapsed' } as const;
+
+/** The lot stays where it is, and a request waits again. */
+export function calledOff({ type, data, actor, time }: Of<keyof typeof ENDED>, rows: Rows): void {
+  const { lot, transfer, request } = data;
+  const because = type === 'OfferLapsed' ? data.because : undefined;
+  rows.transfer.change(transfer, {
+    state: ENDED[type],
+    settledBy: actor,
+    settledAt: instantOf(time),
+    because: because ?? null,
+  });
+  changeLot(rows, lot, { transfer: null, offeredTo: null });
+  rows.onOffer.close(lot);
+  if (request !== undefined) rows.request.change(request, { state: 'open', transfer: null });
+}
+
+export function photosAdded({ data: { transfer, evidence } }: Recorded<PhotosEvent>, rows: Rows): void {
+  const before = (rows.transfer.current(transfer)?.evidence ?? []) as readonly string[];
+  rows.transfer.change(transfer, { evidence: [...before, ...evidence] });
+}
+
+export function explained(
+  { data: { transfer, agrees, explanation }, actor, time }: Recorded<DifferenceEvent>,
+  rows: Rows,
+): void {
+  rows.transfer.change(transfer, {
+    difference: agrees ? 'agreed' : 'disputed',
+    explanation,
+    explainedBy: actor,
+    explainedAt: instantOf(time),
+  });
+  if (rows.unexplained.current(transfer)) rows.unexplained.close(transfer);
+}
+
+/** A giver's answer stays on record. A difference that is corrected away no longer waits for one. */
+export function reweigh({ transfer, arrived: weight }: NonNullable<Booking['reweighed']>, rows: Rows): void {
+  const before = rows.transfer.current(transfer);
+  if (!before) return;
+  const unit = before.unit as Unit;
+  const arrived = convert(weight, unit);
+  rows.transfer.change(transfer, {
+    arrived: arrived.amount,
+    accepted: subtract(arrived, { amount: before.refused ?? '0', unit }).amount,
+  });
+  const [difference, waits] = [
+    differenceBetween({ amount: before.amount, unit }, arrived),
+    before.difference === 'open',
+  ];
+  if (before.explainedAt !== null || (waits && difference === 'open')) return;
+  rows.transfer.change(transfer, { difference: difference === 'tolerated' ? difference : null });
+  if (waits) rows.unexplained.close(transfer);
+}

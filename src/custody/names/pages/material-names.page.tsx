@@ -1,0 +1,52 @@
+// A material's former names, a name that waits for a second steward, and the way to correct it.
+import type { CustodyTables, MaterialRow } from '#custody';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { mayCatalogue } from '../../lots/pages/adding.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly row: Pick<MaterialRow, 'key' | 'name' | 'formerNames'>;
+}
+
+function Proposed({ visit, tables, row }: Props) {
+  const { viewer, isPast, words } = visit;
+  const { names } = words.custody;
+  const proposed = viewer.member ? tables.renaming.get(row.key) : undefined;
+  if (!proposed) return null;
+  return (
+    <>
+      <p class="wait">{names.proposed(visit.name(proposed.by), row.name, proposed.name)}</p>
+      {!isPast && viewer.roles.includes('steward') && (
+        <PostForm action={`/materials/${row.key}/name`} class="acts">
+          {proposed.by !== viewer.person && (
+            <button class="btn" name="name" value={proposed.name}>
+              {names.confirm}
+            </button>
+          )}
+          <button class="btn line" name="name" value={row.name}>
+            {names.keep}
+          </button>
+        </PostForm>
+      )}
+    </>
+  );
+}
+
+export function MaterialNames(props: Props) {
+  const { visit, row } = props;
+  const { names } = visit.words.custody;
+  const former = (row.formerNames as readonly string[]).map(visit.words.materials.quoted);
+  return (
+    <>
+      {former.length > 0 && <p class="soft small">{names.formerly(visit.say.list(former))}</p>}
+      <Proposed {...props} />
+      {!visit.isPast && mayCatalogue(visit) && (
+        <p class="small">
+          <a href={`/materials/${row.key}/name`}>{names.material.title}</a>
+        </p>
+      )}
+    </>
+  );
+}

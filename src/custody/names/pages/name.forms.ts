@@ -1,0 +1,51 @@
+// The forms that correct a material's name, a place's name, and a load's source.
+import { seesPlace } from '../../heaps/index.ts';
+import { lotById, materialCustody } from '#custody';
+import { CorrectSource, RenameMaterial, RenamePlace } from '../index.ts';
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { lotName } from '../../lots/pages/naming.ts';
+
+/** A name that nothing has, for asking whether the reader may rename at all. */
+const SAMPLE = '?';
+
+export const materialNameForm = commandForm(RenameMaterial, {
+  path: 'materials/:material/name',
+  section: 'materials',
+  async subject(visit) {
+    const code = visit.params['material'] ?? '';
+    const { name } = (await visit.read(materialCustody)).material.get(code) ?? notFound('material', code);
+    return { title: name, href: `/materials/${code}` };
+  },
+  text: (words) => words.custody.names.material,
+  saved: ({ title }) => ({ name: title }),
+  sample: () => ({ name: SAMPLE }),
+});
+
+export const placeNameForm = commandForm(RenamePlace, {
+  path: 'places/:place/name',
+  section: 'materials',
+  async subject(visit) {
+    const id = visit.params['place'] ?? '';
+    const place = (await visit.read(materialCustody)).place.get(id);
+    return place && seesPlace(visit.viewer, place)
+      ? { title: place.name, href: `/places/${id}` }
+      : notFound('place', id);
+  },
+  text: (words) => words.custody.names.place,
+  saved: ({ title }) => ({ name: title }),
+  sample: () => ({ name: SAMPLE }),
+});
+
+export const sourceForm = commandForm(CorrectSource, {
+  path: 'lots/:lot/source',
+  section: 'materials',
+  async subject(visit) {
+    const id = visit.params['lot'] ?? '';
+    const { provenance } = lotById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('lot', id);
+    return { title: lotName(visit, id), href: `/lots/${id}`, provenance };
+  },
+  text: (words) => words.custody.names.source,
+  saved: ({ provenance }) => ({ provenance }),
+  sample: () => ({ provenance: SAMPLE }),
+});

@@ -1,0 +1,23 @@
+// The pages for correcting names and sources.
+import { materialCustody } from '#custody';
+import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
+import { materialNameForm, placeNameForm, sourceForm } from './name.forms.ts';
+
+export const namesPages: CustodyPages = {
+  routes: [materialNameForm, placeNameForm, sourceForm],
+
+  async tasks(visit) {
+    const { viewer, words } = visit;
+    if (!viewer.roles.includes('steward')) return [];
+    const { material, renaming } = await visit.read(materialCustody);
+    return [...renaming.scan()]
+      .filter(({ by }) => by !== viewer.person)
+      .map(({ key, name, by }) => ({
+        kind: 'material-names',
+        urgency: 'normal',
+        title: words.custody.names.proposed(visit.name(by), material.get(key)?.name ?? key, name),
+        href: `/materials/${key}`,
+        action: words.materials.waits.confirm,
+      }));
+  },
+};

@@ -1,0 +1,53 @@
+// A facility's description, as its page sends it.
+import { Transform } from 'class-transformer';
+import { ArrayMaxSize, IsIn, Matches } from 'class-validator';
+import {
+  DescribeFacility,
+  FACILITY_STATES,
+  FACILITY_TYPES,
+  OnFacility,
+  type FacilityState,
+  type FacilityType,
+} from '../../index.ts';
+import { defined } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { IsIdOrNew } from '#custody/lots/pages/adding.ts';
+
+export class FilledFacility extends OnFacility {
+  @IsIn(FACILITY_TYPES)
+  readonly type!: FacilityType;
+
+  @IsIn(FACILITY_STATES)
+  readonly state!: FacilityState;
+
+  /** The facility’s own id stands for a place with its name. */
+  @Optional()
+  @IsIdOrNew()
+  readonly place?: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+
+  /** One tick box for each material: `takes.glass`. */
+  @Optional()
+  @Transform(({ value }: { readonly value: object }) => Object.keys(value))
+  @ArrayMaxSize(200)
+  @Matches(/^[a-z0-9-]{1,64}$/, { each: true })
+  readonly takes?: readonly string[];
+
+  @Optional()
+  @IsText(40)
+  readonly capacity?: string;
+}
+
+/** Without its place, which may have to be added first. */
+export function descriptionOf(
+  visit: Visit,
+  { facility, type, state, takes, capacity }: FilledFacility,
+): DescribeFacility {
+  const mass = capacity === undefined ? undefined : typedQuantity(visit, 'capacity', capacity, 'KGM');
+  return Object.assign(new DescribeFacility(), defined({ facility, type, state, takes, capacity: mass }));
+}

@@ -1,0 +1,231 @@
+import { byMaterial, NO_MASS, totalMass, type Batch, type FacilityShown, type RunShown } from '../../index.ts';
+import { compare, inBaseUnit, massOf, quantityOf } from '#kernel';
+import type { Page } from '#runtime';
+import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { stuffOf } from '#custody/lots/pages/naming.ts';
+import { mayKeepRecipes, mayManage, mayMove } from '../may.ts';
+import { amountsOf, Band, Nothing, Older, type Seen } from '../shared.tsx';
+import { stockFor, WaitingLoads } from './supply.page.tsx';
+
+export interface FacilitySeen extends Seen {
+  readonly facility: FacilityShown;
+}
+
+const stockOf = ({ custody, facility }: FacilitySeen) =>
+  [...custody.holding.scan({ custodian: facility.facility })].map((row) => ({
+    material: row.material,
+    quantity: quantityOf(row),
+    mass: massOf(quantityOf(row)) ?? NO_MASS,
+  }));
+
+const canRun = ({ visit, facility }: FacilitySeen): boolean =>
+  mayMove(visit, facility.facility) && (facility.description?.state ?? 'in-use') === 'in-use';
+
+function summaryOf({ visit, custody, facility: { description, name } }: FacilitySeen): string {
+  const { facilities, types, states } = visit.words.custody.runs;
+  if (!description) return facilities.undescribed;
+  const location = custody.place.get(description.place)?.name ?? description.location;
+  return [types[description.type], states[description.state], ...(location === name ? [] : [location])].join(' · ');
+}
+
+function batchInWords(seen: Seen, { inputs, outputs, losses }: Batch): string {
+  const made = amountsOf(seen, byMaterial(outputs)) || seen.visit.say.list(losses.map(({ name }) => name));
+  return seen.visit.words.custody.runs.madeFrom(made, amountsOf(seen, byMaterial(inputs)));
+}
+
+function Fill(seen: FacilitySeen) {
+  const {
+    visit,
+    facility: { description },
+  } = seen;
+  const words = visit.words.custody.runs.facilities;
+  const stock = stockOf(seen);
+  const [held, capacity] = [totalMass(stock), description?.capacity];
+  const hasRoom = capacity && compare(held, capacity) <= 0;
+  return (
+    <>
+      <Band
+        whole={hasRoom ? inBaseUnit(capacity) : held}
+        segments={stock.map(({ material, mass }) => ({ mass, fill: patternOf(material) }))}
+      />
+      <p>
+        {words.holds(visit.amount(held))}{' '}
+        {capacity && (hasRoom ? words.fits(visit.amount(capacity)) : <b>{words.overfull(visit.amount(capacity))}</b>)}
+      </p>
+    </>
+  );
+}
+
+export function FacilitiesPage({ facilities, ...seen }: Seen & { readonly facilities: readonly FacilityShown[] }) {
+  const { visit } = seen;
+  const words = visit.words.custody.runs.facilities;
+  return (
+    <>
+      <MaterialPatterns
+        codes={facilities.flatMap((facility) => stockOf({ ...seen, facility })).map(({ material }) => material)}
+      />
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      {facilities.length === 0 && <Nothing visit={visit} text={words.none} />}
+      {!visit.isPast && visit.viewer.roles.includes('steward') && (
+        <p class="acts">
+          <a class="btn" href="/parties/new-facility">
+            {words.add}
+          </a>
+        </p>
+      )}
+      {!visit.isPast && visit.viewer.member && !visit.viewer.roles.includes('steward') && (
+        <p class="soft">{words.stewardsAdd}</p>
+      )}
+      <div class="lead facility-cards">
+        {facilities.map((facility) => (
+          <section>
+            <h2>
+              <a href={visit.to(`/facilities/${facility.facility}`)}>{facility.name}</a>
+            </h2>
+            <p class="soft">{summaryOf({ ...seen, facility })}</p>
+            <Fill {...seen} facility={facility} />
+          </section>
+        ))}
+      </div>
+    </>
+  );
+}
+
+/** The yard is for members. A facility without a place stands for the place that it will get. */
+export function TakeInHere({ visit, custody, facility: { facility } }: FacilitySeen) {
+  const [place] = custody.place.scan({ party: facility });
+  const query = new URLSearchParams({ place: place?.key ?? facility, custodian: facility, into: '' });
+  return visit.viewer.member ? (
+    <a class="btn line" href={`/yard/take-in?${query}`}>
+      {visit.words.custody.runs.facilities.takeIn}
+    </a>
+  ) : null;
+}
+
+function Recipes(seen: FacilitySeen) {
+  const {
+    visit,
+    facility: { facility, recipes },
+  } = seen;
+  const words = visit.words.custody.runs.recipes;
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      {recipes.length === 0 && <p class="quote">{words.none}</p>}
+      <ul class="news">
+        {recipes.map((recipe) => (
+          <li>
+            <h3>{recipe.name}</h3>
+            <span>
+              {batchInWords(seen, recipe)}. {words.allows(recipe.tolerance)}
+            </span>
+            {mayKeepRecipes(visit, facility) && (
+              <PostForm action={`/facilities/${facility}/recipes/${recipe.recipe}/retirement`} class="acts">
+                {canRun(seen) && (
+                  <a class="btn line" href={`/facilities/${facility}/runs/new?recipe=${recipe.recipe}`}>
+                    {words.use}
+                  </a>
+                )}
+                <button class="as-link">{words.retire}</button>
+              </PostForm>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Runs({ runs, ...seen }: Seen & { readonly runs: Page<RunShown> }) {
+  const { visit } = seen;
+  const { facilities: words, runStates } = visit.words.custody.runs;
+  return (
+    <section>
+      <h2>{words.runs}</h2>
+      {runs.rows.length === 0 && <p class="quote">{words.noRuns}</p>}
+      <ul class="news">
+        {runs.rows.map((run) => (
+          <li>
+            <a href={visit.to(`/runs/${run.run}`)}>
+              {run.state === 'struck-out' ? runStates[run.state] : batchInWords(seen, run)}
+            </a>
+            <span>{visit.say.dayAndTime(run.at)}</span>
+            {run.state === 'unusual' && <span class="wait">{runStates.unusual}</span>}
+          </li>
+        ))}
+      </ul>
+      <Older visit={visit} next={runs.next} />
+    </section>
+  );
+}
+
+export function FacilityPage(seen: FacilitySeen & { readonly runs: Page<RunShown> }) {
+  const {
+    visit,
+    custody,
+    facility: { facility, name, description },
+  } = seen;
+  const { facilities: words, form, supply, yields } = visit.words.custody.runs;
+  const takes = description?.takes?.map((code) => stuffOf(visit, custody, code));
+  const stock = stockOf(seen);
+  return (
+    <>
+      <MaterialPatterns codes={stock.map(({ material }) => material)} />
+      <p class="when">
+        <a href={visit.to('/facilities')}>{words.title}</a>
+      </p>
+      <h1>
+        <b>{name}</b>
+      </h1>
+      <p class="quote">
+        {summaryOf(seen)}. {takes ? words.takesOnly(visit.say.list(takes)) : words.takesAny}
+      </p>
+      <Mend visit={visit} />
+      <p class="acts">
+        {canRun(seen) && (
+          <a class="btn" href={`/facilities/${facility}/runs/new`}>
+            {form.title}
+          </a>
+        )}
+        {canRun(seen) && stockFor(seen).length > 0 && (
+          <a class="btn line" href={`/facilities/${facility}/runs/new?bring=yes`}>
+            {supply.title}
+          </a>
+        )}
+        {canRun(seen) && <TakeInHere {...seen} />}
+        {mayManage(visit, facility) && (
+          <a class="btn line" href={`/facilities/${facility}/description`}>
+            {words.edit}
+          </a>
+        )}
+        {!visit.isPast && visit.viewer.roles.includes('steward') && (
+          <a href={`/parties/${facility}/name`}>{visit.words.parties.rename.title}</a>
+        )}
+        {description?.type === 'district' && (
+          <a class="btn line" href={visit.to(`/yields/${facility}`)}>
+            {yields.account}
+          </a>
+        )}
+      </p>
+      <AlarmLinks visit={visit} site={facility} />
+      <WaitingLoads {...seen} />
+      <section class="lead">
+        <h2>{words.stock}</h2>
+        <Fill {...seen} />
+        {stock.length > 0 && (
+          <p>
+            <a href={visit.to(`/lots?custodian=${facility}`)}>{amountsOf(seen, stock)}</a>
+          </p>
+        )}
+      </section>
+      <div class="two">
+        <Runs {...seen} />
+        <Recipes {...seen} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,89 @@
+// How material gets to a facility: the loads that wait to be accepted, and the form that brings the community's stock there.
+import { offersTo, type LotRow } from '#custody';
+import { turnedAway, type FacilityShown, type Recipe } from '../../index.ts';
+import { massOf, quantityOf, type Quantity } from '#kernel';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { Field, PostForm, Select } from '#web/kit/form.tsx';
+import { lotNumber, stuffOf, what } from '#custody/lots/pages/naming.ts';
+import { mayMove } from '../may.ts';
+import type { Seen } from '../shared.tsx';
+
+type AtFacility = Seen & { readonly facility: FacilityShown };
+
+/** At each end of the stock: a heap keeps its id, so it is often among the oldest lots. */
+const LOTS_LISTED = 100;
+const MOST_WAITING = 20;
+
+/** Weights are listed and typed in kilograms. */
+export const onTheScale = (lot: LotRow): Quantity => massOf(quantityOf(lot)) ?? quantityOf(lot);
+
+export const canGoIn = (lot: LotRow, facility: FacilityShown, recipe: Recipe | undefined): boolean =>
+  lot.transfer === null &&
+  lot.container === null &&
+  !turnedAway(facility, lot.material) &&
+  (recipe?.inputs.some(({ material }) => material === lot.material) ?? true);
+
+/** The community's lots that the reader could bring here. */
+export function stockFor({ visit, custody, facility }: AtFacility, recipe?: Recipe): LotRow[] {
+  const custodian = visit.community?.community;
+  if (custodian === undefined || !mayMove(visit, custodian)) return [];
+  const search = { where: { custodian }, limit: LOTS_LISTED };
+  const rows = [...custody.lot.list(search).rows, ...custody.lot.list({ ...search, order: 'newest' }).rows];
+  return [...new Map(rows.map((row) => [row.key, row])).values()].filter(
+    (lot) => lot.inTrustFor === null && canGoIn(lot, facility, recipe),
+  );
+}
+
+export function BringStock({
+  lots,
+  recipe,
+  ...seen
+}: AtFacility & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
+  const { visit, custody, facility } = seen;
+  const { supply, fields } = visit.words.custody.runs;
+  const label = (lot: LotRow): string => {
+    const held = visit.words.materials.of(exactAmount(visit, onTheScale(lot)), stuffOf(visit, custody, lot.material));
+    return `${lot.location}: ${held} (${lotNumber(lot.key)})`;
+  };
+  const options = lots.map((lot) => [lot.key, label(lot)] as const);
+  const choose = lots.length > 1 ? [['', visit.words.custody.runs.form.choose] as const] : [];
+  return (
+    <PostForm action={`/facilities/${facility.facility}/supplies`} class="proposing">
+      <input type="hidden" name="recipe" value={recipe?.recipe} />
+      <Select visit={visit} name="lot" label={fields.lot} options={[...choose, ...options]} required />
+      <Field
+        visit={visit}
+        name="amount"
+        label={fields.amount}
+        hint={supply.amountHint}
+        inputMode="decimal"
+        autocomplete="off"
+      />
+      <div class="acts">
+        <button class="btn">{supply.act}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacility) {
+  const { supply } = visit.words.custody.runs;
+  const mayAnswer = mayMove(visit, facility);
+  const offers = visit.viewer.member || mayAnswer ? offersTo(custody, facility, MOST_WAITING) : [];
+  if (offers.length === 0) return null;
+  return (
+    <section class={mayAnswer ? 'yours' : undefined}>
+      <h2>{supply.waiting}</h2>
+      <p>{mayAnswer ? supply.waitingHint : supply.whoAccepts}</p>
+      <ul class="news">
+        {offers.map((offer) => (
+          <li>
+            <a href={visit.to(`/lots/${offer.lot}`)}>
+              {supply.from(what(visit, custody, offer), visit.name(offer.from))}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,49 @@
+// A keeper acts for the community and for its facility, so one form both offers a lot and accepts it.
+import { Injectable } from '@nestjs/common';
+import { AcceptOffer, OfferCustody } from '#custody/commands';
+import { anyLot, custodyRejections, materialCustody } from '#custody';
+import { runRejections } from '../../index.ts';
+import { Commands, Views, type Acting } from '#http';
+import { defined, derivedId, Rejection } from '#kernel';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import { Visits } from '#web/visits.ts';
+import { Adding } from '#custody/lots/pages/adding.ts';
+import { mayMove } from '../may.ts';
+import type { FacilitySeen } from './facility.page.tsx';
+import type { FilledSupply } from './supply.form.ts';
+import { onTheScale } from './supply.page.tsx';
+
+@Injectable()
+export class Supplying {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly visits: Visits,
+    private readonly adding: Adding,
+  ) {}
+
+  /** If a protocol wants a second person or another role for the acceptance, the load waits on the facility's pages. */
+  async bring(seen: FacilitySeen, { lot, amount }: FilledSupply, acting: Acting): Promise<void> {
+    const { visit, custody } = seen;
+    const { facility, name, description } = seen.facility;
+    if (!mayMove(visit, facility)) throw runRejections.MayNotRun();
+    const row = anyLot(custody, lot);
+    if (!row) throw custodyRejections.NoSuchLot();
+    const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, onTheScale(row).unit);
+    const offer = Object.assign(new OfferCustody(), { lot, to: facility, passes: 'custody', ...defined({ quantity }) });
+    const offered = await this.commands.run(offer, acting);
+    await this.visits.shown(offered);
+
+    const transfer = derivedId(acting.commandId);
+    const { tables } = await this.views.read(materialCustody, { waitFor: offered.position });
+    const [known] = tables.place.scan({ party: facility });
+    const place = description?.place ?? known?.key ?? (await this.adding.place(visit, acting, name, facility));
+    const acceptance = Object.assign(new AcceptOffer(), { lot: tables.transfer.get(transfer)?.lot, transfer, place });
+    try {
+      const commandId = derivedId(acting.commandId, 'acceptance');
+      await this.visits.shown(await this.commands.run(acceptance, { ...acting, commandId }));
+    } catch (error) {
+      if (!(error instanceof Rejection) || error.name !== 'DeniedByProtocol') throw error;
+    }
+  }
+}

@@ -1,0 +1,58 @@
+// The pages for facilities, runs and yields.
+import { production, runById, runsShown } from '../index.ts';
+import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
+import { FacilityPages } from './facilities/facility.controller.ts';
+import { ownFacilityLinks } from './facilities/own.ts';
+import { mayMove, maySecond } from './may.ts';
+import { RunPages } from './recording/run.controller.ts';
+import { MadeIn } from './recording/run.page.tsx';
+import { YieldPages } from './yields/yields.controller.ts';
+
+export const runsPages: CustodyPages = {
+  routes: [FacilityPages, RunPages, YieldPages],
+
+  links(visit) {
+    const { facilities, yields } = visit.words.custody.runs;
+    return visit.viewer.member
+      ? [
+          { href: visit.to('/facilities'), text: facilities.title },
+          { href: visit.to('/yields'), text: yields.title, isRare: true },
+        ]
+      : ownFacilityLinks(visit);
+  },
+
+  async tasks(visit) {
+    const {
+      viewer,
+      words: {
+        custody: {
+          runs: { waiting },
+        },
+      },
+    } = visit;
+    if (!viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { rows } = runsShown(await visit.read(production), viewer, { needsSecond: true }, { limit: 20 });
+    return rows
+      .filter((run) => maySecond(visit, run))
+      .map((run) => ({
+        kind: 'runs',
+        urgency: 'normal',
+        title: (run.waiting ? waiting.correction : waiting.unusual)(visit.name(run.facility)),
+        href: `/runs/${run.run}`,
+        action: waiting.act,
+      }));
+  },
+
+  async onLot(visit, { key: lot, madeOf, custodian, amount, transfer }) {
+    const isAtFacility = visit.people.party.get(custodian)?.kind === 'facility' && amount !== '0' && transfer === null;
+    const acts =
+      isAtFacility && mayMove(visit, custodian)
+        ? [{ href: `/facilities/${custodian}/runs/new`, text: visit.words.custody.runs.form.title }]
+        : [];
+    if (madeOf === null) return { acts };
+    const tables = await visit.read(production);
+    const [product] = tables.product.scan({ lot });
+    const run = product && runById(tables, visit.viewer, product.run);
+    return { acts, notice: run && MadeIn({ visit, run }) };
+  },
+};

@@ -1,0 +1,367 @@
+// The forms for a new run and for its correction. A recipe's figures are hints: only what the scale shows is typed in.
+import type { VNode } from 'preact';
+import type { LotRow } from '#custody';
+import { MOST_LINES, MOST_LOTS, runRejections, totalMass, type Line, type LotLine, type Recipe } from '../../index.ts';
+import { massOf, quantityOf, UNITS, type Quantity } from '#kernel';
+import { AmountField, exactAmount, unitName } from '#web/kit/amount.tsx';
+import { Earlier } from '#web/kit/earlier.tsx';
+import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { mayCatalogue } from '#custody/lots/pages/adding.ts';
+import { TakeInHere, type FacilitySeen } from '../facilities/facility.page.tsx';
+import { BringStock, canGoIn, stockFor, WaitingLoads } from '../facilities/supply.page.tsx';
+import { mayMove } from '../may.ts';
+import { lotNumber } from '../refusal.tsx';
+import { amountsOf, catalogueOf, isTicked, materialName, NotYours, type Seen } from '../shared.tsx';
+import type { RunSeen } from './run.page.tsx';
+
+type NewRun = FacilitySeen & Pick<RunSeen, 'refusal'> & { readonly protectedHint: string | undefined };
+
+const SPARE_LINES = 7;
+const LOTS_SHOWN = 3;
+
+/** A line that came back filled in must not be folded away. */
+const isTyped = ({ refused }: Visit, at: string): boolean =>
+  ['amount', 'mass', 'all:boolean'].some((field) => refused?.typed.get(`${at}.${field}`));
+
+interface LinesProps {
+  readonly visit: Visit;
+  readonly list: 'outputs' | 'losses';
+  readonly known: number;
+  readonly line: (at: string, n: number) => VNode;
+}
+
+/** The known lines, and spare ones that unfold one at a time. */
+function Lines({ visit, list, known, line }: LinesProps) {
+  const { form, run } = visit.words.custody.runs;
+  const shown = Math.max(1, known);
+  const names = Array.from({ length: Math.min(shown + SPARE_LINES, MOST_LINES) }, (_, n) => `${list}.${n}`);
+  const lines = names.map(line);
+  const spare = (n: number): VNode | false =>
+    n < lines.length && (
+      <details class="run-spare" open={names.slice(n).some((at) => isTyped(visit, at))}>
+        <summary>{form.more[list]}</summary>
+        {lines[n]}
+        {spare(n + 1)}
+      </details>
+    );
+  return (
+    <section>
+      <h2>{run[list]}</h2>
+      {lines.slice(0, shown)}
+      {spare(shown)}
+    </section>
+  );
+}
+
+function proposal(visit: Visit, recipe: Recipe | undefined, amount: Quantity | undefined) {
+  if (!recipe || !amount) return null;
+  return (
+    <p class="hint">
+      {visit.words.custody.runs.form.proposes(exactAmount(visit, amount), exactAmount(visit, totalMass(recipe.inputs)))}
+    </p>
+  );
+}
+
+function Losses({
+  visit,
+  recipe,
+  run,
+}: {
+  readonly visit: Visit;
+  readonly recipe?: Recipe | undefined;
+  readonly run?: RunSeen['run'];
+}) {
+  const { fields, form } = visit.words.custody.runs;
+  const losses = (run ?? recipe)?.losses ?? [];
+  const line = (at: string, n: number) => (
+    <fieldset class="run-line">
+      <legend class="unseen">{form.loss(n + 1)}</legend>
+      <Field visit={visit} name={`${at}.name`} label={form.lostAs} value={losses[n]?.name} />
+      <AmountField
+        visit={visit}
+        name={`${at}.amount`}
+        label={fields.amount}
+        unit="KGM"
+        value={run?.losses[n]?.mass.amount}
+      />
+      {proposal(visit, recipe, losses[n]?.mass)}
+    </fieldset>
+  );
+  return <Lines visit={visit} list="losses" known={losses.length} line={line} />;
+}
+
+function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe: Recipe | undefined }) {
+  const { visit } = seen;
+  const { fields, form } = visit.words.custody.runs;
+  const { intake } = visit.words.custody;
+  const materials = [['', form.choose] as const, ...catalogueOf(seen)];
+  const byRecipe = (at: string, { material, quantity }: Line) => (
+    <fieldset class="run-line">
+      <legend>
+        <b>{materialName(seen, material)}</b>
+      </legend>
+      <input type="hidden" name={`${at}.material`} value={material} />
+      <Amounts visit={visit} at={at} like={quantity} />
+      {proposal(visit, recipe, quantity)}
+    </fieldset>
+  );
+  const line = (at: string, n: number) =>
+    recipe?.outputs[n] ? (
+      byRecipe(at, recipe.outputs[n])
+    ) : (
+      <fieldset class="run-line">
+        <legend class="unseen">{form.product(n + 1)}</legend>
+        {mayCatalogue(visit) ? (
+          <SelectOrNew
+            {...{ visit, name: `${at}.material`, label: fields.material, options: materials }}
+            other={intake.takeIn.otherMaterial}
+            newName={`${at}.name`}
+            newLabel={intake.takeIn.itsName}
+          />
+        ) : (
+          <Select visit={visit} name={`${at}.material`} label={fields.material} options={materials} />
+        )}
+        {protectedHint && <p class="hint run-new-material">{protectedHint}</p>}
+        <Field visit={visit} name={`${at}.amount`} label={fields.amount} inputMode="decimal" autocomplete="off" />
+        <Select
+          visit={visit}
+          name={`${at}.unit`}
+          label={fields.unit}
+          options={UNITS.map((unit) => [unit, unitName(visit, unit)])}
+        />
+        <AmountField visit={visit} name={`${at}.mass`} label={fields.mass} unit="KGM" />
+        <p class="hint">{form.massHint}</p>
+      </fieldset>
+    );
+  return <Lines visit={visit} list="outputs" known={recipe?.outputs.length ?? 0} line={line} />;
+}
+
+/** An amount in a known unit, and its weight unless that unit is one of mass. */
+function Amounts({
+  visit,
+  at,
+  like,
+  line,
+}: {
+  readonly visit: Visit;
+  readonly at: string;
+  readonly like: Quantity;
+  readonly line?: Line;
+}) {
+  const { fields } = visit.words.custody.runs;
+  return (
+    <>
+      <input type="hidden" name={`${at}.unit`} value={like.unit} />
+      <AmountField
+        visit={visit}
+        name={`${at}.amount`}
+        label={fields.amount}
+        unit={like.unit}
+        value={line?.quantity.amount}
+      />
+      {!massOf(like) && (
+        <AmountField visit={visit} name={`${at}.mass`} label={fields.mass} unit="KGM" value={line?.mass.amount} />
+      )}
+    </>
+  );
+}
+
+function Input({ lot, ...seen }: Seen & { readonly lot: LotRow }) {
+  const { visit } = seen;
+  const owner = lot.owner !== visit.community?.community && ` · ${visit.name(lot.owner)}`;
+  const all = `inputs.${lot.key}.all:boolean`;
+  return (
+    <fieldset class="run-line">
+      <legend>
+        <b>{materialName(seen, lot.material)}</b>{' '}
+        <span class="soft">
+          {lotNumber(visit, lot.key)}
+          {owner}
+        </span>
+      </legend>
+      <Amounts visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
+      <label class="tick-box">
+        <input type="checkbox" name={all} checked={isTicked(visit, all)} />
+        {visit.words.custody.runs.form.all(exactAmount(visit, quantityOf(lot)))}
+      </label>
+    </fieldset>
+  );
+}
+
+/** The oldest lot of each material is at hand. The others are folded away, by material. */
+function Inputs({
+  lots,
+  recipe,
+  ...seen
+}: Seen & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
+  const { visit } = seen;
+  const { form, run } = visit.words.custody.runs;
+  const oldest = lots.filter((lot) => lots.find(({ material }) => material === lot.material) === lot);
+  const shown = lots.length <= LOTS_SHOWN ? lots : oldest.slice(0, recipe?.inputs.length ?? LOTS_SHOWN);
+  const others = lots.filter((lot) => !shown.includes(lot));
+  const materials = [...new Set(others.map(({ material }) => material))];
+  const lines = (of: readonly LotRow[]) => of.map((lot) => <Input {...seen} lot={lot} />);
+  const folded = (title: string, of: readonly LotRow[], content = lines(of)) => (
+    <details open={of.some(({ key }) => isTyped(visit, `inputs.${key}`))}>
+      <summary>
+        {title} ({of.length})
+      </summary>
+      {content}
+    </details>
+  );
+  const byMaterial = (code: string) =>
+    folded(
+      materialName(seen, code),
+      others.filter(({ material }) => material === code),
+    );
+  return (
+    <section>
+      <h2>{run.inputs}</h2>
+      <p class="hint">{recipe ? form.takes(amountsOf(seen, recipe.inputs)) : form.inputsHint}</p>
+      {lines(shown)}
+      {others.length > 0 &&
+        folded(form.more.inputs, others, materials.length > 1 ? materials.map(byMaterial) : lines(others))}
+    </section>
+  );
+}
+
+/** The oldest lots that could go in. */
+function usableLots({ custody, facility }: FacilitySeen, recipe: Recipe | undefined): LotRow[] {
+  const lots: LotRow[] = [];
+  for (const lot of custody.lot.scan({ custodian: facility.facility }))
+    if (canGoIn(lot, facility, recipe) && lots.push(lot) === MOST_LOTS) break;
+  return lots;
+}
+
+/** The ways to get material here. They are folded away once there is something to run. */
+function Supply({
+  recipe,
+  isEmpty,
+  ...seen
+}: FacilitySeen & { readonly recipe: Recipe | undefined; readonly isEmpty: boolean }) {
+  const { refused, query, words } = seen.visit;
+  const { form, supply } = words.custody.runs;
+  const stock = stockFor(seen, recipe);
+  const bring = stock.length > 0 && <BringStock {...seen} lots={stock} recipe={recipe} />;
+  if (!isEmpty)
+    return (
+      bring && (
+        <details open={refused ? refused.typed.has('lot') : query['bring'] !== undefined}>
+          <summary>{supply.title}</summary>
+          {bring}
+        </details>
+      )
+    );
+  return (
+    <>
+      <p class="big">{form.noLots}</p>
+      {bring && <h2>{supply.title}</h2>}
+      {bring}
+      {seen.visit.viewer.member && <p class="run-new-load">{supply.fromOutside}</p>}
+      <p class="acts">
+        <TakeInHere {...seen} />
+      </p>
+    </>
+  );
+}
+
+export function NewRunPage(seen: NewRun) {
+  const {
+    visit,
+    refusal,
+    facility: { facility, name, recipes },
+  } = seen;
+  const { form, fields } = visit.words.custody.runs;
+  const recipe = recipes.find((one) => one.recipe === (visit.refused?.typed.get('recipe') ?? visit.query['recipe']));
+  const lots = usableLots(seen, recipe);
+  const entry = (
+    <>
+      <WaitingLoads {...seen} />
+      <Supply {...seen} recipe={recipe} isEmpty={lots.length === 0} />
+      {lots.length > 0 && (
+        <PostForm action={`/facilities/${facility}/runs`} class="proposing run-form">
+          <input type="hidden" name="recipe" value={recipe?.recipe} />
+          <Inputs {...seen} lots={lots} recipe={recipe} />
+          <Products {...seen} recipe={recipe} />
+          <Losses visit={visit} recipe={recipe} />
+          <Earlier visit={visit} summary={form.earlier} label={fields.when} />
+          <div class="acts">
+            <button class="btn">{form.act}</button>
+          </div>
+        </PostForm>
+      )}
+    </>
+  );
+  return (
+    <>
+      <a class="back" href={visit.to(`/facilities/${facility}`)}>
+        {name}
+      </a>
+      <h1>
+        {form.title}: <b>{recipe?.name ?? name}</b>
+      </h1>
+      {!recipe && recipes.length > 0 && (
+        <p class="acts">
+          {form.byRecipe}
+          {recipes.map((one) => (
+            <a class="btn line" href={`${visit.path}?recipe=${one.recipe}`}>
+              {one.name}
+            </a>
+          ))}
+        </p>
+      )}
+      {refusal}
+      {mayMove(visit, facility) ? entry : <NotYours visit={visit} refusal={runRejections.MayNotRun()} />}
+    </>
+  );
+}
+
+export function RunCorrectionPage(seen: RunSeen) {
+  const { visit, run, refusal } = seen;
+  const words = visit.words.custody.runs;
+  const lotLine = (line: LotLine) => (
+    <fieldset class="run-line">
+      <legend>
+        <b>{materialName(seen, line.material)}</b> <span class="soft">{lotNumber(visit, line.lot)}</span>
+      </legend>
+      <Amounts visit={visit} at={`lots.${line.lot}`} like={line.quantity} line={line} />
+    </fieldset>
+  );
+  return (
+    <>
+      <a class="back" href={visit.to(`/runs/${run.run}`)}>
+        {words.run.title}
+      </a>
+      <h1>
+        <b>{words.correction.title}</b>
+      </h1>
+      <p class="quote">{words.correction.hint}</p>
+      {refusal}
+      {!mayMove(visit, run.facility) ? (
+        <NotYours visit={visit} refusal={runRejections.MayNotRun()} />
+      ) : (
+        <PostForm action={`/runs/${run.run}/corrections`} class="proposing run-form">
+          <section>
+            <h2>{words.run.inputs}</h2>
+            {run.inputs.map(lotLine)}
+          </section>
+          {run.outputs.length > 0 && (
+            <section>
+              <h2>{words.run.outputs}</h2>
+              {run.outputs.map(lotLine)}
+            </section>
+          )}
+          <Losses visit={visit} run={run} />
+          <Field visit={visit} name="reason" label={words.fields.reason} required />
+          <div class="acts">
+            <button class="btn">{words.correction.act}</button>
+            <button class="btn line" name="strike:boolean" value="true">
+              {words.correction.strike}
+            </button>
+          </div>
+        </PostForm>
+      )}
+    </>
+  );
+}

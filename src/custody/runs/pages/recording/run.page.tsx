@@ -1,0 +1,247 @@
+import type { VNode } from 'preact';
+import {
+  byMaterial,
+  proposedMass,
+  totalMass,
+  USUAL_TOLERANCE,
+  type Line,
+  type Loss,
+  type ProductionTables,
+  type RunCorrection,
+  type RunEvent,
+  type RunShown,
+} from '../../index.ts';
+import { isPositive, massOf } from '#kernel';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import type { Visit } from '#web/visit.ts';
+import { mayKeepRecipes, mayMove, maySecond } from '../may.ts';
+import { lotNumber } from '../refusal.tsx';
+import { amountsOf, Band, materialName, type Seen } from '../shared.tsx';
+
+export interface RunSeen extends Seen {
+  readonly run: RunShown;
+  readonly tables: ProductionTables;
+  readonly refusal: VNode | null;
+}
+
+const figureOf = (visit: Visit, { quantity, mass }: Line): string =>
+  massOf(quantity) ? exactAmount(visit, mass) : `${exactAmount(visit, quantity)}, ${exactAmount(visit, mass)}`;
+
+/** On a product's own page. */
+export function MadeIn({ visit, run }: Pick<RunSeen, 'visit' | 'run'>) {
+  return (
+    <p>
+      <a href={visit.to(`/runs/${run.run}`)}>{visit.words.custody.runs.run.madeIn}</a>
+    </p>
+  );
+}
+
+function Side({ side, ...seen }: RunSeen & { readonly side: 'inputs' | 'outputs' }) {
+  const { visit, run } = seen;
+  const { recipe } = run;
+  const words = visit.words.custody.runs.run;
+  const losses = side === 'outputs' ? run.losses : [];
+  const unexplained =
+    side === 'outputs' && isPositive(run.unexplained) ? [{ name: words.unexplained, mass: run.unexplained }] : [];
+  const segments = [
+    ...byMaterial(run[side]).map(({ material, mass }) => ({ mass, fill: patternOf(material) })),
+    ...losses.map(({ mass }) => ({ mass, class: 'f-marl' })),
+    ...unexplained.map(({ mass }) => ({ mass, class: 'f-dulse' })),
+  ];
+  const proposed = recipe
+    ? byMaterial(recipe[side]).map(
+        ({ material }) => `${materialName(seen, material)} ${visit.amount(proposedMass(recipe, run, side, material))}`,
+      )
+    : [];
+  return (
+    <section>
+      <h2>{words[side]}</h2>
+      <Band whole={totalMass(run.inputs)} segments={segments} />
+      <table>
+        <tbody>
+          {run[side].map((line) => (
+            <tr>
+              <th scope="row">
+                <b>{materialName(seen, line.material)}</b>{' '}
+                <a href={visit.to(`/lots/${line.lot}`)}>{lotNumber(visit, line.lot)}</a>
+              </th>
+              <td class="n">{figureOf(visit, line)}</td>
+            </tr>
+          ))}
+          {[...losses, ...unexplained].map(({ name, mass }) => (
+            <tr>
+              <th scope="row">{name}</th>
+              <td class="n">{exactAmount(visit, mass)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {proposed.length > 0 && <p class="quiet">{words.proposed(visit.say.list(proposed))}</p>}
+    </section>
+  );
+}
+
+function WaitingCorrection({ waiting, ...seen }: RunSeen & { readonly waiting: RunCorrection }) {
+  const { visit, run } = seen;
+  const {
+    correction: words,
+    run: { losses },
+  } = visit.words.custody.runs;
+  const corrected = [...waiting.inputs, ...waiting.outputs];
+  const named = (all: readonly Loss[]) =>
+    all.map(({ name, mass }) => `${name} ${exactAmount(visit, mass)}`).join(', ') || '–';
+  const changes = [
+    ...[...run.inputs, ...run.outputs].map((line, n) => [
+      materialName(seen, line.material),
+      figureOf(visit, line),
+      figureOf(visit, corrected[n] ?? line),
+    ]),
+    [losses, named(run.losses), named(waiting.losses)],
+  ].filter(([, before, after]) => before !== after);
+  const [path, isSecond] = [`/runs/${run.run}/corrections/${waiting.correction}`, maySecond(visit, run)];
+  const mayDrop = isSecond || (!visit.isPast && waiting.by === visit.viewer.person);
+  return (
+    <section class={isSecond ? 'yours deed' : 'deed'}>
+      <h2>{waiting.state === 'struck-out' ? words.strikeWaits : words.waits}</h2>
+      <p>
+        {visit.name(waiting.by)}: <q>{waiting.reason}</q>
+      </p>
+      {changes.map(([name, before, after]) => (
+        <p>
+          {name}: {before} → <b>{after}</b>
+        </p>
+      ))}
+      <div class="acts">
+        {isSecond && (
+          <PostForm action={`${path}/confirmation`}>
+            <button class="btn">{words.confirm}</button>
+          </PostForm>
+        )}
+        {mayDrop && (
+          <PostForm action={`${path}/refusal`}>
+            <button class="btn line">{words.drop}</button>
+          </PostForm>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Review({ visit, run }: RunSeen) {
+  const { run: words, fields } = visit.words.custody.runs;
+  return (
+    <PostForm action={`/runs/${run.run}/review`} class="yours deed">
+      <h2>{words.review}</h2>
+      <Field visit={visit} name="note" label={fields.note} required />
+      <div class="acts">
+        <button class="btn">{words.reviewed}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+function KeepAsRecipe({ visit, run }: RunSeen) {
+  const { recipes: words, fields } = visit.words.custody.runs;
+  return (
+    <section class="fold">
+      <details open={visit.refused?.typed.has('name')}>
+        <summary>{words.keep}</summary>
+        <PostForm action={`/runs/${run.run}/recipe`}>
+          <input type="hidden" name="facility" value={run.facility} />
+          <Field visit={visit} name="name" label={fields.name} required autocomplete="off" />
+          <Field
+            visit={visit}
+            name="tolerance:number"
+            label={fields.tolerance}
+            hint={words.toleranceHint}
+            value={String(USUAL_TOLERANCE)}
+            type="number"
+            min={0}
+            max={100}
+            required
+          />
+          <div class="acts">
+            <button class="btn">{words.save}</button>
+          </div>
+        </PostForm>
+      </details>
+    </section>
+  );
+}
+
+function History({ visit, run: { run }, tables }: RunSeen) {
+  const { acts, run: words } = visit.words.custody.runs;
+  return (
+    <section>
+      <h2>{words.history}</h2>
+      <ol class="steps">
+        {[...tables.step.scan({ run })].map(({ type, by, at, note, since }) => (
+          <li>
+            <b>{acts[type as RunEvent['type']]}</b>
+            {visit.name(by)}, <a href={`/runs/${run}?asOf=${since}`}>{visit.say.dayAndTime(at)}</a>
+            {note !== null && (
+              <p>
+                <q>{note}</q>
+              </p>
+            )}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+export function RunPage(seen: RunSeen) {
+  const { visit, run, refusal } = seen;
+  const { run: words, runStates, recipes, correction } = visit.words.custody.runs;
+  const { state, waiting, recipe, facility } = run;
+  const stands = state !== 'struck-out';
+  const made = amountsOf(seen, byMaterial(run.outputs)) || words.noProduct;
+  return (
+    <>
+      <MaterialPatterns codes={[...run.inputs, ...run.outputs].map(({ material }) => material)} />
+      <p class="when">
+        <a href={visit.to(`/facilities/${facility}`)}>{visit.name(facility)}</a> · {visit.say.dayAndTime(run.at)}
+      </p>
+      <h1>
+        {stands ? (
+          <>
+            {words.made} <b>{made}</b>
+          </>
+        ) : (
+          <b>{runStates[state]}</b>
+        )}
+      </h1>
+      {stands && (
+        <p class={state === 'unusual' ? 'quote wait' : 'quote'}>
+          {runStates[state]}. {recipe && recipes.followed(recipe.name)}{' '}
+          {recipes.allows(recipe?.tolerance ?? USUAL_TOLERANCE)}
+        </p>
+      )}
+      {refusal}
+      {waiting && <WaitingCorrection {...seen} waiting={waiting} />}
+      {!waiting && state === 'unusual' && maySecond(visit, run) && <Review {...seen} />}
+      {!waiting && stands && mayMove(visit, facility) && (
+        <p class="acts">
+          <a class="btn line" href={`/runs/${run.run}/corrections/new`}>
+            {correction.title}
+          </a>
+        </p>
+      )}
+      <div class="two">
+        {stands && (
+          <div class="run-sides">
+            <Side {...seen} side="inputs" />
+            <Side {...seen} side="outputs" />
+          </div>
+        )}
+        <div>
+          <History {...seen} />
+          {stands && mayKeepRecipes(visit, facility) && <KeepAsRecipe {...seen} />}
+        </div>
+      </div>
+    </>
+  );
+}

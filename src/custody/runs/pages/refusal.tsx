@@ -1,0 +1,42 @@
+// Why a form about a run or a yield came back: the fields to mend, the rules that decided, or the lots that stand in the way.
+import type { VNode } from 'preact';
+import { numberOf } from '#custody';
+import type { Obstacle } from '../index.ts';
+import { mandatesView, protocolStatus } from '#governance';
+import { Mend } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { numberShown } from '../../lots/pages/naming.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+
+interface Details {
+  readonly problems?: readonly { readonly property: string }[];
+  readonly obstacles?: readonly { readonly lot: string; readonly act?: Obstacle }[];
+  readonly lot?: string;
+}
+
+export const lotNumber = ({ words }: Visit, lot: string): string => words.materials.number(numberShown(numberOf(lot)));
+
+export async function refusalOf(visit: Visit): Promise<VNode | null> {
+  if (!visit.refused) return null;
+  const byRule = explainedRefusal(visit, await visit.read(protocolStatus), await visit.read(mandatesView));
+  if (byRule) return <Refusal visit={visit} refusal={byRule} />;
+  const words = visit.words.custody.runs;
+  const details: Details = visit.refused.rejection.details;
+  const obstacles = details.obstacles ?? (details.lot === undefined ? [] : [{ lot: details.lot }]);
+  const fields: Readonly<Record<string, string>> = words.fields;
+  const labels = (details.problems ?? []).map(({ property }) => [
+    property,
+    fields[property.replace(/.*\./, '')] ?? property,
+  ]);
+  return (
+    <>
+      <Mend visit={visit} labels={Object.fromEntries(labels)} />
+      {obstacles.map(({ lot, act }) => (
+        <p class="bad">
+          <a href={`/lots/${lot}`}>{lotNumber(visit, lot)}</a> {act && words.obstacles[act]}
+        </p>
+      ))}
+    </>
+  );
+}

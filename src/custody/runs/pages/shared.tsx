@@ -1,0 +1,76 @@
+// What the pages of facilities, runs and yields have in common.
+import type { CustodyTables } from '#custody';
+import type { Quantity, Rejection } from '#kernel';
+import { refusalText } from '#web/frame/refused.tsx';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { stuffOf } from '../../lots/pages/naming.ts';
+
+export interface Seen {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+}
+
+export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
+
+export const catalogueOf = ({ custody }: Seen): (readonly [code: string, name: string])[] =>
+  byName(custody.material.scan()).map(({ key, name }) => [key, name] as const);
+
+/** `80 kg of silk and 3 litres of oil`. */
+export const amountsOf = (
+  { visit, custody }: Seen,
+  lines: readonly { readonly material: string; readonly quantity: Quantity }[],
+): string =>
+  visit.say.list(
+    lines.map(({ material, quantity }) =>
+      visit.words.materials.of(exactAmount(visit, quantity), stuffOf(visit, custody, material)),
+    ),
+  );
+
+export const isTicked = ({ refused }: Visit, name: string, atFirst = false): boolean =>
+  refused ? refused.typed.has(name) : atFirst;
+
+export interface Segment {
+  /** In the same unit as the whole. */
+  readonly mass: Quantity;
+  readonly fill?: string;
+  readonly class?: string;
+}
+
+/** Parts of a whole, side by side. The figures always stand beside it. */
+export function Band({ whole, segments }: { readonly whole: Quantity; readonly segments: readonly Segment[] }) {
+  let end = 0;
+  return (
+    <svg class="mass-band" width="100%" height="36" aria-hidden="true">
+      {segments.map(({ mass, ...look }) => {
+        const width = (100 * Number(mass.amount)) / (Number(whole.amount) || 1);
+        end += width;
+        return <rect x={`${(end - width).toFixed(2)}%`} width={`${width.toFixed(2)}%`} height="100%" {...look} />;
+      })}
+    </svg>
+  );
+}
+
+export function Older({ visit, next }: { readonly visit: Visit; readonly next: string | undefined }) {
+  if (next === undefined) return null;
+  return (
+    <p>
+      <a href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>{visit.words.custody.runs.older}</a>
+    </p>
+  );
+}
+
+/** In place of an empty list. */
+export function Nothing({ visit, text }: { readonly visit: Visit; readonly text: string }) {
+  return (
+    <p class="big">
+      {visit.viewer.member ? text : <a href={visit.signInPath}>{visit.words.custody.runs.membersOnly}</a>}
+    </p>
+  );
+}
+
+/** In place of a form that the reader cannot send. */
+export function NotYours({ visit, refusal }: { readonly visit: Visit; readonly refusal: Rejection }) {
+  return <p class="big">{visit.isPast ? visit.words.custody.runs.past : refusalText(visit, refusal)}</p>;
+}

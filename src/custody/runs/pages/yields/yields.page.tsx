@@ -1,0 +1,211 @@
+import type { VNode } from 'preact';
+import type { LotRow } from '#custody';
+import type { Delivery, YieldShare } from '../../index.ts';
+import { isPositive, isUuid, massOf, quantityOf } from '#kernel';
+import type { Page } from '#runtime';
+import { AmountField } from '#web/kit/amount.tsx';
+import { lasting, materialWord, shareInWords } from '#web/kit/clause.ts';
+import { PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { what } from '#custody/lots/pages/naming.ts';
+import { mayMove } from '../may.ts';
+import { lotNumber } from '../refusal.tsx';
+import { amountsOf, Band, materialName, Nothing, Older, type Seen } from '../shared.tsx';
+
+interface SharesSeen extends Seen {
+  readonly shares: readonly YieldShare[];
+}
+
+interface AccountSeen extends SharesSeen {
+  readonly account: string;
+  readonly deliveries: Page<Delivery>;
+  /** Who can receive material for a purpose. */
+  readonly recipients: readonly (readonly [id: string, name: string])[];
+  readonly refusal: VNode | null;
+}
+
+export const accountName = (visit: Visit, account: string): string =>
+  isUuid(account) ? visit.name(account) : materialWord(account).replace(/^./, (letter) => letter.toUpperCase());
+
+function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldShare }) {
+  const words = visit.words.custody.runs.yields;
+  return (
+    <>
+      <Band
+        whole={share.due}
+        segments={[
+          { mass: share.delivered, class: 'f-verdigris' },
+          { mass: share.claimed, class: 'f-lichen' },
+        ]}
+      />
+      <dl class="key">
+        {(['delivered', 'claimed', 'left'] as const).map((part) => (
+          <div>
+            <dt>{words[part]}</dt>
+            <dd>{visit.amount(share[part])}</dd>
+          </div>
+        ))}
+        <div>
+          <dt>{words.due(shareInWords(visit, share.share))}</dt>
+          <dd>{visit.amount(share.due)}</dd>
+        </div>
+      </dl>
+    </>
+  );
+}
+
+/** What a clause shares out. */
+function Pool({
+  share: { materials, yielded, days, protocol, title },
+  ...seen
+}: Seen & { readonly share: YieldShare }) {
+  const { visit } = seen;
+  const words = visit.words.custody.runs.yields;
+  return (
+    <>
+      <h2>
+        {materials === 'all' ? words.everything : visit.say.list(materials.map((code) => materialName(seen, code)))}
+      </h2>
+      <p class="soft">
+        {words.pool(visit.amount(yielded), lasting(visit, { days }))}{' '}
+        <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>
+      </p>
+    </>
+  );
+}
+
+export function YieldsPage(seen: SharesSeen) {
+  const { visit, shares } = seen;
+  const words = visit.words.custody.runs.yields;
+  const sameClause = ({ protocol, clause }: YieldShare) =>
+    shares.filter((share) => share.protocol === protocol && share.clause === clause);
+  return (
+    <>
+      <h1>
+        {words.title}: <b>{words.headline}</b>
+      </h1>
+      {shares.length === 0 && <Nothing visit={visit} text={words.none} />}
+      {shares.length === 0 && visit.viewer.member && !visit.isPast && (
+        <p class="acts">
+          <a class="btn" href="/proposals/new?rule=allocation">
+            {words.propose}
+          </a>
+        </p>
+      )}
+      {shares
+        .filter((share) => sameClause(share)[0] === share)
+        .map((first) => (
+          <section class="lead yield-shares">
+            <Pool {...seen} share={first} />
+            {sameClause(first).map((share) => (
+              <>
+                <h3>
+                  <a href={visit.to(`/yields/${share.account}`)}>{accountName(visit, share.account)}</a>
+                </h3>
+                <Share visit={visit} share={share} />
+              </>
+            ))}
+          </section>
+        ))}
+    </>
+  );
+}
+
+/** The community's lots from which a share could still be served. */
+function availableLots({ visit, custody, shares }: AccountSeen): LotRow[] {
+  if (!visit.viewer.member || !visit.community) return [];
+  const owner = visit.community.community;
+  const open = shares.filter(({ left }) => isPositive(left)).map(({ materials }) => materials);
+  const filters = open.includes('all')
+    ? [{ owner }]
+    : [...new Set(open.flat())].map((material) => ({ owner, material }));
+  return filters
+    .flatMap((where) => custody.lot.find({ where, limit: 30 }).rows)
+    .filter((lot) => lot.transfer === null && lot.container === null && massOf(quantityOf(lot)));
+}
+
+function Claim(seen: AccountSeen) {
+  const { visit, custody, account } = seen;
+  const { yields: words, fields } = visit.words.custody.runs;
+  const lots = availableLots(seen);
+  const inHand = lots.filter(({ owner, custodian }) => mayMove(visit, owner) && mayMove(visit, custodian));
+  const label = (lot: LotRow) => `${what(visit, custody, lot)}, ${lotNumber(visit, lot.key)}`;
+  if (lots.length === 0) return null;
+  return inHand.length === 0 ? (
+    <section>
+      <h2>{words.available}</h2>
+      <p class="quote">{words.availableHint}</p>
+      <ul class="news">
+        {lots.map((lot) => (
+          <li>
+            <a href={visit.to(`/lots/${lot.key}`)}>{label(lot)}</a>
+            <span>{visit.name(lot.custodian)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  ) : (
+    <section>
+      <h2>{words.claim}</h2>
+      <PostForm action={`/yields/${account}/claims`}>
+        <Select visit={visit} name="lot" label={fields.lot} options={inHand.map((lot) => [lot.key, label(lot)])} />
+        <AmountField visit={visit} name="amount" label={fields.amount} unit="KGM" required />
+        {isUuid(account) ? (
+          <input type="hidden" name="to" value={account} />
+        ) : (
+          <Select
+            visit={visit}
+            name="to"
+            label={fields.to}
+            options={[['', visit.words.custody.runs.form.choose], ...seen.recipients]}
+          />
+        )}
+        <div class="acts">
+          <button class="btn">{words.offer}</button>
+        </div>
+        <p class="quote">{words.claimHint}</p>
+      </PostForm>
+    </section>
+  );
+}
+
+export function AccountPage(seen: AccountSeen) {
+  const { visit, account, shares, deliveries, refusal } = seen;
+  const words = visit.words.custody.runs.yields;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/yields')}>{words.title}</a>
+      </p>
+      <h1>
+        {words.account}: <b>{accountName(visit, account)}</b>
+      </h1>
+      {refusal}
+      {shares.length === 0 && <Nothing visit={visit} text={words.noShare} />}
+      {shares.map((share) => (
+        <section class="lead">
+          <Pool {...seen} share={share} />
+          <Share visit={visit} share={share} />
+        </section>
+      ))}
+      <div class="two">
+        <section>
+          <h2>{words.deliveries}</h2>
+          {deliveries.rows.length === 0 && <p class="quote">{words.noDeliveries}</p>}
+          <ul class="news">
+            {deliveries.rows.map((delivery) => (
+              <li>
+                <a href={visit.to(`/lots/${delivery.lot}`)}>{amountsOf(seen, [delivery])}</a>
+                <span class={delivery.state === 'claimed' ? 'wait' : undefined}>
+                  {words[delivery.state]} · {visit.say.dayAndTime(delivery.at)}
+                </span>
+              </li>
+            ))}
+          </ul>
+          <Older visit={visit} next={deliveries.next} />
+        </section>
+        <Claim {...seen} />
+      </div>
+    </>
+  );
+}

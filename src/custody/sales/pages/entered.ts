@@ -1,0 +1,10 @@
+// How a handover reads that a keeper recorded for somebody without an account.
+import type { TransferRow } from '#custody';
+import type { Visit } from '#web/visit.ts';
+
+/** undefined if both sides answered for themselves. */
+export function enteredInWords(visit: Visit, transfer: TransferRow | undefined): string | undefined {
+  if (!transfer?.enteredBy) return undefined;
+  const absent = (transfer.enteredFor as readonly string[]).map((party) => visit.name(party));
+  return visit.words.custody.sales.entered(visit.nameOf(transfer.enteredBy), visit.say.list(absent));
+}

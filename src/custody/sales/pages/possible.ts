@@ -1,0 +1,53 @@
+// Who a lot can be sold to, and whether it can come back. The commands have the last word.
+import { actsAs, hasNoAccount, type LotRow } from '#custody';
+import { derivedId } from '#kernel';
+import { NEW } from '#web/kit/form.tsx';
+import { partiesNamed, type Named } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+
+/** Parties' names are public, so private people share one entry. Its id is fixed, so it is registered only once. */
+export const privateBuyersCommand = ({ community }: Visit): string =>
+  derivedId(community?.community ?? '', 'private buyers');
+
+export const privateBuyers = (visit: Visit): string => derivedId(privateBuyersCommand(visit));
+
+export const isKeeper = ({ viewer }: Visit): boolean => viewer.roles.includes('keeper');
+
+export const isOurs = ({ community, people }: Visit, party: string): boolean =>
+  party === community?.community || people.party.get(party)?.kind === 'facility';
+
+export const isFree = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
+  !isPast && amount !== '0' && transfer === null && container === null && inTrustFor === null;
+
+export interface Buyers {
+  readonly listed: readonly Named[];
+  /** Otherwise only the lot's holder can buy it. */
+  readonly isOpenToAll: boolean;
+}
+
+/** undefined if the reader cannot sell the lot to anybody. */
+export function buyersOf(visit: Visit, lot: LotRow): Buyers | undefined {
+  const { owner, custodian } = lot;
+  if (!isFree(visit, lot) || !actsAs(visit, owner, 'transfers')) return undefined;
+  const holds = actsAs(visit, custodian, 'transfers');
+  const holder =
+    custodian === owner || isOurs(visit, custodian) ? [] : [{ id: custodian, name: visit.name(custodian) }];
+  if (!isKeeper(visit) || !(holds || hasNoAccount(visit, custodian)))
+    return holder.length > 0 ? { listed: holder, isOpenToAll: false } : undefined;
+  const shared = privateBuyers(visit);
+  const outside = [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')].filter(
+    ({ id }) => id !== custodian && (holds || hasNoAccount(visit, id)),
+  );
+  const first = visit.people.party.get(shared)
+    ? outside.filter(({ id }) => id === shared)
+    : [{ id: shared, name: visit.words.custody.sales.privateBuyers }];
+  return { listed: [...holder, ...first, ...outside.filter(({ id }) => id !== shared)], isOpenToAll: true };
+}
+
+export const mayComeBack = (visit: Visit, lot: LotRow): boolean =>
+  isFree(visit, lot) && isKeeper(visit) && hasNoAccount(visit, lot.custodian);
+
+/** Whether the reader records the handover, rather than making an offer. `party`: what the choice came to, which may be too new for this visit to know. */
+export const isRecordedFor = (visit: Visit, chosen: string, party = chosen): boolean =>
+  isKeeper(visit) &&
+  (visit.people.party.get(party) ? hasNoAccount(visit, party) : chosen === NEW || chosen === privateBuyers(visit));

@@ -1,0 +1,109 @@
+// Pages and forms for selling or giving away a lot, and for material that comes back.
+import { Controller } from '@nestjs/common';
+import { holdRejections } from '#community';
+import { OfferCustody } from '../../commands/index.ts';
+import { holdOfLot, holdsView } from '../../holds/index.ts';
+import { lotById, materialCustody, type LotEvent, type LotRow } from '#custody';
+import { RecordHandover, saleRejections } from '../index.ts';
+import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { holdOnLot } from '#defence/response/pages/on-lot.tsx';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { purposesOf } from '../../lots/pages/acts.ts';
+import { Adding } from '../../lots/pages/adding.ts';
+import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { buyersOf, isKeeper, isRecordedFor, mayComeBack } from './possible.ts';
+import { FilledReturn, FilledSale, loadIn } from './sale.form.ts';
+import { ReturnPage, SalePage } from './sale.page.tsx';
+
+async function lotOf(visit: Visit): Promise<LotRow> {
+  if (visit.viewer.person === undefined) membersOnly(visit.viewer);
+  const id = visit.params['lot'] ?? '';
+  return lotById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('lot', id);
+}
+
+async function seenBy(visit: Visit) {
+  const row = await lotOf(visit);
+  const [tables, governance] = [await visit.read(materialCustody), await visit.read(protocolStatus)];
+  const refusal = explainedRefusal(visit, governance, await visit.read(mandatesView));
+  return { visit, row, tables, governance, refusal };
+}
+
+/** Before a new buyer is registered, whose name would be public although nothing was sold. */
+async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
+  const hold = holdOfLot(await visit.read(holdsView), row, visit.now);
+  if (!hold) return;
+  const { key, location, by, until } = hold;
+  throw holdRejections.LotOnHold({ lot: row.key, hold: key, location, by, until });
+}
+
+/** A part has become a lot of its own. */
+const lotHandedOver = (done: Acknowledgement): string => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
+
+@Controller('lots/:lot')
+export class SalePages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly adding: Adding,
+  ) {}
+
+  @Page('sale')
+  async selling(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await seenBy(visit);
+    const buyers = buyersOf(visit, seen.row);
+    if (!buyers && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
+    const purposes = seen.row.owner === visit.community?.community ? purposesOf(seen.governance, seen.row) : [];
+    const onHold = visit.refused ? undefined : (await holdOnLot(visit, seen.row))?.notice;
+    const { title } = visit.words.custody.sales.sale;
+    return this.pages.show(visit, {
+      title,
+      section: 'materials',
+      alone: true,
+      main: SalePage({ ...seen, buyers, purposes, onHold }),
+    });
+  }
+
+  /** A buyer with an account gets an offer, and accepts it themselves. */
+  @Form('sale', 'selling')
+  @ForLinkedPersons()
+  async sell(
+    @Command(FilledSale) filled: FilledSale,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const row = await lotOf(visit);
+    const load = loadIn(visit, row, filled);
+    if (!visit.people.party.get(filled.to)) await refuseIfOnHold(visit, row);
+    const to = await this.adding.chosenRecipient(visit, acting, filled);
+    const command = isRecordedFor(visit, filled.to, to) ? new RecordHandover() : new OfferCustody();
+    Object.assign(command, load, { to, passes: 'ownership-and-custody' });
+    return this.forms.carryOut(command, acting, lotHandedOver);
+  }
+
+  @Page('return')
+  async returning(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const seen = await seenBy(visit);
+    if (!mayComeBack(visit, seen.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
+    const { title } = visit.words.custody.sales.back;
+    return this.pages.show(visit, { title, section: 'materials', alone: true, main: ReturnPage(seen) });
+  }
+
+  @Form('return', 'returning')
+  @ForLinkedPersons()
+  async takeBack(
+    @Command(FilledReturn) filled: FilledReturn,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const load = loadIn(visit, await lotOf(visit), filled);
+    if (!isKeeper(visit)) throw saleRejections.OnlyKeepersRecord();
+    const to = visit.community?.community ?? '';
+    const place = await this.adding.chosenPlace(visit, acting, filled, to);
+    const command = Object.assign(new RecordHandover(), load, { to, place, passes: filled.passes });
+    return this.forms.carryOut(command, acting, lotHandedOver);
+  }
+}

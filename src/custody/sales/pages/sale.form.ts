@@ -1,0 +1,38 @@
+// The fields of the forms for a sale and for material that comes back.
+import { IntersectionType, PickType } from '@nestjs/mapped-types';
+import { IsIn } from 'class-validator';
+import type { LotRow } from '#custody';
+import { RecordHandover } from '../index.ts';
+import { defined, quantityOf } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { typedQuantity } from '#web/kit/amount.tsx';
+import { typedMoment } from '#web/kit/earlier.tsx';
+import type { Visit } from '#web/visit.ts';
+import { ChosenPlace, ChosenRecipient } from '../../lots/pages/adding.ts';
+
+class FilledLoad extends PickType(RecordHandover, ['lot', 'purpose'] as const) {
+  @Optional()
+  @IsText(40)
+  readonly amount?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+}
+
+export class FilledSale extends IntersectionType(FilledLoad, ChosenRecipient) {}
+
+export class FilledReturn extends IntersectionType(FilledLoad, ChosenPlace) {
+  @IsIn(['custody', 'ownership-and-custody'])
+  readonly passes!: RecordHandover['passes'];
+}
+
+/** What both forms say about the load. @throws Rejection MalformedRequest */
+export const loadIn = (visit: Visit, row: LotRow, { lot, purpose, amount, when }: FilledLoad) => ({
+  lot,
+  ...defined({
+    purpose,
+    quantity: amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, quantityOf(row).unit),
+    occurredAt: typedMoment(visit, when),
+  }),
+});

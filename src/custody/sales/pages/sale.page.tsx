@@ -1,0 +1,152 @@
+// The forms for a sale or gift, and for material that comes back.
+import type { ComponentChildren } from 'preact';
+import { hasNoAccount, type CustodyTables, type LotRow } from '#custody';
+import { quantityOf } from '#kernel';
+import { AmountField, exactAmount } from '#web/kit/amount.tsx';
+import { materialWord } from '#web/kit/clause.ts';
+import { Earlier } from '#web/kit/earlier.tsx';
+import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { placesSeen } from '../../heaps/pages/possible.ts';
+import { lotName, what } from '../../lots/pages/naming.ts';
+import { PlaceField } from '../../lots/pages/place-field.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+import { isOurs, isRecordedFor, mayComeBack, type Buyers } from './possible.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly tables: CustodyTables;
+  readonly row: LotRow;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+interface Framed extends Seen {
+  readonly title: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly children: ComponentChildren;
+}
+
+function Frame({ visit, tables, row, refusal, title, labels, children }: Framed) {
+  const { amount, when } = visit.words.custody.sales;
+  return (
+    <div class="handover">
+      <p class="when">
+        <a href={`/lots/${row.key}`}>{lotName(visit, row.key)}</a> · {what(visit, tables, row)}
+      </p>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <Refusal visit={visit} refusal={refusal} labels={{ amount, when, ...labels }} />
+      <div class="slim">{children}</div>
+    </div>
+  );
+}
+
+function Load({ visit, row }: Seen) {
+  const { sales, handovers } = visit.words.custody;
+  const held = quantityOf(row);
+  const hint = handovers.offer.amountHint(exactAmount(visit, held));
+  return (
+    <>
+      <AmountField visit={visit} name="amount" label={sales.amount} hint={hint} unit={held.unit} />
+      <Earlier visit={visit} summary={sales.earlier} label={sales.when} />
+    </>
+  );
+}
+
+function Submit({ visit, row, text, note }: Seen & { readonly text: string; readonly note: string }) {
+  return (
+    <>
+      <p class="consequence">{note}</p>
+      <div class="acts">
+        <button class="btn">{text}</button>
+        <a href={`/lots/${row.key}`}>{visit.words.form.cancel}</a>
+      </div>
+    </>
+  );
+}
+
+interface Selling extends Seen {
+  readonly buyers: Buyers | undefined;
+  readonly purposes: readonly string[];
+  /** The notice of a hold, which takes the form's place. */
+  readonly onHold: ComponentChildren;
+}
+
+export function SalePage(seen: Selling) {
+  const { visit, row, buyers, purposes, onHold } = seen;
+  const { sale: words } = visit.words.custody.sales;
+  const { offer } = visit.words.materials;
+  const listed = (buyers?.listed ?? []).map(
+    ({ id, name }) => [id, isRecordedFor(visit, id) ? name : words.withAccount(name)] as const,
+  );
+  const who = { visit, name: 'to', label: words.to, required: true };
+  return (
+    <Frame {...seen} title={words.title} labels={{ to: words.to, newParty: words.name, purpose: offer.purpose }}>
+      {onHold}
+      {buyers && !onHold && (
+        <PostForm action={`/lots/${row.key}/sale`}>
+          {buyers.isOpenToAll ? (
+            <SelectOrNew
+              {...who}
+              hint={words.toHint}
+              options={[['', offer.choose], ...listed]}
+              other={words.other}
+              newName="newParty"
+              newLabel={words.name}
+            />
+          ) : (
+            <Select {...who} hint={words.holderOnly} options={listed} />
+          )}
+          {purposes.length > 0 && (
+            <Select
+              visit={visit}
+              name="purpose"
+              label={offer.purpose}
+              options={[['', offer.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]}
+            />
+          )}
+          <Load {...seen} />
+          {buyers.isOpenToAll ? (
+            <Submit {...seen} text={words.act} note={words.note} />
+          ) : (
+            <Submit {...seen} text={offer.act} note={offer.note} />
+          )}
+        </PostForm>
+      )}
+    </Frame>
+  );
+}
+
+export function ReturnPage(seen: Seen) {
+  const { visit, tables, row } = seen;
+  const { back: words } = visit.words.custody.sales;
+  const owner = visit.name(row.owner);
+  const places = placesSeen(visit, tables).filter(({ party }) => isOurs(visit, party));
+  return (
+    <Frame {...seen} title={words.title} labels={{ place: words.place, newPlace: words.place, passes: words.whose }}>
+      {mayComeBack(visit, row) && (
+        <PostForm action={`/lots/${row.key}/return`}>
+          <PlaceField visit={visit} label={words.place} options={places.map(({ key, name }) => [key, name])} />
+          {hasNoAccount(visit, row.owner) ? (
+            <Radios
+              visit={visit}
+              name="passes"
+              label={words.whose}
+              value="ownership-and-custody"
+              options={[
+                ['ownership-and-custody', words.ours],
+                ['custody', words.theirs(owner)],
+              ]}
+            />
+          ) : (
+            <input type="hidden" name="passes" value="custody" />
+          )}
+          <Load {...seen} />
+          <Submit {...seen} text={words.act} note={words.note(visit.name(row.custodian))} />
+        </PostForm>
+      )}
+    </Frame>
+  );
+}

@@ -1,0 +1,23 @@
+// The column step, as a file of tickets has it.
+import type { ColumnReport } from '#community/sheets';
+import { defined } from '#kernel';
+import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
+import { Carried, type Step } from './step.tsx';
+
+const named = (answers: readonly string[] = []): string[] => answers.filter((answer) => !answer.startsWith('='));
+
+/** Other columns raise other questions, so answers about units, amounts and unnamed lines are dropped. */
+function stepOf({ visit, kept, options: { place, custodian, owner, sheet, material, source } }: Step) {
+  const options = { place, ...defined({ custodian, owner, sheet }), material: named(material), source: named(source) };
+  return {
+    visit,
+    words: visit.words.custody.tickets.columns,
+    action: '/ticket-files/check',
+    start: '/ticket-files',
+    carried: <Carried options={options} kept={kept} />,
+  };
+}
+
+export const TicketSheetPage = (step: Step, sheets: readonly string[]) => SheetPage({ ...stepOf(step), sheets });
+
+export const TicketColumnsPage = (step: Step, report: ColumnReport) => ColumnsPage({ ...stepOf(step), report });

@@ -1,0 +1,39 @@
+// Loads that are dated before their heap's last count. No answer is preselected.
+import { exactAmount } from '#web/kit/amount.tsx';
+import { lotName } from '../../lots/pages/naming.ts';
+import { StepForm, type Step } from './step.tsx';
+
+export function CountedPage(step: Step) {
+  const { visit, checked } = step;
+  const { tickets: words, counts } = visit.words.custody;
+  const heaps = checked.findings.questions.flatMap(({ count }) => count ?? []);
+  const { length } = checked.intakes;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{words.unclear(heaps.length)}</b>
+      </h1>
+      <StepForm step={step} to="record">
+        {heaps.map(({ lot, at, counted, loads }) => (
+          <section>
+            <h2>{lotName(visit, lot)}</h2>
+            <p>{counts.late.loads(loads, visit.say.dayAndTime(at), exactAmount(visit, counted))}</p>
+            <fieldset class="field">
+              <legend>{counts.late.question(loads)}</legend>
+              {(['yes', 'no'] as const).map((answer) => (
+                <label class="tick-box">
+                  <input type="radio" name={`counted.${lot}`} value={answer} required />
+                  {counts.late[answer]}
+                </label>
+              ))}
+            </fieldset>
+          </section>
+        ))}
+        <button class="btn wide">{words.record(words.loads(visit.say.number(length), length))}</button>
+      </StepForm>
+      <p>
+        <a href="/ticket-files">{words.otherFile}</a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+// A file that was taken in: the lots it made, and the lines it skipped.
+import { paging } from '#community';
+import type { Skipped, TicketTables } from '../index.ts';
+import { quantityOf } from '#kernel';
+import { SkippedLines, TicketItem, type Seen } from './step.tsx';
+
+interface FileSeen extends Seen {
+  readonly files: TicketTables;
+  readonly file: NonNullable<ReturnType<TicketTables['file']['get']>>;
+}
+
+export function FilePage({ files, file, ...seen }: FileSeen) {
+  const { visit, custody } = seen;
+  const {
+    words: {
+      custody: { tickets: words },
+    },
+    say,
+  } = visit;
+  const { rows, next } = files.ticket.list({
+    ...paging({ after: visit.query['cursor'], limit: 50 }),
+    where: { file: file.key },
+  });
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/ticket-files')}>{words.title}</a>
+      </p>
+      <h1>
+        <b>{words.loads(say.number(file.recorded), file.recorded)}</b> {words.recorded(file.recorded)}
+      </h1>
+      <p class="big">
+        {words.takenInBy(
+          visit.name(file.keeper),
+          say.dayAndTime(file.acceptedAt),
+          custody.place.get(file.place)?.name ?? '',
+        )}
+      </p>
+      {file.partsLeft > 0 && <p role="status">{words.underWay(say.number(file.tickets))}</p>}
+      {file.keptApart > 0 && <p>{words.keptApart(words.loads(say.number(file.keptApart), file.keptApart))}</p>}
+      <div class="two">
+        <section>
+          <h2>{words.loadsTitle}</h2>
+          <ul class="tickets">
+            {rows.map((row) => (
+              <TicketItem
+                seen={seen}
+                load={{ ...row, quantity: quantityOf(row) }}
+                href={visit.to(`/lots/${row.key}`)}
+              />
+            ))}
+          </ul>
+          {next !== undefined && (
+            <p>
+              <a href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>{words.next}</a>
+            </p>
+          )}
+        </section>
+        <SkippedLines visit={visit} skipped={file.skipped as Skipped[]} />
+      </div>
+    </>
+  );
+}

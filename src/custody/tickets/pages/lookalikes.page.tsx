@@ -1,0 +1,87 @@
+// Lines that may already be on record, each beside the load that it resembles. No answer is preselected.
+import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../index.ts';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { materialName, StepForm, type Step } from './step.tsx';
+
+function Facts({ step, title, load }: { readonly step: Step; readonly title: string; readonly load: LoadFacts }) {
+  const { visit, custody } = step;
+  const { ticket, occurredAt, provenance, place } = load;
+  const where = place && custody.place.get(place)?.name;
+  const facts = [
+    visit.say.dayAndTime(occurredAt),
+    provenance,
+    ticket && visit.words.custody.tickets.ticket(ticket),
+    where,
+  ];
+  return (
+    <>
+      <span>
+        {title}: {materialName(step, load.material)}
+      </span>
+      <b>{exactAmount(visit, load.quantity)}</b>
+      <small>{facts.filter(Boolean).join(', ')}</small>
+    </>
+  );
+}
+
+export function LookalikesPage(step: Step) {
+  const {
+    visit: {
+      words: {
+        custody: { tickets: words },
+      },
+      say,
+    },
+    checked: {
+      findings: { questions },
+    },
+  } = step;
+  const { lookalikes } = words;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{lookalikes.title}</b>
+      </h1>
+      <p class="big">{lookalikes.how}</p>
+      <StepForm step={step} to="check">
+        <div class="yours">
+          <fieldset class="field">
+            <legend>{lookalikes.question}</legend>
+            {LOOKALIKES.map((answer) => (
+              <label class="tick-box">
+                <input type="radio" name="lookalikes" value={answer} required />
+                {lookalikes[answer]}
+              </label>
+            ))}
+          </fieldset>
+        </div>
+        <ul class="tickets">
+          {questions.slice(0, MOST_LISTED).map(
+            ({ line, loads }) =>
+              loads && (
+                <li>
+                  <Facts step={step} title={words.lines(String(line), 1)} load={loads.inFile} />
+                  <Facts step={step} title={lookalikes.onRecord} load={loads.onRecord} />
+                  {questions.length > 1 && (
+                    <label class="tick-box">
+                      <input type="checkbox" name="except[]" value={line} />
+                      {lookalikes.except(line)}
+                    </label>
+                  )}
+                </li>
+              ),
+          )}
+        </ul>
+        {questions.length > MOST_LISTED && (
+          <p>
+            {words.more(say.number(questions.length - MOST_LISTED))} {words.unclearHow}
+          </p>
+        )}
+        <button class="btn wide">{words.goOn}</button>
+      </StepForm>
+      <p>
+        <a href="/ticket-files">{words.otherFile}</a>
+      </p>
+    </div>
+  );
+}

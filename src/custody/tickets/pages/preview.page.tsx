@@ -1,0 +1,202 @@
+// What a file would record: totals to compare with the weighbridge's own, its first loads, and what is skipped.
+import { byReason, heapsFor, MOST_LISTED, NEW_HEAP, NO_HEAP, splitAnswer, type Intake } from '../index.ts';
+import { add, dimensionOf, quantityOf } from '#kernel';
+import { Field, Mend } from '#web/kit/form.tsx';
+import { lotName } from '../../lots/pages/naming.ts';
+import {
+  HowRead,
+  loadAmount,
+  MaterialChoice,
+  materialName,
+  SkippedLines,
+  StepForm,
+  TicketItem,
+  type Step,
+} from './step.tsx';
+import { sourceField } from './upload.form.ts';
+
+const LOADS_SHOWN = 10;
+const HEAPS_SHOWN = 20;
+
+function Totals(step: Step) {
+  const {
+    visit,
+    checked: { intakes },
+  } = step;
+  const { tickets: words } = visit.words.custody;
+  return (
+    <ul class="tickets">
+      {[...Map.groupBy(intakes, ({ material }) => material)].map(([material, loads]) => {
+        const byDimension = Map.groupBy(
+          loads.map(({ quantity }) => quantity),
+          ({ unit }) => dimensionOf(unit),
+        );
+        const totals = [...byDimension.values()].map((quantities) => loadAmount(visit, quantities.reduce(add)));
+        const count = words.loads(visit.say.number(loads.length), loads.length);
+        return (
+          <li>
+            {materialName(step, material)}
+            <b>{visit.say.list(totals)}</b>
+            <small>{count}</small>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function Matches(step: Step) {
+  const {
+    visit,
+    checked: {
+      matching: { matches },
+    },
+  } = step;
+  const { tickets: words } = visit.words.custody;
+  const { material = [], source = [] } = Object.groupBy(matches, ({ kind }) => kind);
+  return (
+    <details open={visit.refused !== undefined}>
+      <summary>{words.matches}</summary>
+      <p>{words.remembered}</p>
+      {material.slice(0, MOST_LISTED).map((match) => (
+        <MaterialChoice {...step} {...match} />
+      ))}
+      {source.slice(0, MOST_LISTED).map(({ written, means }) => {
+        const label = written === '' ? words.noSource : words.sourceAs(written);
+        return <Field visit={visit} name={sourceField(written)} label={label} value={means} />;
+      })}
+      <div class="acts">
+        <button class="btn line">{words.checkAgain}</button>
+      </div>
+    </details>
+  );
+}
+
+function WrongSums({ visit, checked }: Step) {
+  const { tickets: words } = visit.words.custody;
+  const { wrongSums } = checked.findings;
+  if (wrongSums.length === 0) return null;
+  return (
+    <div class="wrong">
+      <h2>{words.wrongSums}</h2>
+      {wrongSums.map(({ line, stated, added }) => (
+        <p>{words.wrongSum(line, loadAmount(visit, stated), loadAmount(visit, added))}</p>
+      ))}
+      <p>{words.wrongSumsHow}</p>
+    </div>
+  );
+}
+
+/** Proposes the largest lot that is there, or else a new heap. */
+function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake }) {
+  const {
+    visit,
+    custody,
+    options,
+    checked: { to },
+  } = step;
+  const { tickets: words } = visit.words.custody;
+  const heaps = heapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
+  const named = heaps.map((row) => [row.key, `${lotName(visit, row.key)}, ${visit.amount(quantityOf(row))}`]);
+  const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
+  return (
+    <label class="field">
+      {words.whichHeap(materialName(step, load.material))}
+      <select class="f" name="heap[]">
+        {[...named, [NEW_HEAP, words.newHeap], [NO_HEAP, words.noHeap]].map(([heap, name]) => (
+          <option value={`${load.material}=${heap}`} selected={heap === chosen}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+export function PreviewPage(step: Step) {
+  const {
+    visit,
+    custody,
+    checked: { intakes, findings, matching, to },
+  } = step;
+  const {
+    words: {
+      custody: { tickets: words },
+    },
+    say,
+  } = visit;
+  const loads = words.loads(say.number(intakes.length), intakes.length);
+  const sources = matching.matches.map(({ written }) => [sourceField(written), written || words.noSource]);
+  return (
+    <StepForm step={step} to="check">
+      <h1>
+        <b>{loads}</b> {words.ready(intakes.length)}
+      </h1>
+      <Mend visit={visit} labels={Object.fromEntries(sources)} />
+      <WrongSums {...step} />
+      <div class="two">
+        <div>
+          <section>
+            <h2>{words.totals}</h2>
+            <Totals {...step} />
+            <Matches {...step} />
+          </section>
+          <SkippedLines visit={visit} skipped={byReason(findings.skipped)} />
+        </div>
+        <div>
+          <div class="yours">
+            <p>
+              {words.destination(
+                custody.place.get(to.place)?.name ?? '',
+                visit.name(to.custodian),
+                visit.name(to.owner),
+              )}
+            </p>
+            {[...Map.groupBy(intakes, ({ material }) => material).values()].map(
+              ([load]) => load && <HeapChoice step={step} load={load} />,
+            )}
+            <p>{words.heapsHow}</p>
+            <button class="btn wide" formaction="/ticket-files/record">
+              {words.record(loads)}
+            </button>
+          </div>
+          <section>
+            <h2>{words.loadsTitle}</h2>
+            <ul class="tickets">
+              {intakes.slice(0, LOADS_SHOWN).map((load) => (
+                <TicketItem seen={step} load={load} />
+              ))}
+            </ul>
+            {intakes.length > LOADS_SHOWN && <p class="soft">{words.more(say.number(intakes.length - LOADS_SHOWN))}</p>}
+          </section>
+          <p>
+            <a href="/ticket-files">{words.otherFile}</a>
+          </p>
+        </div>
+      </div>
+      <HowRead {...step} />
+    </StepForm>
+  );
+}
+
+export function NothingNewPage(step: Step) {
+  const { visit, checked } = step;
+  const { tickets: words } = visit.words.custody;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{words.nothingNew}</b>
+      </h1>
+      <p class="big">{words.nothingRecorded}</p>
+      <SkippedLines visit={visit} skipped={byReason(checked.findings.skipped)} />
+      <StepForm step={step} to="check">
+        <HowRead {...step} />
+      </StepForm>
+      <p>
+        <a class="btn line" href="/ticket-files">
+          {words.otherFile}
+        </a>
+      </p>
+    </div>
+  );
+}

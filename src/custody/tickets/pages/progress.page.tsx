@@ -1,0 +1,25 @@
+// A file that is accepted, while it is being recorded or the pages are catching up with it. It reads no view.
+import type { Progress } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+export function ProgressPage({ visit, progress }: { readonly visit: Visit; readonly progress: Progress }) {
+  const { tickets: words } = visit.words.custody;
+  const { recorded, tickets, partsLeft } = progress;
+  return (
+    <div class="slim recording">
+      <h1>
+        <b>{partsLeft > 0 ? words.recording.title : words.recording.done}</b>
+      </h1>
+      <p class="big" role="status" id="so-far">
+        {words.recording.soFar(visit.say.number(recorded), visit.say.number(tickets))}
+      </p>
+      <progress max={tickets} value={recorded} aria-labelledby="so-far" />
+      <p>{words.recording.leave}</p>
+      <p>
+        <a class="btn line" href={visit.path}>
+          {words.checkAgain}
+        </a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+// What a file leaves open. No answer is preselected.
+import { MOST_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../index.ts';
+import { UNITS } from '#kernel';
+import { exactAmount, exactNumber, unitName } from '#web/kit/amount.tsx';
+import { Field, Mend } from '#web/kit/form.tsx';
+import { Speech } from '#web/speech.ts';
+import type { Visit } from '#web/visit.ts';
+import { HowRead, MaterialChoice, materialName, StepForm, type Step } from './step.tsx';
+import { materialFields, sourceField } from './upload.form.ts';
+
+function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly [value: string, label: string])[] {
+  const { tickets: words } = visit.words.custody;
+  const foreign = (['LBR', 'STN', 'LTN'] as const).map((unit) => [unit, words.units[unit]] as const);
+  if (about === 'unit') return [...UNITS.map((unit) => [unit, unitName(visit, unit)] as const), ...foreign];
+  if (about === 'ton') return TONS.map((ton) => [ton, words.units[ton]]);
+  if (about === 'weights') return WEIGHTS.map((weights) => [weights, words.weights[weights]]);
+  if (about === 'numbers') return NUMBERS.map((numbers) => [numbers, words.numbers[numbers]]);
+  const calendar = new Speech(visit.say.language, 'UTC', visit.say.now);
+  const number = (amount: string): string =>
+    Number(amount) < 1000 ? words.decimals(exactNumber(visit, amount)) : words.thousands(amount);
+  return Object.entries(readings).map(([answer, reading]) => [
+    answer,
+    about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading),
+  ]);
+}
+
+const WASTE_CODE = /\(?\b(\d\d ?\d\d ?\d\d\b(?: ?\*)?)\)?/;
+
+/** The style sheet shows the fields once the keeper chooses to add the material. */
+function UnknownMaterial({ step, written }: { readonly step: Step; readonly written: string }) {
+  const { visit } = step;
+  const { intake: words } = visit.words.materials;
+  const fields = materialFields(written);
+  const [name, code] = [written.replace(WASTE_CODE, '').trim(), WASTE_CODE.exec(written)?.[1]];
+  return (
+    <div class="field unknown-material">
+      <MaterialChoice {...step} written={written} />
+      <div role="group" aria-label={written}>
+        <Field visit={visit} name={`${fields}.name`} label={words.name} value={name} />
+        <Field
+          visit={visit}
+          name={`${fields}.wasteCode`}
+          label={words.wasteCode}
+          hint={words.wasteCodeHint}
+          value={code}
+        />
+        {step.protectedHint && <p class="hint">{step.protectedHint}</p>}
+      </div>
+    </div>
+  );
+}
+
+function Ask({ step, question }: { readonly step: Step; readonly question: Question }) {
+  const { visit } = step;
+  const { tickets: words } = visit.words.custody;
+  const { about, line, text } = question;
+  if (about === 'confirmed' || about === 'lookalikes' || about === 'sheet' || about === 'column' || about === 'inCount')
+    return null;
+  if (about === 'material') return <UnknownMaterial step={step} written={text} />;
+  if (about === 'source') return <Field visit={visit} name={sourceField('')} label={words.noSource} required />;
+  return (
+    <fieldset class="field">
+      <legend>
+        {words.lineSays(line, text)} {words.questions[about]}
+      </legend>
+      {choicesFor(visit, question).map(([value, label]) => (
+        <label class="tick-box">
+          <input type="radio" name={about} value={value} required />
+          {label}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function Improbable(step: Step) {
+  const {
+    visit,
+    checked: {
+      findings: { questions },
+    },
+  } = step;
+  const { tickets: words } = visit.words.custody;
+  return (
+    <>
+      <ul class="tickets">
+        {questions.slice(0, MOST_LISTED).map(({ line, text, quantity }) => (
+          <li>
+            {materialName(step, text)}
+            <b>{quantity && exactAmount(visit, quantity)}</b>
+            <small>{words.lines(String(line), 1)}</small>
+          </li>
+        ))}
+      </ul>
+      {questions.length > MOST_LISTED && <p>{words.more(visit.say.number(questions.length - MOST_LISTED))}</p>}
+      <label class="tick-box">
+        <input type="checkbox" name="confirmed" value="true" required />
+        {words.confirm}
+      </label>
+    </>
+  );
+}
+
+export function QuestionsPage(step: Step) {
+  const { tickets: words } = step.visit.words.custody;
+  const questions = step.checked.findings.questions.slice(0, MOST_LISTED);
+  const asks = (subject: Question['about']): boolean => questions.some(({ about }) => about === subject);
+  const labels = questions.flatMap(({ text }) =>
+    ['name', 'wasteCode'].map((field) => [
+      `${materialFields(text)}.${field}`,
+      text || step.visit.words.materials.intake.material,
+    ]),
+  );
+  return (
+    <div class="slim">
+      <h1>
+        <b>{asks('confirmed') ? words.improbable : words.unclear(questions.length)}</b>
+      </h1>
+      <p class="big">
+        {asks('confirmed') ? words.improbableHow : asks('material') ? words.remembered : words.unclearHow}
+      </p>
+      <Mend visit={step.visit} labels={{ ...Object.fromEntries(labels), [sourceField('')]: words.noSource }} />
+      <StepForm step={step} to="check">
+        <div class="yours">
+          {asks('confirmed') ? (
+            <Improbable {...step} />
+          ) : (
+            questions.map((question) => <Ask step={step} question={question} />)
+          )}
+          <button class="btn wide">{words.goOn}</button>
+        </div>
+        <HowRead {...step} />
+      </StepForm>
+      <p>
+        <a href="/ticket-files">{words.otherFile}</a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,128 @@
+// Choosing a file, and what has to be corrected in it.
+import { MOST_LISTED, TICKET_UPLOAD, type TicketFileOptions, type TicketTables } from '../index.ts';
+import { TABLE_TYPES } from '#web/kit/columns.tsx';
+import { FileField } from '#web/kit/file.tsx';
+import { Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { partiesNamed } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { PlaceField } from '../../lots/pages/place-field.tsx';
+import { HowRead, materialName, StepForm, type Seen, type Step } from './step.tsx';
+
+export const mayUpload = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('keeper') && !isPast;
+
+function ChooseFile({ visit, custody, options }: Seen & { readonly options: Partial<TicketFileOptions> }) {
+  const {
+    custody: { tickets: words },
+    materials: { intake },
+  } = visit.words;
+  const places = byName(custody.place.scan()).map(({ key, name }) => [key, name] as const);
+  const facilities = partiesNamed(visit, 'facility').map(({ id, name }) => [id, name] as const);
+  const parties = [[visit.community?.community ?? '', intake.us] as const, ...facilities];
+  return (
+    <PostForm action="/ticket-files/check" enctype="multipart/form-data" class="yours ticket-step">
+      <PlaceField visit={visit} label={words.place} value={options.place} options={places} />
+      <Select
+        visit={visit}
+        name="custodian"
+        label={words.custodian}
+        value={options.custodian}
+        options={[['', words.placeHolder], ...parties]}
+      />
+      <Select visit={visit} name="owner" label={words.owner} value={options.owner} options={parties} />
+      <FileField
+        visit={visit}
+        name="file"
+        label={words.file}
+        hint={words.fileHint}
+        limit={TICKET_UPLOAD.bytes}
+        accept={TABLE_TYPES}
+        required
+      />
+      <button class="btn wide">{words.check}</button>
+    </PostForm>
+  );
+}
+
+export function StartPage({ files, ...seen }: Seen & { readonly files: TicketTables }) {
+  const { visit, custody } = seen;
+  const {
+    words: {
+      custody: { tickets: words },
+      materials,
+    },
+    say,
+  } = visit;
+  const latest = visit.viewer.member ? files.file.list({ order: 'newest', limit: 20 }).rows : [];
+  const { line, material } = visit.refused?.rejection.details ?? {};
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/lots')}>{materials.title}</a>
+      </p>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{mayUpload(visit) ? words.intro : words.keepersOnly}</p>
+      <Mend visit={visit} labels={{ place: words.place, newPlace: words.place }} />
+      {typeof line === 'number' && <p>{words.refusedAt(line, materialName(seen, String(material)))}</p>}
+      {mayUpload(visit) && <ChooseFile {...seen} options={latest[0] ?? {}} />}
+      {latest.length > 0 && (
+        <section>
+          <h2>{words.latest}</h2>
+          <ul class="tickets">
+            {latest.map(({ key, acceptedAt, recorded, keeper, place }) => (
+              <li>
+                <a href={visit.to(`/ticket-files/${key}/tickets`)}>{say.dayAndTime(acceptedAt)}</a>
+                <b>{words.loads(say.number(recorded), recorded)}</b>
+                <small>
+                  {custody.place.get(place)?.name}, {visit.name(keeper)}
+                </small>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </div>
+  );
+}
+
+export function FaultsPage(step: Step) {
+  const {
+    visit: {
+      words: {
+        custody: { tickets: words },
+      },
+      say,
+    },
+    checked: {
+      findings: { faults, columns },
+    },
+  } = step;
+  return (
+    <div class="slim">
+      <h1>
+        <b>{words.faulty}</b>
+      </h1>
+      <p class="big">{words.faultyHow}</p>
+      {columns && <p>{words.columns.orChange}</p>}
+      <dl class="faults ticket-step">
+        {faults.slice(0, MOST_LISTED).map(({ line, fault, text }) => (
+          <div>
+            <dt>{words.lines(String(line), 1)}</dt>
+            <dd>
+              {words.faults[fault]} {text && <q class="hint">{text}</q>}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {faults.length > MOST_LISTED && <p>{words.more(say.number(faults.length - MOST_LISTED))}</p>}
+      <ChooseFile {...step} />
+      {columns && (
+        <StepForm step={step} to="check">
+          <HowRead {...step} />
+        </StepForm>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,153 @@
+// What the steps of taking in a file share.
+import type { ComponentChildren } from 'preact';
+import type { CustodyTables } from '#custody';
+import { LEFT_OUT, type CheckedUpload, type Intake, type Skipped, type TicketFileOptions } from '../index.ts';
+import type { Quantity } from '#kernel';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { CarriedColumns, ReadAs } from '#web/kit/columns.tsx';
+import { byName } from '#web/kit/order.ts';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { materialFields, NEW_MATERIAL } from './upload.form.ts';
+
+export interface Seen {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+}
+
+export interface Step extends Seen {
+  readonly options: TicketFileOptions;
+  readonly checked: CheckedUpload;
+  readonly kept: string;
+  /** For those who add a material that no protocol covers. */
+  readonly protectedHint: string | undefined;
+}
+
+export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
+
+/** Pounds leave many decimals in kilograms. Pages show them to the gram. */
+export const loadAmount = (visit: Visit, { amount, unit }: Quantity): string =>
+  exactAmount(visit, { amount: unit === 'KGM' ? String(Number(Number(amount).toFixed(3))) : amount, unit });
+
+/** Hidden fields with the file and the answers so far. */
+export function Carried({ options, kept }: Pick<Step, 'options' | 'kept'>) {
+  // Only recording asks about counts, so that is not carried.
+  const { material = [], source = [], heap = [], except = [], column, lines, inCount: _, ...single } = options;
+  return (
+    <>
+      {Object.entries({ ...single, kept }).map(
+        ([name, value]) => value && <input type="hidden" name={name} value={value} />,
+      )}
+      {Object.entries({ material, source, heap, except }).flatMap(([name, answers]) =>
+        answers.map((answer) => <input type="hidden" name={`${name}[]`} value={answer} />),
+      )}
+      <CarriedColumns column={column} lines={lines} />
+    </>
+  );
+}
+
+/** Belongs in a `StepForm`. */
+export function HowRead({ visit, checked }: Step) {
+  const { columns } = checked.findings;
+  const words = visit.words.custody.tickets.columns;
+  return columns ? <ReadAs visit={visit} words={words} report={columns} action="/ticket-files/check" /> : null;
+}
+
+export function StepForm({
+  step,
+  to,
+  children,
+}: {
+  readonly step: Step;
+  readonly to: string;
+  readonly children: ComponentChildren;
+}) {
+  return (
+    <PostForm action={`/ticket-files/${to}`} enctype="multipart/form-data" class="ticket-step">
+      <Carried {...step} />
+      {children}
+    </PostForm>
+  );
+}
+
+export function MaterialChoice({
+  visit,
+  custody,
+  written,
+  means,
+}: Seen & { readonly written: string; readonly means?: string }) {
+  const { tickets: words } = visit.words.custody;
+  const catalogue = byName(custody.material.scan());
+  const wasRefused = visit.refused?.typed.has(`${materialFields(written)}.name`);
+  return (
+    <label class="field">
+      {written === '' ? words.noMaterial : words.whichMaterial(written)}
+      <select class="f" name="material[]" required>
+        {means === undefined && <option value="">{visit.words.materials.intake.choose}</option>}
+        {means === undefined && (
+          <option value={`${written}=${NEW_MATERIAL}`} selected={wasRefused}>
+            {words.addMaterial}
+          </option>
+        )}
+        {[...catalogue, { key: LEFT_OUT, name: words.leaveOut }].map(({ key, name }) => (
+          <option value={`${written}=${key}`} selected={key === means}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** `1, 5–7, 9`. */
+function ranges(lines: readonly number[]): string {
+  const firsts = lines.filter((line, at) => lines[at - 1] !== line - 1);
+  const lasts = lines.filter((line, at) => lines[at + 1] !== line + 1);
+  return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(', ');
+}
+
+export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readonly skipped: readonly Skipped[] }) {
+  const { tickets: words } = visit.words.custody;
+  if (skipped.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.skipped}</h2>
+      <ul class="tickets">
+        {skipped.map(({ reason, lines }) => (
+          <li>
+            {words.reasons[reason]}
+            <small>{words.lines(ranges(lines), lines.length)}</small>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+type Load = Pick<Intake, 'material' | 'quantity' | 'occurredAt' | 'provenance'> & {
+  readonly ticket?: string | null;
+  readonly method: string;
+};
+
+export function TicketItem({ seen, load, href }: { readonly seen: Seen; readonly load: Load; readonly href?: string }) {
+  const {
+    words: {
+      custody: { tickets: words },
+    },
+    say,
+  } = seen.visit;
+  const name = materialName(seen, load.material);
+  const facts = [
+    say.day(load.occurredAt),
+    load.provenance,
+    load.ticket && words.ticket(load.ticket),
+    load.method === 'estimated' && words.estimated,
+  ];
+  return (
+    <li>
+      {href === undefined ? <span>{name}</span> : <a href={href}>{name}</a>}
+      <b>{loadAmount(seen.visit, load.quantity)}</b>
+      <small>{facts.filter(Boolean).join(', ')}</small>
+    </li>
+  );
+}

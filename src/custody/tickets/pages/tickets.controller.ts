@@ -1,0 +1,147 @@
+// Taking in a file: choose it, answer its questions, see what it would record, record it.
+import { Controller, Req } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import type { FastifyRequest } from 'fastify';
+import type { VNode } from 'preact';
+import { unlessLagging } from '#community/sheets';
+import { materialCustody } from '#custody';
+import { assertKeeper, ticketFilesView, TicketUploads, type CheckedUpload, type Upload } from '../index.ts';
+import {
+  Acting,
+  Command,
+  Commands,
+  FileContent,
+  ForLinkedPersons,
+  notFound,
+  SeeOther,
+  SentFile,
+  type Html,
+} from '#http';
+import type { Shown } from '#web/frame/frame.tsx';
+import { keptOf } from '#web/kit/kept-file.ts';
+import { Pages } from '#web/pages.ts';
+import { FileForm, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { Adding } from '../../lots/pages/adding.ts';
+import { protectedHint } from '../../lots/pages/protected.ts';
+import { TicketColumnsPage, TicketSheetPage } from './columns.page.tsx';
+import { CountedPage } from './counted.page.tsx';
+import { FilePage } from './file.page.tsx';
+import { LookalikesPage } from './lookalikes.page.tsx';
+import { addMaterials } from './new-materials.ts';
+import { NothingNewPage, PreviewPage } from './preview.page.tsx';
+import { ProgressPage } from './progress.page.tsx';
+import { QuestionsPage } from './questions.page.tsx';
+import { FaultsPage, StartPage } from './start.page.tsx';
+import { FilledUpload, sourceRefusal, uploadOf } from './upload.form.ts';
+
+/** A file that takes longer to record gets a page of progress. In ms. */
+const PATIENCE = 2_000;
+
+@Controller('ticket-files')
+export class TicketFilePages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly modules: ModuleRef,
+    private readonly pages: Pages,
+    private readonly adding: Adding,
+    private readonly visits: Visits,
+  ) {}
+
+  @Page('')
+  async start(@Visiting() visit: Visit): Promise<Html> {
+    return this.show(
+      visit,
+      StartPage({ visit, custody: await visit.read(materialCustody), files: await visit.read(ticketFilesView) }),
+    );
+  }
+
+  @FileForm('check', 'start')
+  @ForLinkedPersons()
+  async check(
+    @Command(FilledUpload) filled: FilledUpload,
+    @SentFile() file: FileContent | undefined,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+  ): Promise<Html> {
+    assertKeeper(visit.viewer);
+    const { material, position, refusal } = await addMaterials(filled, this.commands, acting);
+    const host = filled.custodian ?? visit.community?.community ?? '';
+    const place = await this.adding.chosenPlace(visit, acting, filled, host);
+    const upload = await uploadOf({ ...filled, material, place }, file);
+    await this.visits.shown({ position });
+    const again = await this.visits.begin(request, refusal ?? sourceRefusal(filled));
+    return this.nextStep(again, upload, await this.uploads.check(upload, acting), filled.show);
+  }
+
+  @FileForm('record', 'start')
+  @ForLinkedPersons()
+  async record(
+    @Command(FilledUpload) filled: FilledUpload,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+  ): Promise<Html | SeeOther> {
+    assertKeeper(visit.viewer);
+    const upload = await uploadOf({ ...filled, inCount: ['ask', ...filled.counted] }, undefined);
+    const refusal = sourceRefusal(filled);
+    if (refusal)
+      return this.nextStep(await this.visits.begin(request, refusal), upload, await this.uploads.check(upload, acting));
+    const outcome = await this.uploads.takeIn(upload, acting, PATIENCE);
+    if (!('file' in outcome)) return this.nextStep(visit, upload, outcome);
+    if (outcome.partsLeft === 0) await unlessLagging(this.visits.shown(outcome));
+    return new SeeOther(`/ticket-files/${outcome.file}/tickets`);
+  }
+
+  @Page(':file/tickets')
+  async file(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const id = visit.params['file'] ?? '';
+    if (!visit.viewer.member) notFound('file', id);
+    const reading = Promise.all([visit.read(ticketFilesView), visit.read(materialCustody)]);
+    const [files, custody] = (visit.isPast ? await reading : await unlessLagging(reading)) ?? [];
+    const file = files?.file.get(id);
+    if (files && custody && file && (file.partsLeft === 0 || visit.isPast))
+      return this.show(visit, FilePage({ visit, custody, files, file }));
+    const progress = (visit.isPast ? undefined : await this.uploads.progress(id)) ?? notFound('file', id);
+    return this.show(visit, ProgressPage({ visit, progress }), { scripts: ['progress'], refreshesItself: true });
+  }
+
+  private async nextStep(
+    visit: Visit,
+    { bytes, options }: Upload,
+    checked: CheckedUpload,
+    show?: 'columns',
+  ): Promise<Html> {
+    const {
+      findings: { faults, questions, columns },
+      intakes,
+    } = checked;
+    const step = {
+      visit,
+      custody: await visit.read(materialCustody),
+      options,
+      checked,
+      kept: await keptOf(bytes),
+      protectedHint: await protectedHint(visit),
+    };
+    const [first] = questions;
+    if (first?.sheets) return this.show(visit, TicketSheetPage(step, first.sheets));
+    if (columns && (show || first?.about === 'column')) return this.show(visit, TicketColumnsPage(step, columns));
+    if (faults.length > 0) return this.show(visit, FaultsPage(step), { status: 422 });
+    if (first?.about === 'inCount') return this.show(visit, CountedPage(step));
+    if (first?.about === 'lookalikes') return this.show(visit, LookalikesPage(step));
+    if (questions.length > 0) return this.show(visit, QuestionsPage(step));
+    return this.show(visit, intakes.length > 0 ? PreviewPage(step) : NothingNewPage(step));
+  }
+
+  private get uploads(): TicketUploads {
+    return this.modules.get(TicketUploads, { strict: false });
+  }
+
+  private show(visit: Visit, main: VNode, more: Partial<Shown> = {}): Html {
+    return this.pages.show(visit, { title: visit.words.custody.tickets.title, section: 'materials', main, ...more });
+  }
+}

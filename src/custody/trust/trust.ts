@@ -1,0 +1,155 @@
+// Trust: what somebody holds who leaves or is suspended passes into the community's custody, and comes back with the membership. Ownership stays whose it is,
+// until it is given up.
+import { belongs, isInForce, isMember, type Charter, type Membership, type PartyId } from '#community';
+import {
+  accept,
+  decider,
+  defineRejections,
+  describeEvents,
+  refuse,
+  SYSTEM_ACTOR,
+  type Act,
+  type Decision,
+  type Event,
+  type Fold,
+  type Recorded,
+} from '#kernel';
+import { refusalByHold } from '../holds/on-hold.ts';
+import type { LotEvent, LotId } from '../lots/lot.events.ts';
+import { isEmpty, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
+import type { CustodyTables } from '../lots/material-custody.queries.ts';
+import { movementRejections } from '../movements/rejections.ts';
+import { custodyRejections as rejections } from '../rejections.ts';
+import { endsOf } from '../lots/receiving.ts';
+import type { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.ts';
+
+export const holdingsStream = (person: string): string => `holdings-${person}`;
+
+export interface Holdings {
+  /** What the person holds, is offered, or has in trust. */
+  readonly lots: readonly LotId[];
+  /** The last one listed, where there are more. */
+  readonly next?: LotId;
+}
+
+export type HoldingsEvent = Event<'HoldingsListed', Holdings & { readonly person: string; readonly changedAt: number }>;
+
+export const holdingsEvents = describeEvents<HoldingsEvent>({
+  HoldingsListed: { wire: 'custody.holdings-listed.v1', visibility: ({ person }) => ['community', { person }] },
+});
+
+export const trustRejections = defineRejections({
+  HoldingsListedAlready: [
+    409,
+    'this person’s lots have already been listed',
+    'The service handles this automatically, so you do not need to do anything.',
+  ],
+  NotYourLot: [403, 'you can only give up a lot that you own, and only in your own name', 'Check who owns this lot.'],
+});
+
+/** What one event lists at most. */
+const MOST_LISTED = 2_000;
+
+/** Lots that a person's standing matters to, lot by lot after one. */
+export function holdingsOf(
+  { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,
+  person: string,
+  after?: LotId,
+): Holdings {
+  const lots = new Set<LotId>();
+  for (const where of [{ custodian: person }, { inTrustFor: person }])
+    for (const { key } of lot.scan(where)) lots.add(key);
+  for (const offer of transfer.scan({ to: person, state: 'offered' })) lots.add(offer.lot);
+  const left = [...lots].toSorted().filter((one) => after === undefined || one > after);
+  const listed = left.slice(0, MOST_LISTED);
+  return listed.length < left.length ? { lots: listed, next: listed.at(-1) as LotId } : { lots: listed };
+}
+
+/** The change of standing that was listed last, and up to which lot; `upTo` is absent when it was listed whole. */
+type Listed = { readonly changedAt: number; readonly upTo?: LotId };
+
+const listed: Fold<HoldingsEvent, Listed> = {
+  name: 'holdings',
+  initial: { changedAt: 0 },
+  evolve(state: Listed, { data: { changedAt, next } }: Recorded<HoldingsEvent>): Listed {
+    if (changedAt < state.changedAt) return state;
+    return next === undefined ? { changedAt } : { changedAt, upTo: next };
+  },
+};
+
+export const listing = decider<HoldingsEvent, Listed>()({
+  ...listed,
+  decide: {
+    ListHoldings(
+      { person, changedAt, after }: ListHoldings,
+      state: Listed,
+      { actor, holdings }: { readonly holdings: Holdings } & Act,
+    ): Decision<HoldingsEvent> {
+      const isNext =
+        after === undefined ? changedAt > state.changedAt : changedAt === state.changedAt && after === state.upTo;
+      // The standing has changed once more since, and that list has the rest of this one.
+      const isOver = changedAt < state.changedAt;
+      if (actor !== SYSTEM_ACTOR || !(isNext || isOver)) return refuse(trustRejections.HoldingsListedAlready());
+      return accept({ type: 'HoldingsListed', data: { person, changedAt, ...(isOver ? { lots: [] } : holdings) } });
+    },
+  },
+});
+
+export interface TrustContext {
+  readonly charter: Charter;
+  /** Of the person whose lot it is, or was. */
+  readonly standing: Membership;
+}
+
+const lapsed = (lot: HeldLot): readonly LotEvent[] =>
+  lot.offer ? [{ type: 'OfferLapsed', data: endsOf(lot, lot.offer) }] : [];
+
+/** What brings a lot in line with the standing of a person. */
+function following(lot: HeldLot, person: PartyId, standing: Membership, community: PartyId): readonly LotEvent[] {
+  const { lot: id, material, owner, custodian, trust: held, offer, overdue } = lot;
+  const of = { lot: id, material, owner, person, community, ...(overdue ? { overdue: true as const } : {}) };
+  if (isMember(standing)) {
+    return held?.for === person ? [...lapsed(lot), { type: 'CustodyReturned', data: of }] : [];
+  }
+  const because = belongs(standing) ? 'suspended' : 'ended';
+  if (custodian === person || (held?.for === person && because === 'ended' && !held.ended))
+    return [...lapsed(lot), { type: 'CustodyEntrusted', data: { ...of, because } }];
+  return offer?.to === person ? lapsed(lot) : [];
+}
+
+export const trust = decider<LotEvent, Lot>()({
+  ...lotFold,
+  decide: {
+    /** Whatever has become of the lot meanwhile, it is on record that it was looked at. */
+    KeepTrust(
+      { lot: id, person }: KeepTrust,
+      lot: Lot,
+      { charter, standing, actor }: TrustContext & Act,
+    ): Decision<LotEvent> {
+      if (lot.status === 'absent' || !isInForce(charter)) return refuse(rejections.NoSuchLot());
+      if (actor !== SYSTEM_ACTOR) return refuse(rejections.OnlyTheServiceLapses());
+      const { material, owner, custodian } = lot;
+      return accept(...following(lot, person, standing, charter.community), {
+        type: 'TrustSettled',
+        data: { lot: id, material, owner, custodian, person },
+      });
+    },
+
+    GiveUpOwnership(
+      _: GiveUpOwnership,
+      lot: Lot,
+      { charter, actor, onBehalfOf, now }: TrustContext & Act,
+    ): Decision<LotEvent> {
+      if (lot.status === 'absent' || !isInForce(charter)) return refuse(rejections.NoSuchLot());
+      if (lot.owner !== actor || onBehalfOf !== undefined) return refuse(trustRejections.NotYourLot());
+      if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
+      const onHold = refusalByHold(lot, { charter, now });
+      if (onHold) return refuse(onHold);
+      const { lot: id, material, custodian } = lot;
+      return accept(...lapsed(lot), {
+        type: 'OwnershipGivenUp',
+        data: { lot: id, material, custodian, person: actor, community: charter.community },
+      });
+    },
+  },
+});

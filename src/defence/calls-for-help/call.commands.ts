@@ -1,0 +1,137 @@
+// Commands on calls for help. Those of helpers carry the link's code, because a helper needs no account.
+import { ArrayMinSize, IsIn, IsInt, IsString, IsUUID, Max, MaxLength, Min } from 'class-validator';
+import { Personal } from '#runtime';
+import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
+import { NEED_KINDS, OCCASIONS, type NeedKind, type Occasion } from './call.events.ts';
+
+export const MOST_NEEDS = 20;
+const LARGEST_AMOUNT = 1_000_000;
+
+export class NeedAsked {
+  @Doc('When changing a call: the number of the need that this one replaces. Leave it out for a new need.')
+  @Optional()
+  @IsInt()
+  @Min(1)
+  readonly need?: number;
+
+  @Doc('Whether things or people are needed.')
+  @IsIn(NEED_KINDS)
+  readonly kind!: NeedKind;
+
+  @Doc('What is needed, such as "Ice" or "Welders".')
+  @IsText(80)
+  readonly what!: string;
+
+  @Doc('How much of it, or how many people.')
+  @IsInt()
+  @Min(1)
+  @Max(LARGEST_AMOUNT)
+  readonly amount!: number;
+
+  @Doc('What the amount is counted in, such as "kg" or "buckets".')
+  @Optional()
+  @IsText(20)
+  readonly unit?: string;
+}
+
+export class WrittenAppeal {
+  @Doc('The appeal in one line.')
+  @IsText(120)
+  readonly title!: string;
+
+  @Doc('What else helpers should know.')
+  @Optional()
+  @IsText(2_000)
+  readonly message?: string;
+
+  @Doc('Where helpers should come.')
+  @IsText(200)
+  readonly where!: string;
+
+  @Doc('Until when help is of use. The call then ends by itself.')
+  @IsInstant()
+  readonly until!: string;
+
+  @Doc('The things and hands that are needed.')
+  @ListOf(() => NeedAsked, MOST_NEEDS)
+  @ArrayMinSize(1)
+  readonly needs!: readonly NeedAsked[];
+}
+
+export class OpenCallForHelp extends WrittenAppeal {
+  @Doc('What the help is for.')
+  @IsIn(OCCASIONS)
+  readonly occasion!: Occasion;
+
+  @Doc('Id of the incident, the gathering, or the proposal that called the rally.')
+  @IsUUID()
+  readonly subject!: string;
+}
+
+export class ChangeCallForHelp extends WrittenAppeal {
+  @Doc('The call’s id.')
+  @IsUUID()
+  readonly call!: string;
+}
+
+class OnCall {
+  @Doc('The call’s id.')
+  @IsUUID()
+  readonly call!: string;
+}
+
+export class EndCallForHelp extends OnCall {}
+
+class OnPledge extends OnCall {
+  @Doc('The pledge’s id.')
+  @IsUUID()
+  readonly pledge!: string;
+}
+
+export class MarkPledgeArrived extends OnPledge {
+  @Doc('How much really came. By default, what was pledged.')
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(LARGEST_AMOUNT)
+  readonly amount?: number;
+}
+
+export class RemovePledge extends OnPledge {}
+
+class ByLink extends OnCall {
+  @Doc('The secret part of the call’s link.')
+  @IsString()
+  @MaxLength(100)
+  readonly code!: string;
+}
+
+export class PledgeHelp extends ByLink {
+  @Doc('The number of the need.')
+  @IsInt()
+  @Min(1)
+  readonly need!: number;
+
+  @Doc('How much you bring, or how many of you come.')
+  @IsInt()
+  @Min(1)
+  @Max(LARGEST_AMOUNT)
+  readonly amount!: number;
+
+  @Doc('When you will be there. After that, the pledge counts as missing again until it is marked as arrived.')
+  @IsInstant()
+  readonly dueAt!: string;
+
+  @Doc('Who is coming. Required without an account. Only members can read it.')
+  @Optional()
+  @Personal()
+  @IsText(120)
+  readonly name?: string;
+}
+
+export class WithdrawPledge extends ByLink {
+  @Doc('The receipt that you got for the pledge.')
+  @IsString()
+  @MaxLength(100)
+  readonly receipt!: string;
+}

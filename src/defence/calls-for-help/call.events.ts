@@ -1,0 +1,72 @@
+// The events of a call for help. Only members see them, and none of them holds the code of the call's link.
+import { describeEvents, type Event, type Instant } from '#kernel';
+import type { Sealed } from '#runtime';
+
+export const callStream = (id: string): string => `call-for-help-${id}`;
+
+/** What a call can be made for. */
+export const OCCASIONS = ['incident', 'gathering', 'rally'] as const;
+export type Occasion = (typeof OCCASIONS)[number];
+
+export const NEED_KINDS = ['things', 'hands'] as const;
+export type NeedKind = (typeof NEED_KINDS)[number];
+
+export interface Need {
+  /** Its number within the call, which is never given to another need. */
+  readonly need: number;
+  readonly kind: NeedKind;
+  readonly what: string;
+  readonly amount: number;
+  /** In the organiser's words, such as "kg" or "buckets". */
+  readonly unit?: string;
+}
+
+/** What the organiser writes. Everybody with the link can read it. */
+export interface Appeal {
+  readonly title: string;
+  readonly message?: string;
+  readonly where: string;
+  readonly until: Instant;
+  readonly needs: readonly Need[];
+}
+
+interface OfCall {
+  readonly call: string;
+  readonly by: string;
+}
+
+interface OfPledge {
+  readonly call: string;
+  readonly pledge: string;
+}
+
+export type CallEvent =
+  /** `subject` is the id of the incident, the gathering, or the proposal that called the rally. */
+  | Event<'CallForHelpOpened', OfCall & Appeal & { readonly occasion: Occasion; readonly subject: string }>
+  | Event<'CallForHelpChanged', OfCall & Appeal>
+  | Event<'CallForHelpEnded', OfCall>
+  /** Somebody without an account has a `name` instead of `by`. */
+  | Event<
+      'HelpPledged',
+      OfPledge & {
+        readonly need: number;
+        readonly amount: number;
+        readonly dueAt: Instant;
+        readonly by?: string;
+        readonly name?: Sealed;
+      }
+    >
+  /** `amount` is what really came. */
+  | Event<'PledgeArrived', OfPledge & { readonly amount: number; readonly by: string }>
+  | Event<'PledgeWithdrawn', OfPledge>
+  | Event<'PledgeRemoved', OfPledge & { readonly by: string }>;
+
+export const callEvents = describeEvents<CallEvent>({
+  CallForHelpOpened: { wire: 'calls-for-help.call-opened.v1', visibility: 'community' },
+  CallForHelpChanged: { wire: 'calls-for-help.call-changed.v1', visibility: 'community' },
+  CallForHelpEnded: { wire: 'calls-for-help.call-ended.v1', visibility: 'community' },
+  HelpPledged: { wire: 'calls-for-help.help-pledged.v1', visibility: 'community' },
+  PledgeArrived: { wire: 'calls-for-help.pledge-arrived.v1', visibility: 'community' },
+  PledgeWithdrawn: { wire: 'calls-for-help.pledge-withdrawn.v1', visibility: 'community' },
+  PledgeRemoved: { wire: 'calls-for-help.pledge-removed.v1', visibility: 'community' },
+});

@@ -1,0 +1,67 @@
+// The streams that each command on a call for help reads and writes.
+import { CommandHandler } from '@nestjs/cqrs';
+import { viewerOf } from '#community';
+import { DeciderHandler } from '#http';
+import { isUuid, type Act } from '#kernel';
+import type { Load } from '#runtime';
+import {
+  ChangeCallForHelp,
+  EndCallForHelp,
+  MarkPledgeArrived,
+  OpenCallForHelp,
+  PledgeHelp,
+  RemovePledge,
+  WithdrawPledge,
+} from './call.commands.ts';
+import { callStream } from './call.events.ts';
+import type { Call } from './call.ts';
+import { opening, organising } from './calling.ts';
+import { isCallCode, pledgeProvenBy } from './links.ts';
+import { isCalledOff, obstacleToCalling } from './occasion.ts';
+import { pledging, withdrawing } from './pledging.ts';
+
+const stream = ({ call }: { readonly call: string }): string => callStream(call);
+
+const context = (_: object, load: Load, { actor, now }: Act, state: Call) => ({
+  viewer: viewerOf(actor, load, now),
+  isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
+});
+
+@CommandHandler(OpenCallForHelp)
+export class OpenCallForHelpHandler extends DeciderHandler(opening, OpenCallForHelp, {
+  stream: (_, act) => callStream(act.newId()),
+  context: (command, load, { actor, now }) => ({
+    obstacle: obstacleToCalling(command, viewerOf(actor, load, now), load, now),
+  }),
+}) {}
+
+@CommandHandler(ChangeCallForHelp)
+export class ChangeCallForHelpHandler extends DeciderHandler(organising, ChangeCallForHelp, { stream, context }) {}
+
+@CommandHandler(EndCallForHelp)
+export class EndCallForHelpHandler extends DeciderHandler(organising, EndCallForHelp, { stream, context }) {}
+
+@CommandHandler(MarkPledgeArrived)
+export class MarkPledgeArrivedHandler extends DeciderHandler(organising, MarkPledgeArrived, { stream, context }) {}
+
+@CommandHandler(RemovePledge)
+export class RemovePledgeHandler extends DeciderHandler(organising, RemovePledge, { stream, context }) {}
+
+@CommandHandler(PledgeHelp)
+export class PledgeHelpHandler extends DeciderHandler(pledging, PledgeHelp, {
+  stream,
+  context: ({ call, code }, load, { actor, now }, state) => ({
+    hasLink: isCallCode(load, call, code),
+    hasAccount: isUuid(actor) && viewerOf(actor, load, now).linked,
+    isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
+  }),
+}) {}
+
+@CommandHandler(WithdrawPledge)
+export class WithdrawPledgeHandler extends DeciderHandler(withdrawing, WithdrawPledge, {
+  stream,
+  context: ({ call, code, receipt }, load) => ({
+    hasLink: isCallCode(load, call, code),
+    pledge: pledgeProvenBy(load, receipt),
+  }),
+}) {}

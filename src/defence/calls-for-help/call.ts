@@ -1,0 +1,81 @@
+// A call for help as its events leave it, and how far each of its needs is met.
+import type { Fold, Instant, Recorded } from '#kernel';
+import type { CallEvent, Need, Occasion } from './call.events.ts';
+
+export const PLEDGE_STATES = ['on-its-way', 'late', 'here', 'withdrawn', 'removed'] as const;
+export type PledgeState = (typeof PLEDGE_STATES)[number];
+
+export interface Pledge {
+  readonly need: number;
+  readonly amount: number;
+  readonly dueAt: Instant;
+  /** No event makes a pledge late: see `stateAt`. */
+  readonly state: PledgeState;
+}
+
+export interface KnownCall {
+  readonly status: 'open' | 'ended';
+  readonly occasion: Occasion;
+  readonly subject: string;
+  readonly by: string;
+  readonly until: Instant;
+  readonly needs: readonly Need[];
+  /** The highest number that a need has ever had. */
+  readonly lastNeed: number;
+  /** By id, without those that were withdrawn or removed. */
+  readonly pledges: Readonly<Record<string, Pledge>>;
+}
+
+export type Call = { readonly status: 'absent' } | KnownCall;
+
+function evolve(state: Call, { type, data }: Recorded<CallEvent>): Call {
+  if (type === 'CallForHelpOpened') {
+    const { occasion, subject, by, until, needs } = data;
+    return { status: 'open', occasion, subject, by, until, needs, lastNeed: needs.length, pledges: {} };
+  }
+  if (state.status === 'absent') return state;
+  switch (type) {
+    case 'CallForHelpChanged': {
+      const { until, needs } = data;
+      return { ...state, until, needs, lastNeed: Math.max(state.lastNeed, ...needs.map(({ need }) => need)) };
+    }
+    case 'CallForHelpEnded':
+      return { ...state, status: 'ended' };
+    case 'HelpPledged': {
+      const { pledge, need, amount, dueAt } = data;
+      return { ...state, pledges: { ...state.pledges, [pledge]: { need, amount, dueAt, state: 'on-its-way' } } };
+    }
+    case 'PledgeArrived': {
+      const arrived: Pledge = { ...(state.pledges[data.pledge] as Pledge), amount: data.amount, state: 'here' };
+      return { ...state, pledges: { ...state.pledges, [data.pledge]: arrived } };
+    }
+    case 'PledgeWithdrawn':
+    case 'PledgeRemoved': {
+      const { [data.pledge]: _gone, ...pledges } = state.pledges;
+      return { ...state, pledges };
+    }
+    default:
+      return state;
+  }
+}
+
+export const callFold: Fold<CallEvent, Call> = { name: 'call-for-help', initial: { status: 'absent' }, evolve };
+
+export const stateAt = ({ state, dueAt }: Pledge, now: Instant): PledgeState =>
+  state === 'on-its-way' && dueAt < now ? 'late' : state;
+
+export interface Tally extends Need {
+  readonly here: number;
+  readonly onItsWay: number;
+  readonly missing: number;
+}
+
+/** A late pledge counts as missing again. */
+export function tally(need: Need, pledges: readonly Pledge[], now: Instant): Tally {
+  const total = (state: PledgeState): number =>
+    pledges
+      .filter((pledge) => pledge.need === need.need && stateAt(pledge, now) === state)
+      .reduce((sum, { amount }) => sum + amount, 0);
+  const [here, onItsWay] = [total('here'), total('on-its-way')];
+  return { ...need, here, onItsWay, missing: Math.max(0, need.amount - here - onItsWay) };
+}

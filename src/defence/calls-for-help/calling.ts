@@ -1,0 +1,125 @@
+// The organisers' part in a call for help: opening, changing and ending it, and keeping its pledges true.
+import { gatheringRejections, isOrganiser } from '../gatherings/index.ts';
+import {
+  accept,
+  decider,
+  defined,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Decision,
+  type Rejection,
+  type Viewer,
+} from '#kernel';
+import type {
+  ChangeCallForHelp,
+  EndCallForHelp,
+  MarkPledgeArrived,
+  OpenCallForHelp,
+  RemovePledge,
+  WrittenAppeal,
+} from './call.commands.ts';
+import type { Appeal, CallEvent } from './call.events.ts';
+import { callFold, type Call, type KnownCall } from './call.ts';
+import { callRejections as rejections } from './rejections.ts';
+
+interface Organising extends Act {
+  readonly viewer: Viewer;
+  readonly isCalledOff: boolean;
+}
+
+type Before = Pick<KnownCall, 'needs' | 'lastNeed' | 'pledges'>;
+
+/** Gives each new need its number. */
+function appealIn({ title, message, where, until, needs }: WrittenAppeal, lastNeed: number): Appeal {
+  let last = lastNeed;
+  return {
+    title,
+    ...defined({ message }),
+    where,
+    until: instantOf(msOf(until)),
+    needs: needs.map(({ need, kind, what, amount, unit }) => ({
+      need: need ?? ++last,
+      kind,
+      what,
+      amount,
+      ...defined({ unit }),
+    })),
+  };
+}
+
+function faultOf({ until, needs }: WrittenAppeal, before: Before, { now }: Act): Rejection | undefined {
+  if (msOf(until) <= msOf(now)) return rejections.CallEndsTooEarly();
+  const kept = needs.flatMap(({ need }) => need ?? []);
+  // Also refuses a number that is given twice.
+  if (before.needs.filter(({ need }) => kept.includes(need)).length < kept.length) return rejections.NoSuchNeed();
+  return Object.values(before.pledges).every(({ need }) => kept.includes(need))
+    ? undefined
+    : rejections.NeedHasPledges();
+}
+
+export const opening = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    OpenCallForHelp(
+      command: OpenCallForHelp,
+      _,
+      context: Act & { readonly obstacle: Rejection | undefined },
+    ): Decision<CallEvent> {
+      const fault = context.obstacle ?? faultOf(command, { needs: [], lastNeed: 0, pledges: {} }, context);
+      if (fault) return refuse(fault);
+      const { occasion, subject } = command;
+      const data = { call: context.newId(), occasion, subject, by: context.actor, ...appealIn(command, 0) };
+      return accept({ type: 'CallForHelpOpened', data });
+    },
+  },
+});
+
+function asOrganiser(
+  state: Call,
+  { viewer }: Organising,
+  decide: (call: KnownCall) => Decision<CallEvent>,
+): Decision<CallEvent> {
+  if (state.status === 'absent') return refuse(rejections.NoSuchCall());
+  return isOrganiser(viewer, state) ? decide(state) : refuse(gatheringRejections.NotAnOrganiser());
+}
+
+const isEnded = ({ status }: KnownCall, { isCalledOff }: Organising): boolean => status === 'ended' || isCalledOff;
+
+export const organising = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    /** A call that has only run out of time can be given more. */
+    ChangeCallForHelp: (command: ChangeCallForHelp, state, context: Organising) =>
+      asOrganiser(state, context, (before) => {
+        const fault = isEnded(before, context) ? rejections.CallEnded() : faultOf(command, before, context);
+        if (fault) return refuse(fault);
+        const data = { call: command.call, by: context.actor, ...appealIn(command, before.lastNeed) };
+        return accept({ type: 'CallForHelpChanged', data });
+      }),
+
+    EndCallForHelp: ({ call }: EndCallForHelp, state, context: Organising) =>
+      asOrganiser(state, context, (known) =>
+        isEnded(known, context)
+          ? refuse(rejections.CallEnded())
+          : accept({ type: 'CallForHelpEnded', data: { call, by: context.actor } }),
+      ),
+
+    /** Also when the pledge is late or the call has ended: what came, came. */
+    MarkPledgeArrived: ({ call, pledge, amount }: MarkPledgeArrived, state, context: Organising) =>
+      asOrganiser(state, context, ({ pledges: { [pledge]: pledged } }) => {
+        if (!pledged) return refuse(rejections.NoSuchPledge());
+        if (pledged.state === 'here') return refuse(rejections.PledgeArrivedAlready());
+        const data = { call, pledge, amount: amount ?? pledged.amount, by: context.actor };
+        return accept({ type: 'PledgeArrived', data });
+      }),
+
+    RemovePledge: ({ call, pledge }: RemovePledge, state, context: Organising) =>
+      asOrganiser(state, context, ({ pledges }) =>
+        pledges[pledge]
+          ? accept({ type: 'PledgeRemoved', data: { call, pledge, by: context.actor } })
+          : refuse(rejections.NoSuchPledge()),
+      ),
+  },
+});

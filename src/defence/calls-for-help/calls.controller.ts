@@ -1,0 +1,143 @@
+// Members' routes for calls for help.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { IsUUID } from 'class-validator';
+import { membersOnly } from '#governance';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  LogReader,
+  momentOf,
+  notFound,
+  Paging,
+  PathId,
+  Reading,
+  Rejects,
+  Secrets,
+  ServiceClock,
+  timedAnswer,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import {
+  ChangeCallForHelp,
+  EndCallForHelp,
+  MarkPledgeArrived,
+  OpenCallForHelp,
+  RemovePledge,
+} from './call.commands.ts';
+import { callById, callsWhere, pledgesTo } from './calls.queries.ts';
+import { callRow, callWithPledges } from './calls.schemas.ts';
+import { callsView } from './calls.view.ts';
+import { callCode } from './links.ts';
+
+class CallListing extends Paging {
+  @Doc('Only calls for the incident, gathering or rally with this id.')
+  @Optional()
+  @IsUUID()
+  readonly subject?: string;
+}
+
+const NOT_ORGANISING = ['NoSuchCall', 'NotAnOrganiser'];
+const BAD_APPEAL = ['CallEndsTooEarly', 'NoSuchNeed'];
+
+@Controller('calls-for-help')
+export class CallsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Call for help',
+    'Any member can call for help with an open incident or a voted rally, and organisers with their gathering. ' +
+      'The call’s organisers are that member, and all stewards and keepers. Read the call to get its link.',
+  )
+  @Rejects(
+    'MayNotCallForHelp',
+    'NothingToHelpWith',
+    'NoSuchGathering',
+    'NotAnOrganiser',
+    'GatheringOver',
+    ...BAD_APPEAL,
+  )
+  open(@Command(OpenCallForHelp) command: OpenCallForHelp, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':call')
+  @ForLinkedPersons()
+  @Describes('Change a call for help', 'For its organisers. Replaces its text and its needs; the link stays the same.')
+  @Rejects(...NOT_ORGANISING, ...BAD_APPEAL, 'CallEnded', 'NeedHasPledges')
+  change(@Command(ChangeCallForHelp) command: ChangeCallForHelp, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':call/end')
+  @ForLinkedPersons()
+  @Describes('End a call for help', 'For its organisers. Its link then says that nothing more is needed.')
+  @Rejects(...NOT_ORGANISING, 'CallEnded')
+  end(@Command(EndCallForHelp) command: EndCallForHelp, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':call/pledges/:pledge/arrival')
+  @ForLinkedPersons()
+  @Describes('Mark a pledge as arrived', 'For the organisers.')
+  @Rejects(...NOT_ORGANISING, 'NoSuchPledge', 'PledgeArrivedAlready')
+  arrived(@Command(MarkPledgeArrived) command: MarkPledgeArrived, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':call/pledges/:pledge')
+  @ForLinkedPersons()
+  @Describes('Remove a pledge', 'For the organisers. It no longer counts, even if it was marked as arrived.')
+  @Rejects(...NOT_ORGANISING, 'NoSuchPledge')
+  remove(@Command(RemovePledge) command: RemovePledge, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Calls for help', 'For members. Newest first, including those that have ended.')
+  @Answers(callRow, 'page')
+  @Rejects('MembersOnly')
+  async list(
+    @Reading() at: Reading,
+    @Listing(CallListing) { cursor, limit, subject }: CallListing,
+    @Viewing() viewer: Viewer,
+  ) {
+    membersOnly(viewer);
+    const { position, tables } = await this.views.read(callsView, at);
+    const now = momentOf(at, this.log, this.clock);
+    return timedAnswer(position, callsWhere(tables, now, { subject, after: cursor, limit }));
+  }
+
+  @Get(':call')
+  @ForLinkedPersons()
+  @Describes('One call for help, with its link and its pledges', 'For members.')
+  @Answers(callWithPledges)
+  @Rejects('MembersOnly')
+  async one(@PathId('call', 'The call’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    membersOnly(viewer);
+    const { position, tables } = await this.views.read(callsView, at);
+    const now = momentOf(at, this.log, this.clock);
+    const call = callById(tables, id, now) ?? notFound('call for help', id);
+    const pledges = pledgesTo(tables, id, now).map((one) => ({
+      ...one,
+      name: one.name && (this.secrets.open(one.name) ?? null),
+    }));
+    return timedAnswer(position, { ...call, code: callCode(this.secrets, id), pledges });
+  }
+}

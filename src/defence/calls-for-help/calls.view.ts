@@ -1,0 +1,72 @@
+// Calls for help and their pledges.
+import type { GatheringEvent } from '../gatherings/index.ts';
+import type { IncidentEvent } from '../incidents/index.ts';
+import { instantOf } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { Appeal, CallEvent } from './call.events.ts';
+
+const tables = {
+  call: temporal(
+    {
+      occasion: 'text',
+      subject: 'text',
+      by: 'text',
+      title: 'text',
+      message: 'text?',
+      where: 'text',
+      until: 'instant',
+      needs: 'json',
+      openedAt: 'instant',
+      /** Not set when it merely runs out of time. */
+      endedAt: 'instant?',
+    },
+    [['subject']],
+  ),
+  /** The name is encrypted. */
+  pledge: temporal(
+    { call: 'text', need: 'integer', amount: 'integer', dueAt: 'instant', by: 'text?', name: 'text?', state: 'text' },
+    [['call']],
+  ),
+  /** By subject: the ids of its calls. */
+  calls: temporal({ ids: 'json' }),
+};
+
+type Rows = RowsOf<typeof tables>;
+
+const columnsOf = ({ title, message, where, until, needs }: Appeal) => ({
+  title,
+  message: message ?? null,
+  where,
+  until,
+  needs,
+});
+
+const callsFor = (rows: Rows, subject: string) => rows.calls.cell(subject, 'ids') as readonly string[] | undefined;
+
+function end(rows: Rows, calls: readonly string[] | undefined, time: number): void {
+  for (const call of calls ?? [])
+    if (rows.call.cell(call, 'endedAt') === null) rows.call.change(call, { endedAt: instantOf(time) });
+}
+
+export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
+  name: 'calls-for-help',
+  version: 1,
+  tables,
+  project: {
+    CallForHelpOpened({ data, time }, rows) {
+      const { call, occasion, subject, by } = data;
+      rows.call.open(call, { occasion, subject, by, ...columnsOf(data), openedAt: instantOf(time), endedAt: null });
+      const earlier = callsFor(rows, subject);
+      rows.calls[earlier ? 'change' : 'open'](subject, { ids: [...(earlier ?? []), call] });
+    },
+    CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, columnsOf(data)),
+    CallForHelpEnded: ({ data, time }, rows) => end(rows, [data.call], time),
+    IncidentClosed: ({ data, time }, rows) => end(rows, callsFor(rows, data.incident), time),
+    GatheringCancelled: ({ data, time }, rows) => end(rows, callsFor(rows, data.gathering), time),
+    HelpPledged: ({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) =>
+      rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' }),
+    PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),
+    PledgeWithdrawn: ({ data }, rows) => rows.pledge.change(data.pledge, { state: 'withdrawn' }),
+    PledgeRemoved: ({ data }, rows) => rows.pledge.change(data.pledge, { state: 'removed' }),
+  },
+});

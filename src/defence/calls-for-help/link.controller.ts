@@ -1,0 +1,103 @@
+// Routes for anybody who has the link of a call for help.
+import { Controller, Get, Post, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  HourlyLimits,
+  LogReader,
+  momentOf,
+  PathId,
+  Public,
+  Reading,
+  Rejects,
+  Secrets,
+  ServiceClock,
+  timedAnswer,
+  Views,
+} from '#http';
+import { PledgeHelp, WithdrawPledge } from './call.commands.ts';
+import { boardOf, callByLink, pledgeByReceipt } from './calls.queries.ts';
+import { board, ownPledge, PledgeAnswer } from './calls.schemas.ts';
+import { callsView } from './calls.view.ts';
+import { isCallCode, receiptOf } from './links.ts';
+import { callRejections, PLEDGES_AN_HOUR } from './rejections.ts';
+
+const CallId = () => PathId('call', 'The call’s id.');
+const Code = () => PathId('code', 'The secret part of the call’s link.');
+
+@Controller('help/:call/:code')
+export class CallLinkController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+    private readonly hourly: HourlyLimits,
+  ) {}
+
+  @Get()
+  @Public()
+  @Describes('A call for help, by its link', 'Shows only the needs and what the organiser wrote.')
+  @Answers(board)
+  @Rejects('NoSuchCall')
+  async board(@CallId() call: string, @Code() code: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(callsView, at);
+    const now = momentOf(at, this.log, this.clock);
+    return timedAnswer(position, boardOf(callByLink(tables, this.secrets, { call, code }, now)));
+  }
+
+  @Post('pledges')
+  @Public()
+  @Describes('Pledge help', `For anybody with the link. One address can pledge ${PLEDGES_AN_HOUR} times an hour.`)
+  @Answers(PledgeAnswer)
+  @Rejects(
+    'NoSuchCall',
+    'CallEnded',
+    'NoSuchNeed',
+    'EnoughPledged',
+    'PledgeTooLarge',
+    'PledgeNotInTime',
+    'HelperNeedsName',
+    'TooManyPledges',
+  )
+  async pledge(
+    @Command(PledgeHelp) command: PledgeHelp,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<PledgeAnswer> {
+    this.hourly.take('pledge', request, PLEDGES_AN_HOUR);
+    const done = await this.commands.run(command, acting);
+    return new PledgeAnswer(done, receiptOf(this.secrets, done.id as string));
+  }
+
+  @Get('pledges/:receipt')
+  @Public()
+  @Describes('Your pledge, by its receipt')
+  @Answers(ownPledge)
+  @Rejects('NoSuchPledge')
+  async own(
+    @CallId() call: string,
+    @Code() code: string,
+    @PathId('receipt', 'The receipt that you got for the pledge.') receipt: string,
+    @Reading() at: Reading,
+  ) {
+    const { position, tables } = await this.views.read(callsView, at);
+    const found = pledgeByReceipt(tables, this.secrets, { call, receipt }, momentOf(at, this.log, this.clock));
+    if (!found || !isCallCode(this.secrets, call, code)) throw callRejections.NoSuchPledge();
+    const { need, amount, dueAt, state } = found;
+    return timedAnswer(position, { need, amount, dueAt, state });
+  }
+
+  @Post('pledges/:receipt/withdrawal')
+  @Public()
+  @Describes('Withdraw your pledge', 'What you pledged counts as missing again.')
+  @Rejects('NoSuchCall', 'NoSuchPledge', 'PledgeArrivedAlready')
+  withdraw(@Command(WithdrawPledge) command: WithdrawPledge, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+}

@@ -1,0 +1,25 @@
+// A call's link and a pledge's receipt. Both are derived with a key of the service, so no id or event gives them away.
+import { INVITATION_KEY } from '#community';
+import { isSameCode, signedCode } from '#kernel';
+import type { Secrets } from '#runtime';
+
+export type Keys = Pick<Secrets, 'key'>;
+
+/** 96 bits, in hex: chat programs leave that in one piece. */
+const codeOf = (keys: Keys, ...parts: readonly string[]): string =>
+  Buffer.from(signedCode(keys.key(INVITATION_KEY), ...parts), 'base64url').toString('hex', 0, 12);
+
+export const callCode = (keys: Keys, call: string): string => codeOf(keys, 'call-for-help', call);
+
+export const isCallCode = (keys: Keys, call: string, code: string): boolean =>
+  /^[0-9a-f]+$/.test(code) && isSameCode(code, callCode(keys, call));
+
+export const linkPath = (keys: Keys, call: string): string => `/help/${call}/${callCode(keys, call)}`;
+
+export const receiptOf = (keys: Keys, pledge: string): string => `${pledge}.${codeOf(keys, 'pledge', pledge)}`;
+
+/** The id of the pledge that a receipt proves, if it is genuine. */
+export function pledgeProvenBy(keys: Keys, receipt: string): string | undefined {
+  const pledge = /^([0-9a-f-]+)\.[0-9a-f]+$/.exec(receipt)?.[1];
+  return pledge !== undefined && isSameCode(receipt, receiptOf(keys, pledge)) ? pledge : undefined;
+}

@@ -1,0 +1,48 @@
+// Whether what a call is for still needs help: the incident, the gathering or the rally.
+import { CHARTER_STREAM, type CharterEvent, type LoadNow } from '#community';
+import { gatheringFold, gatheringStream, obstacleToOrganising } from '../gatherings/index.ts';
+import { incidentFold, incidentStream } from '../incidents/index.ts';
+import type { Fold, Instant, Rejection, Viewer } from '#kernel';
+import type { Occasion } from './call.events.ts';
+import { callRejections } from './rejections.ts';
+
+interface Cause {
+  readonly occasion: Occasion;
+  readonly subject: string;
+}
+
+/** When each voted rally ends, by the id of its proposal. */
+const rallies: Fold<CharterEvent, Readonly<Record<string, { readonly until: Instant; readonly ratified?: true }>>> = {
+  name: 'rallies',
+  initial: {},
+  evolve(state, { type, data }) {
+    if (type === 'RallyMandated') return { ...state, [data.proposal]: { until: data.until } };
+    if (type === 'EmergencyRatified' && data.stands?.kind === 'rally')
+      return { ...state, [data.decision]: { until: data.stands.until, ratified: true } };
+    if (type !== 'EmergencyAnnulled' || state[data.proposal]?.ratified) return state;
+    const { [data.proposal]: _annulled, ...others } = state;
+    return others;
+  },
+};
+
+/** Any member may call for help with an incident or a rally. A gathering's call is up to its organisers. */
+export function obstacleToCalling(
+  { occasion, subject }: Cause,
+  viewer: Viewer,
+  load: LoadNow,
+  now: Instant,
+): Rejection | undefined {
+  if (!viewer.member) return callRejections.MayNotCallForHelp();
+  if (occasion === 'gathering') return obstacleToOrganising(load(gatheringFold, gatheringStream(subject)), viewer, now);
+  const isOn =
+    occasion === 'incident'
+      ? load(incidentFold, incidentStream(subject)).status === 'open'
+      : now < (load(rallies, CHARTER_STREAM)[subject]?.until ?? now);
+  return isOn ? undefined : callRejections.NothingToHelpWith();
+}
+
+/** Closing an incident or cancelling a gathering ends its calls. */
+export function isCalledOff({ occasion, subject }: Cause, load: LoadNow): boolean {
+  if (occasion === 'incident') return load(incidentFold, incidentStream(subject)).status !== 'open';
+  return occasion === 'gathering' && load(gatheringFold, gatheringStream(subject)).status === 'cancelled';
+}

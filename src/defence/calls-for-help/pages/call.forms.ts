@@ -1,0 +1,94 @@
+// The organisers' forms for a call for help.
+import { h } from 'preact';
+import { ChangeCallForHelp, EndCallForHelp, NeedAsked, OpenCallForHelp, RemovePledge } from '../commands/index.ts';
+import { callById, callsView, OCCASIONS, pledgesTo, type CallSeen } from '../index.ts';
+import { membersOnly } from '#governance';
+import { notFound } from '#http';
+import { after, defined } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { rowsOf } from '#web/command-form/rows.tsx';
+import type { Visit } from '#web/visit.ts';
+import { helperNamed } from './call.page.tsx';
+import { causeShown } from './occasions.ts';
+import { CallItems, callsFor } from './section.tsx';
+import { pledgeNamed } from './wording.ts';
+
+export async function theCall(visit: Visit): Promise<CallSeen & { readonly href: string }> {
+  membersOnly(visit.viewer);
+  const id = visit.params['call'] ?? '';
+  const call = callById(await visit.read(callsView), id, visit.now) ?? notFound('call for help', id);
+  return { ...call, href: `/calls-for-help/${id}` };
+}
+
+const lists = { needs: rowsOf(NeedAsked, ['kind', 'what', 'amount', 'unit'], 'need') };
+
+const sampleOf = ({ now }: Visit, needs: readonly NeedAsked[]) => ({
+  title: '?',
+  where: '?',
+  until: after(now, { hours: 1 }),
+  needs,
+});
+
+const openingForm = commandForm(OpenCallForHelp, {
+  path: 'calls-for-help/new/:occasion/:subject',
+  section: 'defence',
+  async subject(visit) {
+    membersOnly(visit.viewer);
+    const { subject = '' } = visit.params;
+    const occasion = OCCASIONS.find((one) => one === visit.params['occasion']);
+    const cause = (occasion && (await causeShown(visit, { occasion, subject }))) ?? notFound('subject', subject);
+    // Somebody else may have been quicker.
+    const calls = (await callsFor(visit, subject)).filter(({ state }) => state !== 'ended');
+    const running = h(
+      'section',
+      { class: 'lead' },
+      h('h2', null, visit.words.callsForHelp.already),
+      CallItems({ visit, calls }),
+    );
+    return { ...cause, details: calls.length > 0 && running };
+  },
+  text: ({ callsForHelp: { open, fields } }) => ({ ...open, fields }),
+  lists,
+  initial: ({ occasion, title, where, until }) => ({ where, until, ...(occasion !== 'incident' && { title }) }),
+  sample: (_, visit) => sampleOf(visit, [{ kind: 'hands', what: '?', amount: 1 }]),
+  next: (_, { id }) => `/calls-for-help/${id as string}`,
+});
+
+const changingForm = commandForm(ChangeCallForHelp, {
+  path: 'calls-for-help/:call/change',
+  section: 'defence',
+  subject: theCall,
+  text: ({ callsForHelp: { change, fields } }) => ({ ...change, fields }),
+  lists,
+  saved: ({ title, message, where, until, needs }) => ({
+    title,
+    ...defined({ message: message ?? undefined }),
+    where,
+    until,
+    // Without the tallies: a new pledge is no change to the call.
+    needs: needs.map(({ need, kind, what, amount, unit }) => ({ need, kind, what, amount, ...defined({ unit }) })),
+  }),
+  sample: ({ needs }, visit) => sampleOf(visit, needs),
+});
+
+const endingForm = commandForm(EndCallForHelp, {
+  path: 'calls-for-help/:call/end',
+  section: 'defence',
+  subject: theCall,
+  text: (words) => words.callsForHelp.end,
+});
+
+const removalForm = commandForm(RemovePledge, {
+  path: 'calls-for-help/:call/pledges/:pledge/removal',
+  section: 'defence',
+  async subject(visit) {
+    const call = await theCall(visit);
+    const pledges = pledgesTo(await visit.read(callsView), call.key, visit.now);
+    const pledge = pledges.find(({ key }) => key === visit.params['pledge']);
+    const named = pledge && `${helperNamed(visit, pledge)} · ${pledgeNamed(visit, call, pledge)}`;
+    return { title: call.title, href: call.href, details: h('p', { class: 'big' }, named) };
+  },
+  text: (words) => words.callsForHelp.removal,
+});
+
+export const callForms = [openingForm, changingForm, endingForm, removalForm];

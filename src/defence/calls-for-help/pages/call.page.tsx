@@ -1,0 +1,151 @@
+// A call for help: as its link shows it to anybody, and as members see it, with its pledges.
+import type { ComponentChildren } from 'preact';
+import type { Board, CallSeen, PledgeRow } from '../index.ts';
+import { isOrganiser } from '../../gatherings/index.ts';
+import type { Instant } from '#kernel';
+import { PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import { LinkToHand } from '#community/people/pages/link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Needs } from './needs.tsx';
+import type { CauseShown } from './occasions.ts';
+import { OwnPledges, PledgeForm, PledgeMend, type OwnPledge } from './pledge.form.tsx';
+import { pledgeNamed } from './wording.ts';
+
+interface BoardProps {
+  readonly visit: Visit;
+  readonly board: Board;
+  /** The path of the call's link. */
+  readonly link: string;
+  readonly own: readonly OwnPledge[];
+  readonly from: Instant | undefined;
+}
+
+interface Parts {
+  readonly above?: ComponentChildren;
+  readonly below?: ComponentChildren;
+  readonly form: ComponentChildren;
+}
+
+function Share({ visit, board, link }: BoardProps) {
+  const { share } = visit.words.callsForHelp;
+  if (board.state === 'ended' || visit.isPast) return null;
+  return (
+    <section class="share">
+      <h2>{share.title}</h2>
+      <LinkToHand visit={visit} url={visit.origin + link} label={share.code} subject={board.title} how={share.how} />
+    </section>
+  );
+}
+
+function Layout({ above, below, form, ...props }: BoardProps & Parts) {
+  const { visit, board, own } = props;
+  const words = visit.words.callsForHelp;
+  return (
+    <div class="help">
+      {above}
+      <h1>
+        <b>{board.title}</b>
+      </h1>
+      <p class="big">{words.whereAndWhen(board.where, visit.deadline(board.until))}</p>
+      {board.message !== null && <Written class="message">{board.message}</Written>}
+      {board.state !== 'open' && <p class={`call-state ${board.state}`}>{words.states[board.state]}</p>}
+      <PledgeMend visit={visit} />
+      <div class="two">
+        <div>
+          <OwnPledges visit={visit} board={board} own={own} />
+          <section class="all-needs">
+            <h2>{words.needed}</h2>
+            <Needs visit={visit} board={board} />
+          </section>
+          {below}
+        </div>
+        <div>
+          {form}
+          <Share {...props} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** Members see the same here as outsiders do, apart from the way to their own page. */
+export function LinkPage(props: BoardProps) {
+  const { visit, link } = props;
+  const members = visit.viewer.member && (
+    <p class="when">
+      <a href={visit.to(`/calls-for-help/${visit.params['call']}`)}>{visit.words.callsForHelp.membersPage}</a>
+    </p>
+  );
+  return <Layout {...props} above={members} form={<PledgeForm {...props} action={`${link}/pledges`} />} />;
+}
+
+interface CallProps extends BoardProps {
+  readonly board: CallSeen;
+  readonly cause: CauseShown | undefined;
+  readonly pledges: readonly PledgeRow[];
+}
+
+export const helperNamed = (visit: Visit, { by, name }: PledgeRow): string =>
+  (name === null ? undefined : visit.open(name)) ?? visit.nameFirst(by ?? '');
+
+function PledgeActs({ visit, board, pledge }: Pick<CallProps, 'visit' | 'board'> & { readonly pledge: PledgeRow }) {
+  const { pledges: words } = visit.words.callsForHelp;
+  const path = `/calls-for-help/${board.key}/pledges/${pledge.key}`;
+  const remove = <a href={`${path}/removal`}>{words.remove}</a>;
+  if (pledge.state === 'here') return <p class="acts">{remove}</p>;
+  return (
+    <PostForm class="acts" action={`${path}/arrival`}>
+      <input class="f" type="number" name="amount:number" min={1} value={pledge.amount} aria-label={words.came} />
+      <button class="btn line">{words.arrived}</button>
+      {remove}
+    </PostForm>
+  );
+}
+
+/** Those that are awaited come first. */
+function Pledges({ visit, board, pledges, organises }: CallProps & { readonly organises: boolean }) {
+  const { pledges: words, pledgeStates } = visit.words.callsForHelp;
+  const isHere = ({ state }: PledgeRow): number => Number(state === 'here');
+  const ordered = pledges.toSorted((a, b) => isHere(a) - isHere(b) || a.dueAt.localeCompare(b.dueAt));
+  return (
+    <section class="pledges no-print" id="pledges">
+      <h2>{words.title}</h2>
+      {pledges.length === 0 && <p class="soft">{words.none}</p>}
+      <ul class="news">
+        {ordered.map((pledge) => (
+          <li>
+            <b>{helperNamed(visit, pledge)}</b> · {pledgeNamed(visit, board, pledge)}
+            <span class={pledge.state}>{pledgeStates[pledge.state](visit.when(pledge.dueAt))}</span>
+            {organises && <PledgeActs visit={visit} board={board} pledge={pledge} />}
+          </li>
+        ))}
+      </ul>
+      {!organises && <p class="soft small">{words.whoCan(visit.nameFirst(board.by))}</p>}
+      {organises && board.endedAt === null && (
+        <p class="acts quiet">
+          <a class="btn line" href={`/calls-for-help/${board.key}/change`}>
+            {visit.words.callsForHelp.change.title}
+          </a>
+          {board.state !== 'ended' && (
+            <a class="btn line" href={`/calls-for-help/${board.key}/end`}>
+              {visit.words.callsForHelp.end.title}
+            </a>
+          )}
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function CallPage(props: CallProps) {
+  const { visit, board, cause } = props;
+  const organises = isOrganiser(visit.viewer, board) && !visit.isPast;
+  const above = cause && (
+    <p class="when no-print">
+      <a href={visit.to(cause.href)}>{cause.title}</a>
+    </p>
+  );
+  const form = <PledgeForm {...props} action={`/calls-for-help/${board.key}/pledges`} forOthers={organises} />;
+  return <Layout {...props} above={above} form={form} below={<Pledges {...props} organises={organises} />} />;
+}

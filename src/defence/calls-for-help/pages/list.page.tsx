@@ -1,0 +1,63 @@
+// All calls for help, and what a new one can be made for.
+import type { CallSeen } from '../index.ts';
+import type { Page } from '#runtime';
+import type { Visit } from '#web/visit.ts';
+import { openingPath, type CauseShown } from './occasions.ts';
+import { CallItems } from './section.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly calls: Page<CallSeen>;
+  readonly causes: readonly CauseShown[];
+}
+
+function Causes({ visit, causes }: Props) {
+  const { list, open } = visit.words.callsForHelp;
+  return (
+    <section>
+      <h2>{list.whatFor}</h2>
+      <p>{list.about}</p>
+      <ul class="news">
+        {causes.map((cause) => (
+          <li>
+            <a href={cause.href}>{cause.title}</a>
+            <p class="acts">
+              <a class="btn" href={openingPath(cause)}>
+                {open.title}
+              </a>
+            </p>
+          </li>
+        ))}
+      </ul>
+      <p class="foot">
+        <a href="/incidents">{list.incidents}</a>
+        <a href="/gatherings">{visit.words.gatherings.title}</a>
+        <a href="/rallies">{visit.words.guardians.rallies.title}</a>
+      </p>
+    </section>
+  );
+}
+
+export function ListPage(props: Props) {
+  const { visit, calls } = props;
+  const { title, list } = visit.words.callsForHelp;
+  return (
+    <>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <div class="two">
+        <section>
+          {calls.rows.length === 0 && <p class="soft">{list.none}</p>}
+          <CallItems visit={visit} calls={calls.rows} />
+          {calls.next !== undefined && (
+            <a class="btn line" href={visit.to(`/calls-for-help?cursor=${encodeURIComponent(calls.next)}`)}>
+              {visit.words.readable.next}
+            </a>
+          )}
+        </section>
+        {!visit.isPast && <Causes {...props} />}
+      </div>
+    </>
+  );
+}

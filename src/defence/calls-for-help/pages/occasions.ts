@@ -1,0 +1,55 @@
+// What help can be called for, as pages name it: incidents, gatherings and voted rallies.
+import type { Occasion } from '../index.ts';
+import { gatheringById, gatheringsAhead, gatheringsView, isAhead, isOrganiser } from '../../gatherings/index.ts';
+import { mandatesView } from '#governance';
+import { incidentById, incidentsView, incidentsWhere } from '../../incidents/index.ts';
+import { after, type Instant } from '#kernel';
+import { incidentTitle } from '../../incidents/pages/subject.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface Cause {
+  readonly occasion: Occasion;
+  readonly subject: string;
+}
+
+export interface CauseShown extends Cause {
+  readonly title: string;
+  readonly href: string;
+  /** What a new call starts with. */
+  readonly where: string;
+  readonly until: Instant;
+  /** When helpers are first wanted, if that is not at once. */
+  readonly from?: Instant;
+}
+
+export const openingPath = ({ occasion, subject }: Cause): string => `/calls-for-help/new/${occasion}/${subject}`;
+
+export async function causeShown(visit: Visit, { occasion, subject }: Cause): Promise<CauseShown | undefined> {
+  const cause = { occasion, subject };
+  if (occasion === 'incident') {
+    const row = incidentById(await visit.read(incidentsView), visit.viewer, subject);
+    const [href, until] = [`/incidents/${subject}`, after(visit.now, { hours: 12 })];
+    return row && { ...cause, href, title: incidentTitle(visit, row), where: row.location ?? '', until };
+  }
+  if (occasion === 'gathering') {
+    const row = gatheringById(await visit.read(gatheringsView), subject, visit.now);
+    const href = `/gatherings/${subject}`;
+    return row && { ...cause, href, title: row.title, where: row.where, from: row.startsAt, until: row.endsAt };
+  }
+  const row = (await visit.read(mandatesView)).rally.get(subject);
+  return row && { ...cause, href: '/rallies', title: row.title, where: row.place, until: row.until };
+}
+
+/** Everything that the reader could call for help with now. */
+export async function causesAtHand(visit: Visit): Promise<CauseShown[]> {
+  const { viewer, now } = visit;
+  const incidents = incidentsWhere(await visit.read(incidentsView), viewer, { state: 'open' }).rows;
+  const gatherings = gatheringsAhead(await visit.read(gatheringsView), now);
+  const rallies = (await visit.read(mandatesView)).rally.list({ order: 'newest' }).rows;
+  const named = (occasion: Occasion, rows: readonly { readonly key: string }[]) =>
+    rows.map(({ key }) => causeShown(visit, { occasion, subject: key }));
+  const organised = gatherings.filter((row) => isAhead(row) && isOrganiser(viewer, row));
+  const running = rallies.filter(({ until }) => now < until);
+  const causes = [...named('incident', incidents), ...named('gathering', organised), ...named('rally', running)];
+  return (await Promise.all(causes)).filter((cause) => cause !== undefined);
+}

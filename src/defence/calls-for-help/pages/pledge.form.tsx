@@ -1,0 +1,133 @@
+// The form with which somebody pledges, and the pledges that are theirs.
+import { PledgeHelp } from '../commands/index.ts';
+import type { Board, Link, PledgeRow } from '../index.ts';
+import { checked, typedIn } from '#http';
+import { after, instantOf, msOf, type Instant } from '#kernel';
+import { fieldsOf, readFields } from '#web/command-form/fields.tsx';
+import { Field, FieldGroup, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { amountOf, pledgeNamed } from './wording.ts';
+
+const FIELDS = fieldsOf(PledgeHelp, ['need', 'amount', 'dueAt', 'name'], []);
+const validation = checked(PledgeHelp);
+
+/** @throws Rejection MalformedRequest */
+export function pledgeSent(visit: Visit, request: Parameters<typeof typedIn>[0], link: Link): Promise<PledgeHelp> {
+  const typed = readFields(FIELDS, new Map(typedIn(request)), visit);
+  return validation.transform({ ...typed, ...link }, { type: 'custom' }) as Promise<PledgeHelp>;
+}
+
+const QUARTER = 900_000;
+/** The times that are offered, in quarters of an hour after the first. */
+const STEPS = [0, 1, 2, 3, 5, 7, 11, 15, 23, 31, 47, 63, 79];
+
+/** Round times, from at least ten minutes ahead to the end of the call. */
+function timesUntil({ now }: Visit, until: Instant): Instant[] {
+  const first = Math.ceil(msOf(after(now, { minutes: 10 })) / QUARTER);
+  return [...STEPS.map((step) => instantOf((first + step) * QUARTER)).filter((at) => at < until), until];
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly board: Board;
+  readonly action: string;
+  /** When helpers are first wanted, if that is not at once. */
+  readonly from: Instant | undefined;
+  /** Organisers can enter a pledge for somebody who turns up or phones. */
+  readonly forOthers?: boolean;
+}
+
+/** A list of times when help is needed within the day, and otherwise a calendar. */
+function When({ visit, board: { until }, from }: Props) {
+  const { say, now } = visit;
+  const field = { visit, name: 'dueAt', label: visit.words.callsForHelp.pledge.dueAt };
+  const times = timesUntil(visit, until);
+  const start = from !== undefined && from > now && from <= until ? from : undefined;
+  if (start === undefined && until <= after(now, { days: 1 })) {
+    const options = times.map((at) => [say.local(at), visit.when(at)] as const);
+    return <Select {...field} options={options} value={(options[1] ?? options[0])?.[0]} />;
+  }
+  const value = say.local(start ?? times[1] ?? until);
+  return <Field {...field} type="datetime-local" value={value} max={say.local(until)} required />;
+}
+
+export function PledgeMend({ visit }: { readonly visit: Visit }) {
+  const { need, amount, dueAt, name } = visit.words.callsForHelp.pledge;
+  return <Mend visit={visit} labels={{ need, amount, dueAt, name }} />;
+}
+
+export function PledgeForm(props: Props) {
+  const { visit, board, action, forOthers = false } = props;
+  const { pledge: words, need: needWords } = visit.words.callsForHelp;
+  if (board.state !== 'open' || visit.isPast) return null;
+  const missing = board.needs.filter((need) => need.missing > 0);
+  const chosen = (need: number): boolean => {
+    const typed = visit.refused?.typed.get('need');
+    return typed === undefined ? missing.length === 1 : typed === String(need);
+  };
+  const onlyHands = missing.every(({ kind }) => kind === 'hands');
+  return (
+    <PostForm class="yours pledge no-print" id="pledge" action={action}>
+      <FieldGroup visit={visit} name="need" label={words.need}>
+        {missing.map((need) => (
+          <label class="c">
+            <input type="radio" name="need" value={need.need} checked={chosen(need.need)} required />
+            <span>{need.what}</span>
+            <small>
+              {amountOf(visit, need, need.missing)} {needWords.missing}
+            </small>
+          </label>
+        ))}
+      </FieldGroup>
+      <Field
+        visit={visit}
+        name="amount"
+        label={onlyHands ? words.people : words.amount}
+        value={onlyHands ? '1' : undefined}
+        inputMode="numeric"
+        required
+      />
+      <When {...props} />
+      {!visit.viewer.linked && (
+        <Field visit={visit} name="name" label={words.name} hint={words.nameHint} autocomplete="name" required />
+      )}
+      {forOthers && <Field visit={visit} name="name" label={words.forOther} autocomplete="off" />}
+      <p class="acts">
+        <button class="btn wide">{words.submit}</button>
+      </p>
+    </PostForm>
+  );
+}
+
+export interface OwnPledge {
+  readonly pledge: PledgeRow;
+  /** The address of its own page. */
+  readonly path: string;
+}
+
+export const isOwn = ({ viewer }: Visit, { by, name }: PledgeRow): boolean => by === viewer.person && name === null;
+
+export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'> & { own: readonly OwnPledge[] }) {
+  const { own: words, pledgeStates } = visit.words.callsForHelp;
+  if (own.length === 0) return null;
+  return (
+    <section class="own-pledges no-print">
+      <h2>{words.title}</h2>
+      <ul class="news">
+        {own.map(({ pledge, path }) => (
+          <li>
+            <b>{pledgeNamed(visit, board, pledge)}</b>
+            <span>{pledgeStates[pledge.state](visit.when(pledge.dueAt))}</span>
+            {['on-its-way', 'late'].includes(pledge.state) && board.state !== 'ended' && !visit.isPast && (
+              <PostForm class="acts" action={`${path}/withdrawal`}>
+                <button class="btn line">{words.withdraw}</button>
+                {!visit.viewer.linked && visit.path !== path && <a href={path}>{words.link}</a>}
+              </PostForm>
+            )}
+          </li>
+        ))}
+      </ul>
+      {!visit.viewer.linked && own.some(({ path }) => path === visit.path) && <p class="soft small">{words.keep}</p>}
+    </section>
+  );
+}

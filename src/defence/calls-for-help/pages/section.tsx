@@ -1,0 +1,68 @@
+// Calls for help on the page of what they are for, and the way to open one. Only members see them.
+import type { VNode } from 'preact';
+import { callsView, callsWhere, type CallSeen } from '../index.ts';
+import { maySee } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+import { Needs } from './needs.tsx';
+import { openingPath, type Cause } from './occasions.ts';
+import { standingOf } from './wording.ts';
+
+export const CallItems = ({ visit, calls }: { readonly visit: Visit; readonly calls: readonly CallSeen[] }) =>
+  calls.length === 0 ? null : (
+    <ul class="news">
+      {calls.map((call) => (
+        <li>
+          <a href={visit.to(`/calls-for-help/${call.key}`)}>{call.title}</a>
+          <span>{standingOf(visit, call)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+
+export const callsFor = async (visit: Visit, subject: string): Promise<readonly CallSeen[]> =>
+  callsWhere(await visit.read(callsView), visit.now, { subject, limit: 10 }).rows;
+
+export async function helpSection(visit: Visit, cause: Cause & { readonly mayCall: boolean }): Promise<VNode | null> {
+  if (!maySee(visit.viewer, ['community'])) return null;
+  const words = visit.words.callsForHelp;
+  const calls = await callsFor(visit, cause.subject);
+  const running = calls.find(({ state }) => state !== 'ended');
+  const mayCall = cause.mayCall && !running && !visit.isPast && visit.viewer.member;
+  if (calls.length === 0 && !mayCall) return null;
+  return (
+    <section class="help">
+      <h2>{running?.title ?? words.section.title}</h2>
+      {running && (
+        <>
+          <Needs visit={visit} board={running} />
+          <p class="acts">
+            <a class="btn" href={visit.to(`/calls-for-help/${running.key}`)}>
+              {words.section.go}
+            </a>
+          </p>
+        </>
+      )}
+      <CallItems visit={visit} calls={calls.filter((call) => call !== running)} />
+      {mayCall && (
+        <>
+          <p>{words.section.about}</p>
+          <p class="acts">
+            <a class="btn line" href={openingPath(cause)}>
+              {words.open.title}
+            </a>
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+/** For the public list of voted rallies. */
+export const CallForRally = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
+  visit.viewer.member && !visit.isPast ? (
+    <p class="acts">
+      <a class="btn line" href={openingPath({ occasion: 'rally', subject: rally })}>
+        {visit.words.callsForHelp.open.title}
+      </a>
+    </p>
+  ) : null;

@@ -1,0 +1,32 @@
+// Calls for help on Today: those that still lack something, until the reader has pledged.
+import { callsView, pledgesTo, runningCalls, type CallSeen } from '../index.ts';
+import { after } from '#kernel';
+import type { Task } from '#personal/my-page';
+import type { Visit } from '#web/visit.ts';
+import { causeShown } from './occasions.ts';
+import { isOwn } from './pledge.form.tsx';
+
+/** How long before a gathering its call appears here. Until then it is on the gathering's page. */
+const AHEAD = { days: 7 };
+
+export async function callTasks(visit: Visit): Promise<Task[]> {
+  if (visit.isPast || !visit.viewer.member) return [];
+  const { now, words } = visit;
+  const tables = await visit.read(callsView);
+  async function taskIn(call: CallSeen): Promise<Task[]> {
+    if (call.state !== 'open' || pledgesTo(tables, call.key, now).some((one) => isOwn(visit, one))) return [];
+    const { from = now } = (await causeShown(visit, call)) ?? {};
+    if (from > after(now, AHEAD)) return [];
+    return [
+      {
+        kind: 'calls-for-help',
+        urgency: call.occasion === 'gathering' ? 'low' : 'high',
+        title: words.callsForHelp.task.title(call.title),
+        action: words.callsForHelp.task.action,
+        href: `/calls-for-help/${call.key}`,
+        deadline: call.until,
+      },
+    ];
+  }
+  return (await Promise.all(runningCalls(tables, now).map(taskIn))).flat();
+}

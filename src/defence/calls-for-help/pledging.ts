@@ -1,0 +1,55 @@
+// The helpers' part in a call for help. The link is all they need.
+import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
+import type { PledgeHelp, WithdrawPledge } from './call.commands.ts';
+import type { CallEvent } from './call.events.ts';
+import { callFold, tally, type Call } from './call.ts';
+import { callRejections as rejections, MOST_PLEDGES } from './rejections.ts';
+
+interface ByLink extends Act {
+  /** Whether the command's code is the call's. */
+  readonly hasLink: boolean;
+}
+
+interface Pledging extends ByLink {
+  readonly hasAccount: boolean;
+  readonly isCalledOff: boolean;
+}
+
+export const pledging = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    PledgeHelp(command: PledgeHelp, state, context: Pledging): Decision<CallEvent> {
+      const { hasLink, hasAccount, isCalledOff, now } = context;
+      if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
+      if (state.status === 'ended' || isCalledOff || now >= state.until) return refuse(rejections.CallEnded());
+      const { call, need, amount, name } = command;
+      const [needed, pledges] = [state.needs.find((one) => one.need === need), Object.values(state.pledges)];
+      if (!needed) return refuse(rejections.NoSuchNeed());
+      if (tally(needed, pledges, now).missing === 0) return refuse(rejections.EnoughPledged());
+      if (amount > needed.amount) return refuse(rejections.PledgeTooLarge());
+      const dueAt = instantOf(msOf(command.dueAt));
+      if (dueAt < now || dueAt > state.until) return refuse(rejections.PledgeNotInTime());
+      if (!hasAccount && name === undefined) return refuse(rejections.HelperNeedsName());
+      if (pledges.length >= MOST_PLEDGES) return refuse(rejections.TooManyPledges());
+      const helper = defined({ by: hasAccount ? context.actor : undefined, name });
+      return accept({ type: 'HelpPledged', data: { call, pledge: context.newId(), need, amount, dueAt, ...helper } });
+    },
+  },
+});
+
+export const withdrawing = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    /** `pledge` is the one that the command's receipt proves. */
+    WithdrawPledge(
+      { call }: WithdrawPledge,
+      state,
+      { hasLink, pledge }: ByLink & { readonly pledge: string | undefined },
+    ): Decision<CallEvent> {
+      if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
+      if (pledge === undefined || !state.pledges[pledge]) return refuse(rejections.NoSuchPledge());
+      if (state.pledges[pledge].state === 'here') return refuse(rejections.PledgeArrivedAlready());
+      return accept({ type: 'PledgeWithdrawn', data: { call, pledge } });
+    },
+  },
+});

@@ -1,0 +1,37 @@
+// Why a command on a call for help is refused.
+import { defineRejections } from '#kernel';
+
+/** In one call, not counting those that were withdrawn or removed. */
+export const MOST_PLEDGES = 1_000;
+
+/** From one address. They may all come at once, because a hall full of people can share an address. */
+export const PLEDGES_AN_HOUR = 300;
+
+export const callRejections = defineRejections({
+  MayNotCallForHelp: [403, 'only members can call for help', 'Ask a member to do it.'],
+  NothingToHelpWith: [
+    409,
+    'help can only be called for an open incident, a gathering or a rally that is not over',
+    'Start from the page of one of these.',
+  ],
+  NoSuchCall: [404, 'this call for help could not be found', 'Check that you have the whole link.'],
+  CallEnded: [409, 'this call for help has ended', 'Nothing more is needed.'],
+  CallEndsTooEarly: [422, 'the time until which help is needed has already passed', 'Choose a later time.'],
+  NoSuchNeed: [409, 'this is not among the needs', 'The call may have been changed. Look at its needs again.'],
+  NeedHasPledges: [409, 'a need with pledges cannot be dropped', 'Lower its amount, or remove its pledges first.'],
+  EnoughPledged: [409, 'there is enough of this now', 'Thank you. Please look at what else is missing.'],
+  PledgeTooLarge: [422, 'you are offering more than is needed', 'Enter the amount shown as missing, or less.'],
+  PledgeNotInTime: [
+    422,
+    'that time has passed, or is after the call ends',
+    'Choose a time at which help is still needed.',
+  ],
+  HelperNeedsName: [422, 'the organisers need a name to know whom to expect', 'A first name is enough.'],
+  TooManyPledges: [409, 'this call cannot take any more pledges', 'Please speak to the organisers.'],
+  NoSuchPledge: [404, 'this pledge could not be found', 'It may have been withdrawn or removed.'],
+  PledgeArrivedAlready: [
+    409,
+    'this pledge is already marked as arrived',
+    'If that is wrong, an organiser can remove it.',
+  ],
+});

@@ -1,3 +1,0 @@
-// Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
-export * from '../sabotage.commands.ts';
-export { FileEvidence } from '../evidence.commands.ts';

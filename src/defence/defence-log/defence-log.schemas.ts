@@ -1,0 +1,127 @@
+// The filters and response schemas of the defence routes.
+import { IsIn, IsUUID } from 'class-validator';
+import { Paging, rowOf, withProperties } from '#http';
+import { namesOf } from '#community/services';
+import { UNITS } from '#kernel';
+import type { DecidingBarrier, DecidingClause } from '#custody';
+import { CALLED } from './defence-log.queries.ts';
+import { defenceLog } from './defence-log.view.ts';
+import { SABOTAGE_STATES, type SabotageState } from '../sabotage/sabotage.ts';
+import { Doc, Optional } from '#validation';
+
+type Schema = Record<string, unknown>;
+
+const { tables: shapes } = defenceLog;
+export const list = (items: object): Schema => ({ type: 'array', items });
+export const pageOf = (row: Schema): Schema => ({
+  type: 'object',
+  properties: { rows: { ...list(row), description: 'The entries on this page.' }, next: { type: 'string' } },
+  required: ['rows'],
+});
+const id = { format: 'uuid' };
+const text = { type: 'string' };
+const decided: Readonly<Record<keyof DecidingClause, Schema>> = { protocol: text, clause: text, words: text };
+const standing: Readonly<Record<keyof DecidingBarrier, Schema>> = { barrier: { ...text, ...id }, words: text };
+const REFUSED = {
+  key: { ...id, description: 'Id of the refused attempt.' },
+  unit: { enum: UNITS },
+  passes: {
+    enum: ['custody', 'ownership-and-custody'],
+    description: 'Whether custody alone or ownership too would have passed.',
+  },
+  clauses: {
+    ...list({ type: 'object', properties: decided, required: Object.keys(decided) }),
+    description: 'Every clause that denied it.',
+  },
+  barriers: {
+    ...list({ type: 'object', properties: standing, required: Object.keys(standing) }),
+    description: 'Every barrier that stood in its way.',
+  },
+};
+const REPORT = {
+  key: { ...id, description: 'The report’s id.' },
+  state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
+  evidence: { ...list(text), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
+  reporter: 'Id of the person who filed the report.',
+  occurredAt: 'When the sabotage happened, if known.',
+  needed: 'How many corroborations it takes to confirm the report.',
+  corroborations: 'How many members have corroborated it.',
+  reportedAt: 'When the report was filed.',
+  confirmedAt: 'When the report was confirmed; null until then.',
+};
+const OPENED = {
+  statement: {
+    type: ['string', 'null'],
+    description: 'The person’s statement; null if there is none or it was erased.',
+  },
+};
+export const refusedRow = rowOf(
+  shapes.attempt,
+  {
+    ...REFUSED,
+    kind: { enum: ['automatic'], description: 'How it was recorded: `automatic` means by the service itself.' },
+    act: {
+      enum: ['request', 'acceptance'],
+      description: 'Whether the party requested the lot or tried to accept an offer.',
+    },
+    party: 'Id of the party that was refused the lot.',
+    transfer: 'Id of the offer the party tried to accept; null for a request.',
+    charterRevision: 'The charter revision in force at the time.',
+    actor: 'Id of the person who acted for the party.',
+    at: 'When it was refused.',
+  },
+  { called: { const: CALLED, description: 'The neutral term to use for this record.' } },
+);
+export const NAMED = ['party', 'actor'] as const;
+export const namedRefusal = withProperties(refusedRow, { names: namesOf(NAMED) });
+export const deniedRow = rowOf(shapes.deniedOffer, {
+  ...REFUSED,
+  from: 'Id of the party that held the lot when it was offered.',
+  intendedReceiver: 'Id of the party the offer was meant for.',
+  request: 'Id of the request that the offer answers, if any.',
+  charterRevision: 'The charter revision in force at the time.',
+  actor: 'Id of the person who made the offer.',
+  at: 'When it was refused.',
+});
+export const reportRow = rowOf(shapes.sabotage, REPORT, OPENED);
+export const reportPage = rowOf(shapes.sabotage, REPORT, {
+  ...OPENED,
+  corroborators: {
+    ...pageOf(
+      rowOf(
+        shapes.corroboration,
+        {
+          by: 'Id of the member who corroborated it.',
+          at: 'When they corroborated it.',
+          key: '`<report id>/<person id>`.',
+        },
+        OPENED,
+      ),
+    ),
+    description: 'A page of the report’s corroborations.',
+  },
+});
+
+export class AttemptListing extends Paging {
+  @Doc('Only requests from the party with this id.')
+  @Optional()
+  @IsUUID()
+  readonly party?: string;
+
+  @Doc('Only requests for the lot with this id.')
+  @Optional()
+  @IsUUID()
+  readonly lot?: string;
+}
+
+export class SabotageListing extends Paging {
+  @Doc('Only reports about the facility with this id.')
+  @Optional()
+  @IsUUID()
+  readonly facility?: string;
+
+  @Doc('Only reports in this state.')
+  @Optional()
+  @IsIn(SABOTAGE_STATES)
+  readonly state?: SabotageState;
+}

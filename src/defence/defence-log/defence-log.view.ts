@@ -1,0 +1,117 @@
+// The defence log: refused requests, denied offers apart from them, and sabotage with what corroborates it.
+import { instantOf } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { AttemptEvent } from '#custody';
+import type { EvidenceEvent } from '#community';
+import type { SabotageEvent } from '../sabotage/sabotage.ts';
+
+/** What a refusal on record has in common, whoever acted. */
+const refused = {
+  lot: 'text',
+  material: 'text',
+  /** Exact decimal, with a UN/CEFACT unit. */
+  amount: 'text',
+  unit: 'text',
+  passes: 'text?',
+  /** `[{ protocol, clause, words }]`: every clause that denied it. */
+  clauses: 'json',
+  /** `[{ barrier, words }]`: every barrier that did. */
+  barriers: 'json',
+  charterRevision: 'integer',
+  /** The person who acted. */
+  actor: 'text',
+  at: 'instant',
+} as const;
+
+const tables = {
+  /** By AttemptId. */
+  attempt: temporal({ ...refused, lot: 'text?', kind: 'text', act: 'text', party: 'text', transfer: 'text?' }, [
+    ['party'],
+    ['lot'],
+    ['party', 'lot'],
+  ]),
+  /** How many of a party's attempts there have been so far, by PartyId; `under`: by protocol and by barrier, each as often as it denied one. What lies between two moments is the difference. */
+  attempts: temporal({ all: 'integer', under: 'json' }),
+  /** By AttemptId. */
+  deniedOffer: temporal({ ...refused, from: 'text', intendedReceiver: 'text', request: 'text?' }, [['from'], ['lot']]),
+  /** By hash. */
+  evidence: temporal({ size: 'integer', mediaType: 'text', by: 'text', filedAt: 'instant' }),
+  /** By SabotageId. The statement is sealed. */
+  sabotage: temporal(
+    {
+      facility: 'text',
+      reporter: 'text',
+      statement: 'text',
+      evidence: 'json',
+      occurredAt: 'instant?',
+      needed: 'integer',
+      corroborations: 'integer',
+      state: 'text',
+      reportedAt: 'instant',
+      confirmedAt: 'instant?',
+    },
+    [['facility'], ['state'], ['facility', 'state']],
+  ),
+  /** By `<sabotage>/<person>`. */
+  corroboration: temporal({ sabotage: 'text', by: 'text', statement: 'text?', at: 'instant' }, [['sabotage']]),
+};
+
+type Rows = RowsOf<typeof tables>;
+type Attempted = Extract<AttemptEvent, { type: 'SiphonAttempted' }>['data'];
+
+/** One more of the party. */
+function countAttempt(rows: Rows, { party, clauses, barriers = [] }: Attempted): void {
+  const before = rows.attempts.current(party);
+  const under: Record<string, number> = { ...(before?.under as Readonly<Record<string, number>> | undefined) };
+  for (const by of new Set([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)]))
+    under[by] = (under[by] ?? 0) + 1;
+  if (before) rows.attempts.change(party, { all: before.all + 1, under });
+  else rows.attempts.open(party, { all: 1, under });
+}
+
+export const corroborationKey = (sabotage: string, by: string): string => `${sabotage}/${by}`;
+
+export const defenceLog = view<AttemptEvent | EvidenceEvent | SabotageEvent>()({
+  name: 'defence-log',
+  version: 6,
+  tables,
+  project: {
+    SiphonAttempted({ data, time }, rows) {
+      const {
+        attempt,
+        lot = null,
+        quantity,
+        passes = null,
+        transfer = null,
+        barriers = [],
+        counts: _counts,
+        ...rest
+      } = data;
+      rows.attempt.open(attempt, { ...rest, ...quantity, lot, passes, transfer, barriers, at: instantOf(time) });
+      countAttempt(rows, data);
+    },
+    OfferDenied({ data, time }, rows) {
+      const { attempt, quantity, request = null, barriers = [], ...rest } = data;
+      rows.deniedOffer.open(attempt, { ...rest, ...quantity, request, barriers, at: instantOf(time) });
+    },
+    EvidenceFiled: ({ data: { hash, ...filed }, time }, rows) =>
+      rows.evidence.open(hash, { ...filed, filedAt: instantOf(time) }),
+
+    SabotageReported({ data, time }, rows) {
+      const { sabotage, occurredAt = null, ...rest } = data;
+      const reported = { ...rest, occurredAt, corroborations: 0, state: 'reported', confirmedAt: null };
+      rows.sabotage.open(sabotage, { ...reported, reportedAt: instantOf(time) });
+    },
+    SabotageCorroborated({ data, time }, rows) {
+      const { sabotage, by, statement = null } = data;
+      rows.corroboration.open(corroborationKey(sabotage, by), { sabotage, by, statement, at: instantOf(time) });
+      rows.sabotage.change(sabotage, { corroborations: (rows.sabotage.current(sabotage)?.corroborations ?? 0) + 1 });
+    },
+    SabotageEvidenceAdded({ data: { sabotage, evidence } }, rows) {
+      const before = (rows.sabotage.current(sabotage)?.evidence ?? []) as readonly string[];
+      rows.sabotage.change(sabotage, { evidence: [...before, ...evidence] });
+    },
+    SabotageConfirmed: ({ data, time }, rows) =>
+      rows.sabotage.change(data.sabotage, { state: 'confirmed', confirmedAt: instantOf(time) }),
+  },
+});

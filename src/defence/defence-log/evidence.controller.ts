@@ -1,0 +1,112 @@
+// Routes for uploading and downloading evidence.
+import { Controller, Get, Header, Post, Res, StreamableFile } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
+import { IsInt, IsString, Matches, Min } from 'class-validator';
+import {
+  Acting,
+  Answers,
+  Describes,
+  FileContent,
+  ForLinkedPersons,
+  notFound,
+  PathId,
+  Reading,
+  Rejects,
+  TakesFile,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { evidenceOnFile } from './defence-log.queries.ts';
+import { defenceLog } from './defence-log.view.ts';
+import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { Doc } from '#validation';
+
+/** Where a file is on record. */
+export class FiledEvidence {
+  @Doc('The file’s SHA-256 hash, which reports use to refer to it.')
+  @Matches(/^[0-9a-f]{64}$/)
+  readonly hash!: string;
+
+  @Doc('The file’s size in bytes.')
+  @IsInt()
+  @Min(1)
+  readonly size!: number;
+
+  @Doc('The media type given when it was first filed.')
+  @IsString()
+  readonly mediaType!: string;
+
+  @Doc('Position of the filing.')
+  @IsInt()
+  @Min(1)
+  readonly position!: number;
+}
+
+@Controller('evidence')
+export class EvidenceController {
+  constructor(
+    private readonly files: EvidenceFiles,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @TakesFile()
+  @Describes(
+    'File evidence',
+    'Members only. Send the file as the body. If anyone has filed it before, you get the original record.',
+  )
+  @Answers(FiledEvidence)
+  @Rejects('MayNotFileEvidence', 'MediaTypeNotTaken', 'EvidenceEmpty', 'EvidenceIncomplete', 'EvidenceStoreUnavailable')
+  async file(
+    @FileContent() file: FileContent,
+    @Acting() acting: Acting,
+    @Viewing() viewer: Viewer,
+  ): Promise<FiledEvidence> {
+    return this.files.file(file, acting, viewer);
+  }
+
+  @Get(':hash')
+  @ForLinkedPersons()
+  @Describes('An evidence file, by the hash of its content')
+  @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
+  @Rejects('EvidenceStoreUnavailable')
+  @Header('cache-control', 'private, no-cache')
+  @Header('vary', 'authorization')
+  async content(
+    @PathId('hash', 'The file’s SHA-256 hash, in hex.') hash: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<StreamableFile> {
+    return this.files.original(await this.onFile(hash, at, viewer, reply));
+  }
+
+  @Get(':hash/picture')
+  @ForLinkedPersons()
+  @Describes(
+    'A photo without its GPS position',
+    'A copy of a JPEG, PNG or WebP file of up to 64 MiB, with no metadata but its orientation and colours. Pages show this copy. Its hash differs from the original’s.',
+  )
+  @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
+  @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
+  @Header('cache-control', 'private, no-cache')
+  @Header('vary', 'authorization')
+  async picture(
+    @PathId('hash', 'The original’s SHA-256 hash, in hex.') hash: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<StreamableFile> {
+    return this.files.picture(await this.onFile(hash, at, viewer, reply));
+  }
+
+  /** Also tells the client which position was read. @throws Rejection NotFound */
+  private async onFile(hash: string, at: Reading, viewer: Viewer, reply: FastifyReply) {
+    const { position, tables } = await this.views.read(defenceLog, at);
+    const file = evidenceOnFile(tables, viewer, hash) ?? notFound('evidence', hash);
+    void reply.header('biolithic-position', String(position));
+    return file;
+  }
+}

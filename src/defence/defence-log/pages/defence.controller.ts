@@ -1,0 +1,263 @@
+// Pages of defence: what was refused and by which rule, and sabotage with who corroborates it. They show what their API reads do, to the same people.
+import { Controller } from '@nestjs/common';
+import { heapsView, thefts, type TheftRow } from '#custody/heaps';
+import { materialCustody, openTo } from '#custody';
+import {
+  attemptsCounted,
+  attemptsSince,
+  corroborationKey,
+  defenceLog,
+  refusalOnRecord,
+  refusedRequest,
+  refusedRequests,
+  sabotageReport,
+  sabotageReports,
+  type DefenceTables,
+} from '../index.ts';
+import { AddSabotageEvidence, CorroborateSabotage } from '../../sabotage/commands/index.ts';
+import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Secrets, Views, type Html } from '#http';
+import { isPositive, maySee } from '#kernel';
+import { activeGroups, reportedAttempts, siphoningView, summaryOf } from '../../siphoning/index.ts';
+import { Trends } from '../../siphoning/services/index.ts';
+import { casesOnRefusal } from '#history/cases/pages/on-subject.tsx';
+import { incidentHeadline, incidentOfReport, incidentsOnDefence } from '../../incidents/pages/links.tsx';
+import { excerpt } from '#web/kit/excerpt.ts';
+import { linkTo, strong, type Sentence } from '#web/kit/phrase.tsx';
+import { stuffOf, what } from '#custody/lots/pages/naming.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Histories } from '#history/record/pages/histories.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import { naming } from '../../siphoning/pages/naming.ts';
+import { Lookups } from '#web/today/lookups.ts';
+import { refusedShown } from '#web/today/outside.ts';
+import type { Visit } from '#web/visit.ts';
+import { OverviewPage, RefusedPage, type ReportRow } from './overview.page.tsx';
+import { rulesOf } from './refusal.ts';
+import { RefusalPage } from './refusal.page.tsx';
+import { evidenceOf, witnessOf } from '../../sabotage/pages/report.ts';
+import { ReportPage } from '../../sabotage/pages/report.page.tsx';
+
+const WEEK = 7;
+const ROWS = 25;
+const LATEST = 5;
+const MOST_SUMMARIES = 6;
+const MOST_ATTEMPTS = 3;
+const MOST_REPORTS = 10;
+const MOST_MATERIALS = 100;
+
+function recentTheft({ say, words }: Visit, rows: readonly TheftRow[]): readonly Sentence[] {
+  const isNews = rows.some(({ at, missing }) => isPositive(missing) && say.daysFromNow(at) > -WEEK);
+  return isNews ? [[strong(words.custody.heaps.thefts.thisWeek)]] : [];
+}
+
+@Controller()
+export class DefencePages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly pages: Pages,
+    private readonly histories: Histories,
+    private readonly lookups: Lookups,
+    private readonly trends: Trends,
+  ) {}
+
+  @Page('defence')
+  async overview(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, words } = visit;
+    // Members see all, parties their own, and nobody else anything.
+    if (viewer.parties.length === 0) membersOnly(viewer);
+    const [defence, governance, custody, siphoning] = await Promise.all([
+      visit.read(defenceLog),
+      visit.read(protocolStatus),
+      visit.read(materialCustody),
+      visit.read(siphoningView),
+    ]);
+    const [party, after] = [visit.query['party'] || undefined, visit.query['cursor'] || undefined];
+    const isList = party !== undefined || after !== undefined;
+    // Who acts for one party sees that party's alone: without the others in between, pages are full.
+    const [own, ...others] = maySee(viewer, ['community']) ? [] : viewer.parties;
+    const page = refusedRequests(defence, viewer, {
+      party: party ?? (others.length === 0 ? own : undefined),
+      limit: isList ? ROWS : LATEST,
+      after,
+    });
+    const names = naming(visit, custody, governance);
+    const shown = refusedShown(
+      (code) => visit.materialName(code) ?? code,
+      (by) => names.rule(by).text,
+    );
+    const refused = { ...page, rows: page.rows.map(shown) };
+    const frame = { title: words.frame.defence, section: 'defence' } as const;
+    if (isList) return this.pages.show(visit, { ...frame, main: RefusedPage({ visit, refused, party }) });
+
+    const groups = activeGroups(siphoning, visit.people, viewer);
+    const trendOf = await this.trends.weekly(visit.position, visit.say.now);
+    const summaries = {
+      names,
+      shown: groups
+        .slice(0, MOST_SUMMARIES)
+        .map((group) => ({ ...summaryOf(siphoning, viewer, group), trend: trendOf(group) })),
+      others: groups.slice(MOST_SUMMARIES),
+    };
+    const attempts = reportedAttempts(siphoning, viewer, visit, { limit: MOST_ATTEMPTS });
+    const reports = this.reports(visit, defence);
+    const taken = {
+      visit,
+      tables: custody,
+      page: thefts(await visit.read(heapsView), viewer, { limit: MOST_REPORTS }),
+    };
+    const headline = [...recentTheft(visit, taken.page.rows), ...(await this.headline(visit, defence, reports))];
+    const incidents = await incidentsOnDefence(visit);
+    const seen = { headline, incidents, summaries, attempts, reports, taken, refused };
+    const marks = reports.map(({ position, facility, reportedAt }) => ({
+      at: position,
+      title: facility,
+      time: reportedAt,
+    }));
+    return this.pages.show(visit, { ...frame, marks, main: OverviewPage({ visit, seen }) });
+  }
+
+  @Page('refused-requests/:attempt')
+  async refusal(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, params, now } = visit;
+    const id = params['attempt'] ?? '';
+    const [defence, governance, custody, mandates] = await Promise.all([
+      visit.read(defenceLog),
+      visit.read(protocolStatus),
+      visit.read(materialCustody),
+      visit.read(mandatesView),
+    ]);
+    const row = refusedRequest(defence, viewer, id) ?? notFound('refused request', id);
+    const onRecord = refusalOnRecord(defence, viewer, id) ?? notFound('refused request', id);
+    const before = await this.views.read(protocolStatus, {
+      asOf: onRecord.position - 1,
+      waitFor: onRecord.position - 1,
+    });
+    const isMine = viewer.parties.includes(row.party);
+    const catalogue = isMine ? custody.material.list({ limit: MOST_MATERIALS }).rows : [];
+    const open = new Set(
+      openTo(
+        row.party,
+        catalogue.map(({ key }) => key),
+        governance,
+        mandates,
+        now,
+      ),
+    );
+    const instead = catalogue.filter(({ key }) => open.has(key)).map(({ key, name }) => ({ code: key, name }));
+    const seen = {
+      row,
+      isMine,
+      instead,
+      stuff: stuffOf(visit, custody, row.material),
+      what: what(visit, custody, row),
+      rules: rulesOf(visit, onRecord, governance, before.tables),
+      cases: await casesOnRefusal(visit, row),
+    };
+    const marks = [{ at: row.since, title: visit.words.defence.asked, time: row.at }];
+    return this.pages.show(visit, {
+      title: visit.words.defence.refusedTitle,
+      section: 'defence',
+      marks,
+      replay: await this.histories.replay(visit, row.key),
+      main: RefusalPage({ visit, seen }),
+    });
+  }
+
+  @Page('sabotage/:sabotage')
+  async report(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, params } = visit;
+    const id = params['sabotage'] ?? '';
+    const defence = await visit.read(defenceLog);
+    const report = sabotageReport(defence, viewer, this.secrets, id, { limit: 100 }) ?? notFound('sabotage', id);
+    const hasCorroborated =
+      viewer.person !== undefined && defence.corroboration.get(corroborationKey(id, viewer.person)) !== undefined;
+    const evidence = maySee(viewer, ['community']) ? evidenceOf(defence, report) : [];
+    const marks = report.corroborators.rows.map(({ since, by, at }) => ({
+      at: since,
+      title: visit.name(by),
+      time: at,
+    }));
+    const incident = await incidentOfReport(visit, id);
+    const seen = { report, evidence, incident, noWitness: witnessOf(visit, report, hasCorroborated) };
+    return this.pages.show(visit, {
+      title: visit.words.defence.sabotageAt(visit.name(report.facility)),
+      section: 'defence',
+      marks,
+      replay: await this.histories.replay(visit, id),
+      main: ReportPage({ visit, seen }),
+    });
+  }
+
+  @Form('sabotage/:sabotage/corroborations', 'report')
+  @ForLinkedPersons()
+  corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/sabotage/${command.sabotage}`);
+  }
+
+  @Form('sabotage/:sabotage/evidence', 'report')
+  @ForLinkedPersons()
+  addEvidence(@Command(AddSabotageEvidence) command: AddSabotageEvidence, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/sabotage/${command.sabotage}#files`);
+  }
+
+  private reports(visit: Visit, defence: DefenceTables): readonly (ReportRow & { readonly position: number })[] {
+    const { viewer } = visit;
+    return sabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS }).rows.map((row) => ({
+      sabotage: row.key,
+      position: row.since,
+      facility: visit.name(row.facility),
+      statement: excerpt(row.statement ?? ''),
+      reportedAt: row.reportedAt,
+      isConfirmed: row.state === 'confirmed',
+      missing: row.needed - row.corroborations,
+      isMine:
+        !visit.isPast &&
+        viewer.member &&
+        row.state === 'reported' &&
+        row.reporter !== viewer.person &&
+        !defence.corroboration.get(corroborationKey(row.key, viewer.person ?? '')),
+    }));
+  }
+
+  /** How often somebody was refused this week, and what waits for witnesses. */
+  private async headline(
+    visit: Visit,
+    defence: DefenceTables,
+    reports: readonly ReportRow[],
+  ): Promise<readonly Sentence[]> {
+    const {
+      words: {
+        defence: words,
+        today: { situation },
+      },
+      viewer,
+      say,
+    } = visit;
+    const [first] = await this.lookups.lastDays(visit, WEEK);
+    const refused = attemptsSince(attemptsCounted(defence, viewer), first?.before ?? []).reduce(
+      (sum, { all }) => sum + all,
+      0,
+    );
+    const open = reports.filter(({ isConfirmed }) => !isConfirmed);
+    const [one] = open;
+    const isOwn = !maySee(viewer, ['community']);
+    const none = isOwn ? words.noneOfYours : words.noneThisWeek;
+    const stopped = isOwn ? 0 : await this.trends.stoppedSince(first?.begins ?? 0, visit.position);
+    const incident = await incidentHeadline(visit);
+    const calm = stopped > 0 || incident.length > 0 ? [] : [none];
+    return [
+      ...incident,
+      ...(refused > 0 ? [words.thisWeek(refused, say.number(refused), isOwn)] : calm),
+      ...(stopped > 0 ? [[linkTo(visit.to('/denied-offers'))(words.ownStopped(stopped))]] : []),
+      ...(one === undefined
+        ? []
+        : open.length > 1
+          ? [situation.reports(linkTo(undefined), open.length)]
+          : [situation.witnesses(linkTo(visit.to(`/sabotage/${one.sabotage}`)), one.missing, one.facility)]),
+    ];
+  }
+}

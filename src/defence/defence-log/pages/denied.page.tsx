@@ -1,0 +1,52 @@
+// Offers and sales by the community's own people that a protocol or a barrier stopped.
+import type { DeniedOfferRow } from '../index.ts';
+import type { Page } from '#runtime';
+import { openingPath } from '#history/cases/pages/subject.ts';
+import type { RuleNamed } from '#web/kit/rules.ts';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export type DeniedSeen = DeniedOfferRow & { readonly what: string; readonly rules: readonly RuleNamed[] };
+
+export function DeniedPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DeniedSeen> }) {
+  const { words, say } = visit;
+  const { defence } = words;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/defence')}>{words.frame.defence}</a>
+      </p>
+      <h1>
+        <b>{defence.deniedOffers}</b>
+      </h1>
+      <section class="lead">
+        {page.rows.length === 0 && <p class="soft">{defence.noneDenied}</p>}
+        <ul class="news">
+          {page.rows.map(({ key, lot, what, actor, intendedReceiver, rules, at }) => (
+            <li>
+              <a href={visit.to(`/lots/${lot}`)}>{what}</a>
+              <span>{defence.offeredBy(visit.name(actor), visit.name(intendedReceiver), say.dayAndTime(at))}</span>
+              {rules.map(({ title, to }) => (
+                <span>
+                  {defence.rule} <a href={visit.to(to)}>{title}</a>
+                </span>
+              ))}
+              <p class="foot">
+                {!visit.isPast && <a href={openingPath({ refusal: key })}>{words.cases.dispute.refusal}</a>}
+                <a href={visit.to(`/case-files/refusal/${key}`)}>{words.caseFiles.link.download}</a>
+              </p>
+              <QuoteThis visit={visit} kind="refusal" subject={key} />
+            </li>
+          ))}
+        </ul>
+        {page.next !== undefined && (
+          <a class="btn line" href={visit.to(`/denied-offers?cursor=${encodeURIComponent(page.next)}`)}>
+            {words.readable.next}
+          </a>
+        )}
+        {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/denied-offers" />}
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,213 @@
+import type { ComponentChildren } from 'preact';
+import type { Page } from '#runtime';
+import { seesEverybody, type ReportedAttempt } from '../../siphoning/index.ts';
+import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { TheftList, type TheftsSeen } from '#custody/heaps/pages/thefts.page.tsx';
+import { summaryPath } from '../../siphoning/pages/naming.ts';
+import { LatestReports } from '../../siphoning/pages/reports.page.tsx';
+import { Summaries, type SummariesSeen } from '../../siphoning/pages/summaries.page.tsx';
+import type { RefusedShown } from '#web/today/outside.ts';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export interface ReportRow {
+  readonly sabotage: string;
+  readonly facility: string;
+  readonly statement: string;
+  readonly reportedAt: string;
+  readonly isConfirmed: boolean;
+  readonly missing: number;
+  /** The reader could corroborate it. */
+  readonly isMine: boolean;
+}
+
+export interface OverviewSeen {
+  readonly headline: readonly Sentence[];
+  readonly incidents: ComponentChildren;
+  readonly summaries: SummariesSeen;
+  readonly attempts: Page<ReportedAttempt>;
+  readonly reports: readonly ReportRow[];
+  readonly taken: TheftsSeen;
+  readonly refused: Page<RefusedShown>;
+}
+
+interface RefusedProps {
+  readonly visit: Visit;
+  readonly refused: Page<RefusedShown>;
+  /** PartyId that the list is narrowed to. */
+  readonly party?: string | undefined;
+}
+
+function Reports({ visit, reports }: { readonly visit: Visit; readonly reports: readonly ReportRow[] }) {
+  const {
+    words: { defence },
+    say,
+  } = visit;
+  return (
+    <section>
+      <h2>{defence.sabotage}</h2>
+      {reports.length === 0 && <p class="soft">{defence.noSabotage}</p>}
+      {visit.viewer.member && !visit.isPast && (
+        <div class="acts">
+          <a class="btn" href="/sabotage/new">
+            {defence.telling.link}
+          </a>
+        </div>
+      )}
+      <ul class="news">
+        {reports.map((one) => (
+          <li class={one.isMine ? 'wait' : undefined}>
+            <a href={visit.to(`/sabotage/${one.sabotage}`)}>{one.facility}</a>
+            <span>{visit.words.people.said(one.statement)}</span>
+            <span class="small">
+              {one.isConfirmed ? defence.confirmedState : defence.missing(one.missing)} · {say.day(one.reportedAt)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {reports.length > 0 && <SpreadsheetLink visit={visit} list="/sabotage" />}
+    </section>
+  );
+}
+
+function Refused({ visit, refused, party }: RefusedProps) {
+  const {
+    words: { defence, readable },
+    say,
+  } = visit;
+  const next =
+    refused.next &&
+    `/defence?${new URLSearchParams({ ...(party === undefined ? {} : { party }), cursor: refused.next }).toString()}`;
+  return (
+    <>
+      {refused.rows.length === 0 ? (
+        <p class="soft">{defence.noneRefused}</p>
+      ) : (
+        <table class="log">
+          <thead>
+            <tr>
+              <th scope="col">{defence.what}</th>
+              <th scope="col">{defence.who}</th>
+              <th scope="col">{defence.byRule}</th>
+              <th scope="col" class="n">
+                {defence.when}
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {refused.rows.map((row) => (
+              <tr>
+                <th scope="row">
+                  <a href={visit.to(`/refused-requests/${row.attempt}`)}>
+                    {row.material}, {visit.amount(row.quantity)}
+                  </a>
+                </th>
+                <td>{visit.name(row.party)}</td>
+                <td>{row.because ?? ''}</td>
+                <td class="n">
+                  {say.short(row.at)}, {say.time(row.at)}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {next !== undefined && (
+        <p class="foot">
+          <a class="btn line" href={visit.to(next)}>
+            {readable.next}
+          </a>
+        </p>
+      )}
+      {refused.rows.length > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={['party']} />}
+    </>
+  );
+}
+
+/** The list of refused requests by itself: one party's, or a later page. */
+export function RefusedPage(props: RefusedProps) {
+  const { visit, party, refused } = props;
+  const { defence, frame, siphoning } = visit.words;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/defence')}>{frame.defence}</a>
+      </p>
+      <h1>
+        <b>{party === undefined ? defence.refused : defence.refusedOf(visit.name(party))}</b>
+      </h1>
+      {party !== undefined && refused.rows.length > 0 && (
+        <p class="foot">
+          <a href={visit.to(summaryPath(party))}>{siphoning.fromParty}</a>
+        </p>
+      )}
+      <section class="lead">
+        <Refused {...props} />
+      </section>
+    </>
+  );
+}
+
+/** The other pages of defence, as far as the reader may open them. */
+function Ways({ visit }: { readonly visit: Visit }) {
+  const { alerts, callsForHelp, gatherings, guardians, network } = visit.words;
+  const isInside = seesEverybody(visit.viewer);
+  const ways = [
+    ['/network', network.title, isInside],
+    ['/network/gate', network.check.title, isInside],
+    ['/calls-for-help', callsForHelp.title, isInside],
+    ['/gatherings', gatherings.title, true],
+    ['/barriers', guardians.barriers.title, true],
+    ['/rallies', guardians.rallies.title, true],
+    ['/emergency-decisions', guardians.emergencies.title, true],
+    ['/alerts', alerts.undelivered.title, isInside],
+  ] as const;
+  return (
+    <p class="foot defence-ways">
+      {ways.map(([path, title, isOpen]) => isOpen && <a href={visit.to(path)}>{title}</a>)}
+    </p>
+  );
+}
+
+export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly seen: OverviewSeen }) {
+  const { defence, custody } = visit.words;
+  const { headline, incidents, summaries, attempts, reports, taken, refused } = seen;
+  const isInside = seesEverybody(visit.viewer);
+  return (
+    <>
+      <h1>
+        {headline.map((sentence) => (
+          <>
+            <Phrase of={sentence} />{' '}
+          </>
+        ))}
+      </h1>
+      {incidents}
+      <Ways visit={visit} />
+      <div class="two">
+        {(isInside || summaries.shown.length > 0) && <Summaries visit={visit} {...summaries} />}
+        <div>
+          {isInside && <LatestReports visit={visit} names={summaries.names} page={attempts} />}
+          {(visit.viewer.member || reports.length > 0) && <Reports visit={visit} reports={reports} />}
+          {taken.page.rows.length > 0 && (
+            <section>
+              <h2>{custody.heaps.thefts.title}</h2>
+              <TheftList {...taken} />
+            </section>
+          )}
+        </div>
+      </div>
+      <section id="refused">
+        <h2>{defence.refused}</h2>
+        <Refused visit={visit} refused={refused} />
+        <QuoteThis visit={visit} kind="total" subject="refusals" />
+      </section>
+      {visit.viewer.member && (
+        <p>
+          <a href={visit.to('/denied-offers')}>{defence.deniedOffers}</a>
+        </p>
+      )}
+    </>
+  );
+}

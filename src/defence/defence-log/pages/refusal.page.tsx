@@ -1,0 +1,128 @@
+import type { VNode } from 'preact';
+import type { RefusedRequest } from '../index.ts';
+import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { excerpt } from '#web/kit/excerpt.ts';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { Roll } from '#web/kit/roll.tsx';
+import { AskLink } from '#custody/handovers/pages/ask-link.tsx';
+import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { RuleShown } from './refusal.ts';
+
+export interface RefusalSeen {
+  readonly row: RefusedRequest;
+  /** The material within a sentence, and with its amount. */
+  readonly stuff: string;
+  readonly what: string;
+  readonly rules: readonly RuleShown[];
+  readonly cases: VNode | undefined;
+  /** Whether the reader acts for who asked. */
+  readonly isMine: boolean;
+  /** Codes of materials that nothing keeps from the party now, with their names. */
+  readonly instead: readonly { readonly code: string; readonly name: string }[];
+}
+
+function Rule({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown }) {
+  const {
+    words: { defence },
+    say,
+  } = visit;
+  return (
+    <section>
+      <h2>
+        {defence.rule} <a href={visit.to(rule.to)}>{rule.title}</a>
+      </h2>
+      {rule.prose !== '' && <p class="big quote">{visit.words.people.said(excerpt(rule.prose, 320))}</p>}
+      {rule.says.map((one) => (
+        <p>{one}</p>
+      ))}
+      {rule.vote && (
+        <>
+          {rule.vote.bar && <Roll visit={visit} vote={rule.vote.bar} />}
+          <p>
+            {defence.decidedOn(say.day(rule.vote.decidedAt), rule.vote.days)}{' '}
+            <a href={visit.to(rule.vote.to)}>{defence.checkCount}</a>
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+/** What the party can have, and what it can do about the rule. */
+function Instead({ visit, instead }: { readonly visit: Visit; readonly instead: RefusalSeen['instead'] }) {
+  const {
+    words: { defence },
+  } = visit;
+  return (
+    <>
+      <section>
+        <h2>{defence.instead}</h2>
+        {instead.length === 0 && <p>{defence.nothingElse}</p>}
+        <MaterialPatterns codes={instead.map(({ code }) => code)} />
+        <ul class="stuff">
+          {instead.map(({ code, name }) => (
+            <li>
+              <Swatch code={code} />
+              {name}
+            </li>
+          ))}
+        </ul>
+        {instead.length > 0 && <AskLink visit={visit} />}
+      </section>
+      <section>
+        <h2>{defence.wrongRule}</h2>
+        <p>{defence.wrongRuleNext}</p>
+        <p class="soft">{defence.seen}</p>
+      </section>
+    </>
+  );
+}
+
+export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly seen: RefusalSeen }) {
+  const {
+    words: { defence },
+    say,
+  } = visit;
+  const { row, stuff, what, rules, isMine, instead } = seen;
+  const party = visit.name(row.party);
+  return (
+    <>
+      <h1>
+        <Phrase of={defence.staysHere(stuff)} />
+      </h1>
+      <p class="big">
+        {isMine
+          ? defence.youAsked(what, party, row.act === 'acceptance')
+          : defence.partyAsked(what, party, row.act === 'acceptance')}{' '}
+        {defence.keptByVote}
+      </p>
+      <p class="soft">
+        {say.moment(row.at)}
+        {visit.viewer.member && row.lot !== null && (
+          <>
+            {' '}
+            · <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>
+          </>
+        )}{' '}
+        · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf(party)}</a>
+      </p>
+      <QuoteThis visit={visit} kind="refusal" subject={row.key} />
+      <div class={isMine ? 'two' : 'lead'}>
+        <div>
+          {rules.map((rule) => (
+            <Rule visit={visit} rule={rule} />
+          ))}
+          {seen.cases}
+          <CaseFileLink visit={visit} kind="refusal" id={row.key} />
+        </div>
+        {isMine && (
+          <div>
+            <Instead visit={visit} instead={instead} />
+          </div>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+// A refused request as a page tells it: what was asked, which rules kept it here, and how the votes on them went.
+import type { Clause } from '#community';
+import { explained } from '../refusal.ts';
+import type { RefusalOnRecord } from '../index.ts';
+import { proposalFor, type Certificate, type GovernanceTables } from '#governance';
+import { msOf, type Instant } from '#kernel';
+import { clauseInWords } from '#web/kit/clause.ts';
+import type { RollShown } from '#web/kit/roll.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export interface RuleShown {
+  readonly title: string;
+  readonly to: string;
+  /** Why, as its proposers wrote it. */
+  readonly prose: string;
+  /** What it says, clause by clause: those that refused. */
+  readonly says: readonly string[];
+  /** The vote by which it was in force; absent for a guardian's order. */
+  readonly vote?: {
+    readonly to: string;
+    readonly decidedAt: Instant;
+    /** Days until the request came. */ readonly days: number;
+    readonly bar: RollShown | undefined;
+  };
+}
+
+const DAY = 86_400_000;
+
+function voteOf(
+  visit: Visit,
+  governance: GovernanceTables,
+  {
+    proposal,
+    enactedAt,
+    askedAt,
+  }: { readonly proposal: string; readonly enactedAt: Instant; readonly askedAt: Instant },
+): Pick<RuleShown, 'vote'> {
+  const row = proposalFor(governance, visit.viewer, proposal);
+  if (!row) return {};
+  const decidedAt = row.closesAt ?? enactedAt;
+  const certificate = row.certificate as Certificate | null;
+  const bar =
+    certificate && 'yes' in certificate
+      ? { roll: certificate.roll, yes: certificate.yes, no: certificate.no, abstain: certificate.abstain }
+      : undefined;
+  return {
+    vote: {
+      to: `/proposals/${proposal}/recount`,
+      decidedAt,
+      days: Math.floor((msOf(askedAt) - msOf(decidedAt)) / DAY),
+      bar,
+    },
+  };
+}
+
+/** `before`: governance as of the entry before the refusal, when the texts said what they said then. */
+export function rulesOf(
+  visit: Visit,
+  refusal: RefusalOnRecord,
+  governance: GovernanceTables,
+  before: GovernanceTables,
+): readonly RuleShown[] {
+  const { clauses, barriers } = explained(refusal, before);
+  const protocols = [...new Set(clauses.map(({ protocol }) => protocol))].flatMap((code): RuleShown[] => {
+    const text = before.protocol.get(code);
+    if (!text) return [];
+    const denied = new Set(clauses.filter(({ protocol }) => protocol === code).map(({ clause }) => clause));
+    const says = (text.clauses as readonly Clause[])
+      .filter(({ id }) => denied.has(id))
+      .map((clause) => clauseInWords(visit, clause));
+    return [
+      {
+        title: text.title,
+        to: `/protocols/${code}`,
+        prose: text.prose,
+        says,
+        ...voteOf(visit, governance, { proposal: text.proposal, enactedAt: text.enactedAt, askedAt: refusal.at }),
+      },
+    ];
+  });
+  const raised = barriers.flatMap(({ barrier, words }): RuleShown[] => {
+    const [milestone] = governance.milestone.list({ where: { about: barrier }, limit: 1 }).rows;
+    if (!milestone) return [];
+    return [
+      {
+        title: milestone.title,
+        to: `/barriers/${barrier}`,
+        prose: '',
+        says: [words],
+        ...voteOf(visit, governance, { proposal: barrier, enactedAt: milestone.at, askedAt: refusal.at }),
+      },
+    ];
+  });
+  return [...protocols, ...raised];
+}

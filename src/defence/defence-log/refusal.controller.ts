@@ -1,0 +1,99 @@
+// The route that answers why something was refused.
+import { Controller, Get } from '@nestjs/common';
+import type { Viewer } from '#kernel';
+import { attemptOfStream, custodyRejections, type DecidingBarrier } from '#custody';
+import { defenceLog } from './index.ts';
+import { protocolStatus } from '#governance';
+import {
+  Answers,
+  Describes,
+  ForLinkedPersons,
+  LogReader,
+  PathId,
+  Reading,
+  Viewing,
+  Views,
+  answer,
+  notFound,
+  objectOf,
+} from '#http';
+import { explained, refusalOnRecord, type Explained, type ExplainedClause } from './refusal.ts';
+
+const text = { type: 'string' };
+const id = { type: 'string', format: 'uuid' };
+const position = { type: 'integer', minimum: 1 };
+const clause = objectOf<ExplainedClause>({
+  protocol: text,
+  clause: text,
+  words: text,
+  proposal: { ...id, description: 'Id of the proposal that enacted the clause.' },
+  needed: {
+    type: 'array',
+    items: text,
+    description: 'Conditions under which the clause would have allowed it. Any one is enough.',
+  },
+});
+const refusal = objectOf<Explained & { readonly name: string; readonly rule: string }>({
+  attempt: id,
+  position: { ...position, description: 'The refusal’s position in the log.' },
+  at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
+  party: { ...id, description: 'Id of the party that was refused the lot.' },
+  lot: {
+    ...id,
+    type: ['string', 'null'],
+    description: 'The lot’s id; null for a request for an amount of a material.',
+  },
+  material: text,
+  passes: {
+    type: ['string', 'null'],
+    enum: ['custody', 'ownership-and-custody', null],
+    description: 'Whether custody alone or ownership too would have passed.',
+  },
+  name: { ...text, description: 'The refusal’s name, for programs to match on.' },
+  rule: { ...text, description: 'The rule behind the refusal.' },
+  charterRevision: { ...position, description: 'The charter revision in force at the time.' },
+  clauses: { type: 'array', items: clause, description: 'Every clause that denied it.' },
+  barriers: {
+    type: 'array',
+    items: objectOf<DecidingBarrier>({
+      barrier: { ...id, description: 'Id of the barrier that applied.' },
+      words: text,
+    }),
+    description: 'Every barrier that blocked it.',
+  },
+});
+
+@Controller('refusals')
+export class RefusalController {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+  ) {}
+
+  @Get(':refusal')
+  @ForLinkedPersons()
+  @Describes(
+    'Why was this refused?',
+    'Explains a recorded refusal: the rule, the clauses as they stood, and what would have been needed. ' +
+      'For members and the party concerned.',
+  )
+  @Answers(refusal)
+  async why(
+    @PathId('refusal', 'The refusal’s log position, or the attempt’s id.') asked: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+  ) {
+    const read = await this.views.read(defenceLog, at);
+    const found = refusalOnRecord(read.tables, viewer, this.attemptAt(asked) ?? asked) ?? notFound('refusal', asked);
+    const before = await this.views.read(protocolStatus, { asOf: found.position - 1, waitFor: found.position - 1 });
+    const { name, rule } = custodyRejections[found.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier']();
+    return answer(read.position, { ...explained(found, before.tables), name, rule });
+  }
+
+  /** The attempt whose record stands at a position. */
+  private attemptAt(asked: string): string | undefined {
+    if (!/^[1-9][0-9]{0,14}$/.test(asked)) return undefined;
+    const [event] = this.log.readAll(Number(asked) - 1, 1);
+    return event && attemptOfStream(event.stream);
+  }
+}

@@ -1,0 +1,88 @@
+// Commands on gatherings. Everything that they say is published.
+import { IsUUID } from 'class-validator';
+import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
+
+export const MOST_ITEMS = 100;
+
+export class PlannedItem {
+  @Doc('What happens.')
+  @IsText(120)
+  readonly title!: string;
+
+  @Doc('When it starts.')
+  @IsInstant()
+  readonly startsAt!: string;
+
+  @Doc('When it ends. By default, when the next item starts.')
+  @Optional()
+  @IsInstant()
+  readonly endsAt?: string;
+
+  @Doc('The room or stall.')
+  @Optional()
+  @IsText(120)
+  readonly where?: string;
+}
+
+export class PlanGathering {
+  @Doc('The gathering’s name.')
+  @IsText(120)
+  readonly title!: string;
+
+  @Doc('What visitors should know.')
+  @Optional()
+  @IsText(4_000)
+  readonly description?: string;
+
+  @Doc('Where visitors should go.')
+  @IsText(200)
+  readonly where!: string;
+
+  @Doc('Id of the facility or place whose material is reported afterwards. By default, the whole community’s is.')
+  @Optional()
+  @IsUUID()
+  readonly site?: string;
+
+  @Doc('When it starts.')
+  @IsInstant()
+  readonly startsAt!: string;
+
+  @Doc('When it ends: at most 31 days after its start.')
+  @IsInstant()
+  readonly endsAt!: string;
+
+  @Doc('What happens when, in any order.')
+  @Optional()
+  @ListOf(() => PlannedItem, MOST_ITEMS)
+  readonly programme?: readonly PlannedItem[];
+}
+
+export class ChangeGathering extends PlanGathering {
+  @Doc('The gathering’s id.')
+  @IsUUID()
+  readonly gathering!: string;
+}
+
+class OnGathering {
+  @Doc('The gathering’s id.')
+  @IsUUID()
+  readonly gathering!: string;
+}
+
+export class CancelGathering extends OnGathering {
+  @Doc('Why it is cancelled.')
+  @IsText(1_000)
+  readonly reason!: string;
+}
+
+export class PostAnnouncement extends OnGathering {
+  @Doc('What visitors need to know now, such as which entrance to use.')
+  @IsText(500)
+  readonly text!: string;
+}
+
+export class TakeDownAnnouncement extends OnGathering {
+  @Doc('The announcement’s id.')
+  @IsUUID()
+  readonly announcement!: string;
+}

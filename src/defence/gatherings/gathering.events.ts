@@ -1,0 +1,43 @@
+// The events of a gathering. They are public, like its programme.
+import { describeEvents, type Event, type Instant } from '#kernel';
+
+export const gatheringStream = (id: string): string => `gathering-${id}`;
+
+export interface ProgrammeItem {
+  readonly title: string;
+  readonly startsAt: Instant;
+  /** Without it, the item lasts until the next one starts. */
+  readonly endsAt?: Instant;
+  readonly where?: string;
+}
+
+export interface Plan {
+  readonly title: string;
+  readonly description?: string;
+  readonly where: string;
+  /** Id of the facility or place whose material is reported afterwards. Without it, the whole community's is. */
+  readonly site?: string;
+  readonly startsAt: Instant;
+  readonly endsAt: Instant;
+  /** In order of time. */
+  readonly programme: readonly ProgrammeItem[];
+}
+
+interface OfGathering {
+  readonly gathering: string;
+}
+
+export type GatheringEvent =
+  | Event<'GatheringPlanned', OfGathering & Plan>
+  | Event<'GatheringChanged', OfGathering & Plan>
+  | Event<'GatheringCancelled', OfGathering & { readonly reason: string }>
+  | Event<'AnnouncementPosted', OfGathering & { readonly announcement: string; readonly text: string }>
+  | Event<'AnnouncementTakenDown', OfGathering & { readonly announcement: string }>;
+
+export const gatheringEvents = describeEvents<GatheringEvent>({
+  GatheringPlanned: { wire: 'gatherings.gathering-planned.v1', visibility: 'public' },
+  GatheringChanged: { wire: 'gatherings.gathering-changed.v1', visibility: 'public' },
+  GatheringCancelled: { wire: 'gatherings.gathering-cancelled.v1', visibility: 'public' },
+  AnnouncementPosted: { wire: 'gatherings.announcement-posted.v1', visibility: 'public' },
+  AnnouncementTakenDown: { wire: 'gatherings.announcement-taken-down.v1', visibility: 'public' },
+});

@@ -1,0 +1,157 @@
+// A gathering as its events leave it, and what its organisers may do.
+import {
+  accept,
+  after,
+  decider,
+  defined,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Instant,
+  type Recorded,
+  type Rejection,
+  type Viewer,
+} from '#kernel';
+import type {
+  CancelGathering,
+  ChangeGathering,
+  PlanGathering,
+  PostAnnouncement,
+  TakeDownAnnouncement,
+} from './gathering.commands.ts';
+import type { GatheringEvent, Plan } from './gathering.events.ts';
+import { gatheringRejections as rejections, LONGEST_GATHERING, MOST_ANNOUNCEMENTS } from './rejections.ts';
+
+export type Gathering =
+  | { readonly status: 'absent' }
+  | {
+      readonly status: 'planned' | 'cancelled';
+      readonly by: string;
+      readonly endsAt: Instant;
+      /** Ids of those that are up. */
+      readonly announcements: readonly string[];
+    };
+
+function evolve(state: Gathering, { type, data, actor }: Recorded<GatheringEvent>): Gathering {
+  if (type === 'GatheringPlanned') return { status: 'planned', by: actor, endsAt: data.endsAt, announcements: [] };
+  if (state.status === 'absent') return state;
+  switch (type) {
+    case 'GatheringChanged':
+      return { ...state, endsAt: data.endsAt };
+    case 'GatheringCancelled':
+      return { ...state, status: 'cancelled' };
+    case 'AnnouncementPosted':
+      return { ...state, announcements: [...state.announcements, data.announcement] };
+    case 'AnnouncementTakenDown':
+      return { ...state, announcements: state.announcements.filter((id) => id !== data.announcement) };
+    default:
+      return state;
+  }
+}
+
+export const gatheringFold: Fold<GatheringEvent, Gathering> = {
+  name: 'gathering',
+  initial: { status: 'absent' },
+  evolve,
+};
+
+/** The organisers of a gathering or a call for help: the member who set it up, and all stewards and keepers. */
+export const isOrganiser = ({ member, person, roles }: Viewer, { by }: { readonly by: string }): boolean =>
+  member && (person === by || roles.includes('steward') || roles.includes('keeper'));
+
+interface Organising extends Act {
+  readonly viewer: Viewer;
+}
+
+interface Planning extends Organising {
+  /** Also true if the command names none. */
+  readonly isSiteKnown: boolean;
+}
+
+export function obstacleToOrganising(state: Gathering, viewer: Viewer, now: Instant): Rejection | undefined {
+  if (state.status === 'absent') return rejections.NoSuchGathering();
+  if (!isOrganiser(viewer, state)) return rejections.NotAnOrganiser();
+  return state.status === 'planned' && now < state.endsAt ? undefined : rejections.GatheringOver();
+}
+
+function asOrganiser(
+  state: Gathering,
+  { viewer, now }: Organising,
+  decide: (announcements: readonly string[]) => Decision<GatheringEvent>,
+): Decision<GatheringEvent> {
+  const obstacle = obstacleToOrganising(state, viewer, now);
+  return obstacle ? refuse(obstacle) : decide(state.status === 'absent' ? [] : state.announcements);
+}
+
+const inUtc = (at: string): Instant => instantOf(msOf(at));
+
+function planIn({ title, description, where, site, startsAt, endsAt, programme = [] }: PlanGathering): Plan {
+  const items = programme.map((item) => ({
+    title: item.title,
+    startsAt: inUtc(item.startsAt),
+    ...defined({ endsAt: item.endsAt && inUtc(item.endsAt), where: item.where }),
+  }));
+  return {
+    title,
+    where,
+    ...defined({ description, site }),
+    startsAt: inUtc(startsAt),
+    endsAt: inUtc(endsAt),
+    programme: items.toSorted((a, b) => msOf(a.startsAt) - msOf(b.startsAt)),
+  };
+}
+
+function faultOf({ startsAt, endsAt, programme }: Plan, { isSiteKnown, now }: Planning): Rejection | undefined {
+  if (endsAt <= startsAt || endsAt <= now) return rejections.GatheringEndsTooEarly();
+  if (endsAt > after(startsAt, LONGEST_GATHERING)) return rejections.GatheringTooLong();
+  const outside = programme.find(
+    ({ startsAt: from, endsAt: to = endsAt }) => from < startsAt || to <= from || to > endsAt,
+  );
+  if (outside) return rejections.ItemOutsideGathering({ item: outside.title });
+  return isSiteKnown ? undefined : rejections.NoSuchGatheringSite();
+}
+
+export const planning = decider<GatheringEvent, Gathering>()({
+  ...gatheringFold,
+  decide: {
+    PlanGathering(command: PlanGathering, _, context: Planning): Decision<GatheringEvent> {
+      const plan = planIn(command);
+      const fault = context.viewer.member ? faultOf(plan, context) : rejections.MayNotPlanGathering();
+      return fault
+        ? refuse(fault)
+        : accept({ type: 'GatheringPlanned', data: { gathering: context.newId(), ...plan } });
+    },
+
+    ChangeGathering: (command: ChangeGathering, state, context: Planning) =>
+      asOrganiser(state, context, () => {
+        const [{ gathering }, plan] = [command, planIn(command)];
+        const fault = faultOf(plan, context);
+        return fault ? refuse(fault) : accept({ type: 'GatheringChanged', data: { gathering, ...plan } });
+      }),
+  },
+});
+
+export const organising = decider<GatheringEvent, Gathering>()({
+  ...gatheringFold,
+  decide: {
+    CancelGathering: ({ gathering, reason }: CancelGathering, state, context: Organising) =>
+      asOrganiser(state, context, () => accept({ type: 'GatheringCancelled', data: { gathering, reason } })),
+
+    PostAnnouncement: ({ gathering, text }: PostAnnouncement, state, context: Organising) =>
+      asOrganiser(state, context, (up) =>
+        up.length < MOST_ANNOUNCEMENTS
+          ? accept({ type: 'AnnouncementPosted', data: { gathering, announcement: context.newId(), text } })
+          : refuse(rejections.TooManyAnnouncements()),
+      ),
+
+    TakeDownAnnouncement: ({ gathering, announcement }: TakeDownAnnouncement, state, context: Organising) =>
+      asOrganiser(state, context, (up) =>
+        up.includes(announcement)
+          ? accept({ type: 'AnnouncementTakenDown', data: { gathering, announcement } })
+          : refuse(rejections.NoSuchAnnouncement()),
+      ),
+  },
+});

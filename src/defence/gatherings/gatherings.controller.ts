@@ -1,0 +1,164 @@
+// Routes for gatherings.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { communityShown, communityView, localeOf } from '#community';
+import { membersOnly } from '#governance';
+import {
+  Acting,
+  answer,
+  Answers,
+  CALENDAR,
+  calendarOf,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  LogReader,
+  momentOf,
+  notFound,
+  Paging,
+  PathId,
+  Public,
+  PublicUrl,
+  Reading,
+  Rejects,
+  ServiceClock,
+  timedAnswer,
+  timeOfPosition,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import {
+  CancelGathering,
+  ChangeGathering,
+  PlanGathering,
+  PostAnnouncement,
+  TakeDownAnnouncement,
+} from './gathering.commands.ts';
+import { allGatherings, gatheringById } from './gatherings.queries.ts';
+import { gatheringRow, materialReport } from './gatherings.schemas.ts';
+import { gatheringsView } from './gatherings.view.ts';
+import { MaterialReports } from './material.service.ts';
+
+const BAD_PLAN = ['GatheringEndsTooEarly', 'GatheringTooLong', 'ItemOutsideGathering', 'NoSuchGatheringSite'];
+const NOT_ORGANISING = ['NoSuchGathering', 'NotAnOrganiser', 'GatheringOver'];
+
+const GatheringId = () => PathId('gathering', 'The gathering’s id.');
+
+@Controller('gatherings')
+export class GatheringsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+    private readonly site: PublicUrl,
+    private readonly material: MaterialReports,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Plan a gathering',
+    'For members. It is public at once. Its organisers are the member who planned it, and all stewards and keepers.',
+  )
+  @Rejects('MayNotPlanGathering', ...BAD_PLAN)
+  plan(@Command(PlanGathering) command: PlanGathering, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':gathering')
+  @ForLinkedPersons()
+  @Describes('Change a gathering', 'For its organisers. Replaces the whole plan, including the programme.')
+  @Rejects(...NOT_ORGANISING, ...BAD_PLAN)
+  change(@Command(ChangeGathering) command: ChangeGathering, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':gathering/cancellation')
+  @ForLinkedPersons()
+  @Describes('Cancel a gathering', 'For its organisers. Its calls for help end too.')
+  @Rejects(...NOT_ORGANISING)
+  cancel(@Command(CancelGathering) command: CancelGathering, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':gathering/announcements')
+  @ForLinkedPersons()
+  @Describes('Post an announcement', 'For the organisers. It appears above the programme.')
+  @Rejects(...NOT_ORGANISING, 'TooManyAnnouncements')
+  announce(@Command(PostAnnouncement) command: PostAnnouncement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':gathering/announcements/:announcement')
+  @ForLinkedPersons()
+  @Describes('Take down an announcement', 'For the organisers. It stays on record.')
+  @Rejects(...NOT_ORGANISING, 'NoSuchAnnouncement')
+  takeDown(@Command(TakeDownAnnouncement) command: TakeDownAnnouncement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @Public()
+  @Describes('Gatherings', 'The most recently planned first, including past and cancelled ones.')
+  @Answers(gatheringRow, 'page')
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
+    const { position, tables } = await this.views.read(gatheringsView, at);
+    return timedAnswer(position, allGatherings(tables, momentOf(at, this.log, this.clock), { after: cursor, limit }));
+  }
+
+  @Get(':gathering')
+  @Public()
+  @Describes('One gathering, with what is on now and next')
+  @Answers(gatheringRow)
+  async one(@GatheringId() id: string, @Reading() at: Reading) {
+    const { position, gathering } = await this.read(id, at);
+    return timedAnswer(position, gathering);
+  }
+
+  @Get(':gathering/calendar')
+  @Public()
+  @Describes('A gathering as a calendar entry', 'In iCalendar format. Subscribe to it to get changes, too.')
+  @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
+  async calendar(@GatheringId() id: string, @Reading() at: Reading) {
+    const { position, gathering } = await this.read(id, at);
+    const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const { community, timeZone, language } = communityShown(tables) ?? notFound('community', 'self');
+    const { title, description, where, startsAt, endsAt, cancelledBecause, since } = gathering;
+    const entry = {
+      uid: `gathering-${id}@${community}`,
+      at: startsAt,
+      until: endsAt,
+      isCalledOff: cancelledBecause !== null,
+      summary: title,
+      description: cancelledBecause ?? description ?? title,
+      location: where,
+      url: `${this.site.url}/gatherings/${id}`,
+      since,
+    };
+    const parts = { name: title, timeZone, language: localeOf(language), timeOf: timeOfPosition(this.log) };
+    return answer(position, calendarOf({ ...parts, entries: [entry] }), CALENDAR);
+  }
+
+  @Get(':gathering/material')
+  @ForLinkedPersons()
+  @Describes(
+    'The material that came in, went out and was refused at a gathering',
+    'For members. Covers what was recorded at its site between its start and its end.',
+  )
+  @Answers(materialReport)
+  @Rejects('MembersOnly')
+  async report(@GatheringId() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    membersOnly(viewer);
+    const { position, gathering } = await this.read(id, at);
+    return answer(position, await this.material.of(gathering, position));
+  }
+
+  private async read(id: string, at: Reading) {
+    const { position, tables } = await this.views.read(gatheringsView, at);
+    const gathering = gatheringById(tables, id, momentOf(at, this.log, this.clock)) ?? notFound('gathering', id);
+    return { position, gathering };
+  }
+}

@@ -1,0 +1,71 @@
+// Reading gatherings: how far each one has got, and what is on now and next.
+import { eachShown, paging, type PageOf } from '#community';
+import { msOf, type Instant } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
+import type { ProgrammeItem } from './gathering.events.ts';
+import type { Announcement, gatheringsView } from './gatherings.view.ts';
+
+export const GATHERING_STATES = ['coming', 'on', 'over', 'cancelled'] as const;
+export type GatheringState = (typeof GATHERING_STATES)[number];
+
+export const TIMINGS = ['over', 'now', 'next', 'later'] as const;
+export type TimedItem = ProgrammeItem & { readonly timing: (typeof TIMINGS)[number] };
+
+type Tables = ReaderOf<typeof gatheringsView.tables>;
+type Row = Read<typeof gatheringsView.tables.gathering.columns>;
+
+export type GatheringSeen = Omit<Row, 'programme' | 'announcements'> & {
+  readonly state: GatheringState;
+  readonly programme: readonly TimedItem[];
+  readonly announcements: readonly Announcement[];
+};
+
+/** How many of the latest plans are searched for those that are still ahead. */
+const LOOKED_AT = 200;
+
+function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): GatheringState {
+  if (cancelledBecause !== null) return 'cancelled';
+  if (now < startsAt) return 'coming';
+  return now < endsAt ? 'on' : 'over';
+}
+
+/** @param items in order of time @param end of the gathering */
+export function timed(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
+  const firstAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
+  const next = firstAfter(now);
+  return items.map((item) => {
+    const { startsAt, endsAt = firstAfter(startsAt) ?? end } = item;
+    if (now < startsAt) return { ...item, timing: startsAt === next ? 'next' : 'later' };
+    return { ...item, timing: now < endsAt ? 'now' : 'over' };
+  });
+}
+
+function seen(row: Row, now: Instant): GatheringSeen {
+  const state = stateOf(row, now);
+  return {
+    ...row,
+    state,
+    // Nothing is on at a cancelled gathering.
+    programme: timed(row.programme as readonly ProgrammeItem[], row.endsAt, state === 'cancelled' ? row.endsAt : now),
+    announcements: row.announcements as readonly Announcement[],
+  };
+}
+
+export function gatheringById({ gathering }: Tables, id: string, now: Instant): GatheringSeen | undefined {
+  const row = gathering.get(id);
+  return row && seen(row, now);
+}
+
+/** The most recently planned first. */
+export const allGatherings = ({ gathering }: Tables, now: Instant, page: PageOf): Page<GatheringSeen> =>
+  eachShown(gathering.list({ order: 'newest', ...paging(page) }), (row) => seen(row, now));
+
+/** Soonest first. Cancelled ones stay until their date, so that nobody turns up for nothing. */
+export const gatheringsAhead = ({ gathering }: Tables, now: Instant): GatheringSeen[] =>
+  gathering
+    .list({ order: 'newest', limit: LOOKED_AT })
+    .rows.filter(({ endsAt }) => now < endsAt)
+    .toSorted((a, b) => msOf(a.startsAt) - msOf(b.startsAt))
+    .map((row) => seen(row, now));
+
+export const isAhead = ({ state }: GatheringSeen): boolean => state === 'coming' || state === 'on';

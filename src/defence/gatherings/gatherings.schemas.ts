@@ -1,0 +1,62 @@
+// Gatherings as the API describes them.
+import { listOf, objectOf, rowOf } from '#http';
+import { UNITS, type Quantity } from '#kernel';
+import { GATHERING_STATES, TIMINGS, type TimedItem } from './gatherings.queries.ts';
+import { gatheringsView, type Announcement } from './gatherings.view.ts';
+import type { MaterialReport, MaterialTotal } from './material.ts';
+
+const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
+
+const item = objectOf<TimedItem, 'endsAt' | 'where'>(
+  {
+    title: { type: 'string', description: 'What happens.' },
+    startsAt: instant('When it starts.'),
+    timing: { enum: TIMINGS, description: 'Where it stands at the moment that is read.' },
+  },
+  {
+    endsAt: instant('When it ends. Without it, the item lasts until the next one starts.'),
+    where: { type: 'string', description: 'The room or stall.' },
+  },
+);
+
+const announcement = objectOf<Announcement>({
+  announcement: { type: 'string', format: 'uuid', description: 'The announcement’s id.' },
+  text: { type: 'string', description: 'What the organisers announce.' },
+  at: instant('When it was posted.'),
+});
+
+export const gatheringRow = rowOf(
+  gatheringsView.tables.gathering,
+  {
+    key: { format: 'uuid', description: 'The gathering’s id.' },
+    title: 'The gathering’s name.',
+    description: 'What visitors should know.',
+    where: 'Where visitors should go.',
+    site: 'Id of the facility or place whose material is reported; null for the whole community.',
+    startsAt: 'When it starts.',
+    endsAt: 'When it ends.',
+    programme: listOf(item, 'What happens when, in order of time.'),
+    by: 'Id of the member who planned it.',
+    announcements: listOf(announcement, 'The announcements that are up, newest first.'),
+    cancelledBecause: 'Why it was cancelled; null if it was not.',
+  },
+  { state: { enum: GATHERING_STATES, description: 'Where it stands at the moment that is read.' } },
+);
+
+const total = objectOf<MaterialTotal>({
+  material: { type: 'string', description: 'The material’s code.' },
+  quantity: {
+    ...objectOf<Quantity>({
+      amount: { type: 'string', description: 'An exact decimal.' },
+      unit: { enum: UNITS, description: 'The base unit of its dimension.' },
+    }),
+    description: 'The total.',
+  },
+});
+
+export const materialReport = objectOf<MaterialReport>({
+  cameIn: listOf(total, 'What was taken in there, or brought there.'),
+  wentOut: listOf(total, 'What was handed over, moved away or disposed of.'),
+  refused: listOf(total, 'What protocols and barriers kept from leaving. Each refusal counts, also of the same lot.'),
+  refusals: { type: 'integer', description: 'The number of refused requests and denied offers.' },
+});

@@ -1,0 +1,60 @@
+// Gatherings, with their programmes and the announcements that are up.
+import { instantOf, type Instant } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { GatheringEvent, Plan } from './gathering.events.ts';
+
+export interface Announcement {
+  readonly announcement: string;
+  readonly text: string;
+  readonly at: Instant;
+}
+
+const tables = {
+  gathering: temporal({
+    title: 'text',
+    description: 'text?',
+    where: 'text',
+    site: 'text?',
+    startsAt: 'instant',
+    endsAt: 'instant',
+    programme: 'json',
+    by: 'text',
+    /** Newest first. */
+    announcements: 'json',
+    cancelledBecause: 'text?',
+  }),
+};
+
+const columnsOf = ({ title, description, where, site, startsAt, endsAt, programme }: Plan) => ({
+  title,
+  description: description ?? null,
+  where,
+  site: site ?? null,
+  startsAt,
+  endsAt,
+  programme,
+});
+
+const announcementsOf = (rows: RowsOf<typeof tables>, gathering: string) =>
+  rows.gathering.cell(gathering, 'announcements') as readonly Announcement[];
+
+export const gatheringsView = view<GatheringEvent>()({
+  name: 'gatherings',
+  version: 1,
+  tables,
+  project: {
+    GatheringPlanned: ({ data, actor }, rows) =>
+      rows.gathering.open(data.gathering, { ...columnsOf(data), by: actor, announcements: [], cancelledBecause: null }),
+    GatheringChanged: ({ data }, rows) => rows.gathering.change(data.gathering, columnsOf(data)),
+    GatheringCancelled: ({ data }, rows) =>
+      rows.gathering.change(data.gathering, { cancelledBecause: data.reason, announcements: [] }),
+    AnnouncementPosted({ data: { gathering, announcement, text }, time }, rows) {
+      const announcements = [{ announcement, text, at: instantOf(time) }, ...announcementsOf(rows, gathering)];
+      rows.gathering.change(gathering, { announcements });
+    },
+    AnnouncementTakenDown({ data: { gathering, announcement } }, rows) {
+      const announcements = announcementsOf(rows, gathering).filter((one) => one.announcement !== announcement);
+      rows.gathering.change(gathering, { announcements });
+    },
+  },
+});

@@ -1,0 +1,124 @@
+// What material came in, went out and was refused at a gathering, read from the ledger and the defence log.
+import type { CustodyTables } from '#custody';
+import type { EntryRow, LedgerTables } from '#custody/ledger';
+import type { DefenceTables } from '../defence-log/index.ts';
+import { add, inBaseUnit, isPositive, negated, quantityOf, type Quantity } from '#kernel';
+import type { ListOptions, Page } from '#runtime';
+
+export interface MaterialTotal {
+  readonly material: string;
+  readonly quantity: Quantity;
+}
+
+export interface MaterialReport {
+  readonly cameIn: readonly MaterialTotal[];
+  readonly wentOut: readonly MaterialTotal[];
+  /** What was asked for or offered. A lot that was asked for twice counts twice. */
+  readonly refused: readonly MaterialTotal[];
+  readonly refusals: number;
+}
+
+export interface MaterialSources {
+  /** The position at which the gathering started, and where the lots were then. */
+  readonly start: number;
+  readonly lotsAtStart: CustodyTables['lot'];
+  /** These are as of its end. */
+  readonly custody: CustodyTables;
+  readonly ledger: LedgerTables;
+  readonly defence: DefenceTables;
+}
+
+interface Whereabouts {
+  readonly place: string | null;
+  readonly custodian: string;
+}
+
+interface Listable<R> {
+  list(options: Pick<ListOptions<never>, 'order' | 'after'>): Page<R>;
+}
+
+/** The rows added after a position, oldest first. */
+function* addedAfter<R extends { readonly since: number }>(table: Listable<R>, position: number): Generator<void, R[]> {
+  const found: R[] = [];
+  for (let page = table.list({ order: 'newest' }); ; page = table.list({ order: 'newest', after: page.next })) {
+    const rows = page.rows.filter(({ since }) => since > position);
+    found.push(...rows);
+    if (rows.length < page.rows.length || page.next === undefined) return found.toReversed();
+    yield;
+  }
+}
+
+class Totals {
+  private readonly totals = new Map<string, MaterialTotal>();
+
+  add(material: string, more: Quantity): void {
+    const quantity = inBaseUnit(more);
+    const key = `${material} ${quantity.unit}`;
+    const before = this.totals.get(key)?.quantity;
+    this.totals.set(key, { material, quantity: before ? add(before, quantity) : quantity });
+  }
+
+  list(): MaterialTotal[] {
+    return [...this.totals.values()].filter(({ quantity }) => isPositive(quantity));
+  }
+}
+
+/** Follows the lots through the gathering's entries, in their order. */
+class Passages {
+  readonly cameIn = new Totals();
+  readonly wentOut = new Totals();
+  private readonly moved = new Map<string, Whereabouts>();
+  private readonly site: string | null;
+  private readonly sources: MaterialSources;
+
+  constructor(site: string | null, sources: MaterialSources) {
+    this.site = site;
+    this.sources = sources;
+  }
+
+  /** A request for an amount names no lot, so it belongs to no site in particular. */
+  isThere(lot: string | null): boolean {
+    if (lot === null) return this.site === null;
+    const at = this.moved.get(lot) ?? this.sources.lotsAtStart.get(lot);
+    if (!at || this.sources.custody.outsider.get(at.custodian)) return false;
+    return this.site === null || this.site === at.place || this.site === at.custodian;
+  }
+
+  enter(entry: EntryRow): void {
+    const { lot, material, kind, otherLot, unit } = entry;
+    const wasThere = this.isThere(lot);
+    this.moved.set(lot, entry);
+    const isThere = this.isThere(lot);
+    const [change, balance] = [quantityOf(entry), quantityOf({ amount: entry.balance, unit })];
+    if (kind === 'moved' || entry.formerCustodian !== null) this.pass(wasThere, isThere, material, balance);
+    // A split or a merge has two entries. The second is that of the lot that gets the material.
+    else if (otherLot !== null && isPositive(change)) this.pass(this.isThere(otherLot), isThere, material, change);
+    else if (kind === 'intake') this.pass(false, isThere, material, change);
+    else if (kind === 'disposed') this.pass(isThere, false, material, negated(change));
+  }
+
+  private pass(wasThere: boolean, isThere: boolean, material: string, quantity: Quantity): void {
+    if (isThere !== wasThere) (isThere ? this.cameIn : this.wentOut).add(material, quantity);
+  }
+}
+
+/** Works in steps: run it with `inTurns`. @param site a facility or a place; null for the whole community */
+export function* materialAt(site: string | null, sources: MaterialSources): Generator<void, MaterialReport> {
+  const { start, ledger, defence } = sources;
+  const happenings = [
+    ...(yield* addedAfter(ledger.entry, start)),
+    ...(yield* addedAfter(defence.attempt, start)),
+    ...(yield* addedAfter(defence.deniedOffer, start)),
+  ].toSorted((a, b) => a.since - b.since);
+  const [passages, refused] = [new Passages(site, sources), new Totals()];
+  let refusals = 0;
+  for (const [index, one] of happenings.entries()) {
+    if (index % 100 === 99) yield;
+    if ('balance' in one) passages.enter(one);
+    else if (passages.isThere(one.lot)) {
+      refused.add(one.material, quantityOf(one));
+      refusals += 1;
+    }
+  }
+  return { cameIn: passages.cameIn.list(), wentOut: passages.wentOut.list(), refused: refused.list(), refusals };
+}

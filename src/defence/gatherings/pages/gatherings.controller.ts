@@ -1,0 +1,75 @@
+// Pages of gatherings. They are public, apart from the calls for help and the material.
+import { Controller } from '@nestjs/common';
+import { materialCustody } from '#custody';
+import { PostAnnouncement, TakeDownAnnouncement } from '../commands/index.ts';
+import { allGatherings, gatheringsAhead, gatheringsView, isAhead, isOrganiser } from '../index.ts';
+import { MaterialReports } from '../services/index.ts';
+import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
+import { maySee } from '#kernel';
+import { helpSection } from '../../calls-for-help/pages/section.tsx';
+import { Forms } from '#web/forms.ts';
+import { reportingSection } from '#chronicle/live/pages/section.tsx';
+import { Pages } from '#web/pages.ts';
+import { Histories } from '#history/record/pages/histories.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { theGathering } from './gathering.forms.ts';
+import { GatheringPage } from './gathering.page.tsx';
+import { ListPage } from './list.page.tsx';
+import { Material } from './material.tsx';
+
+@Controller('gatherings')
+export class GatheringPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly histories: Histories,
+    private readonly pages: Pages,
+    private readonly reports: MaterialReports,
+  ) {}
+
+  @Page('')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const { now, query, words } = visit;
+    const tables = await visit.read(gatheringsView);
+    const all = allGatherings(tables, now, { after: query['cursor'] || undefined });
+    const main = ListPage({ visit, ahead: gatheringsAhead(tables, now), all });
+    return this.pages.show(visit, { title: words.gatherings.title, section: 'today', main });
+  }
+
+  @Page(':gathering')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const gathering = await theGathering(visit);
+    const { key, title, state } = gathering;
+    const organises = isOrganiser(visit.viewer, gathering) && isAhead(gathering) && !visit.isPast;
+    const help = await helpSection(visit, { occasion: 'gathering', subject: key, mayCall: organises });
+    const live = await reportingSection(visit, { occasion: 'gathering', page: key, isAhead: isAhead(gathering) });
+    const material =
+      state === 'over' &&
+      maySee(visit.viewer, ['community']) &&
+      Material({
+        visit,
+        site: gathering.site,
+        custody: await visit.read(materialCustody),
+        report: await this.reports.of(gathering, visit.position),
+      });
+    return this.pages.show(visit, {
+      title,
+      section: 'today',
+      scripts: ['share'],
+      replay: await this.histories.replay(visit, key),
+      main: GatheringPage({ visit, gathering, organises, help: [live, help], material }),
+    });
+  }
+
+  @Form(':gathering/announcements', 'one')
+  @ForLinkedPersons()
+  announce(@Command(PostAnnouncement) command: PostAnnouncement, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/gatherings/${command.gathering}`);
+  }
+
+  @Form(':gathering/announcements/:announcement/removal', 'one')
+  @ForLinkedPersons()
+  takeDown(@Command(TakeDownAnnouncement) command: TakeDownAnnouncement, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/gatherings/${command.gathering}`);
+  }
+}

@@ -1,0 +1,90 @@
+// The list of gatherings, and those that Today shows.
+import type { VNode } from 'preact';
+import { gatheringsAhead, gatheringsView, type GatheringSeen } from '../index.ts';
+import type { Page } from '#runtime';
+import type { Visit } from '#web/visit.ts';
+
+const MOST_ON_TODAY = 3;
+
+/** `Saturday 20 January, 10:00 – 16:00`. */
+export function spanOf({ say }: Visit, { startsAt, endsAt }: GatheringSeen): string {
+  const isOneDay = say.daysFromNow(startsAt) === say.end.daysFromNow(endsAt);
+  return `${say.moment(startsAt)} – ${isOneDay ? say.end.time(endsAt) : say.end.moment(endsAt)}`;
+}
+
+function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherings: readonly GatheringSeen[] }) {
+  const { states } = visit.words.gatherings;
+  return (
+    <ul class="news gatherings">
+      {gatherings.map((one) => (
+        <li>
+          <a href={visit.to(`/gatherings/${one.key}`)}>{one.title}</a>
+          {(one.state === 'on' || one.state === 'cancelled') && <b class={one.state}> {states[one.state]}</b>}
+          <span>
+            {spanOf(visit, one)} · {one.where}
+          </span>
+          {one.state !== 'over' && one.announcements[0] && <span class="urgent">{one.announcements[0].text}</span>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export async function gatheringsOnToday(visit: Visit): Promise<VNode | null> {
+  const ahead = gatheringsAhead(await visit.read(gatheringsView), visit.now);
+  const { title, list } = visit.words.gatherings;
+  return ahead.length === 0 ? null : (
+    <section>
+      <h2>{title}</h2>
+      <Items visit={visit} gatherings={ahead.slice(0, MOST_ON_TODAY)} />
+      <p class="foot">
+        <a href={visit.to('/gatherings')}>{list.all}</a>
+      </p>
+    </section>
+  );
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly ahead: readonly GatheringSeen[];
+  readonly all: Page<GatheringSeen>;
+}
+
+export function ListPage({ visit, ahead, all }: Props) {
+  const { title, list, plan } = visit.words.gatherings;
+  const past = all.rows.filter(({ endsAt }) => endsAt <= visit.now);
+  return (
+    <div class="slim">
+      <h1>
+        <b>{title}</b>
+      </h1>
+      {visit.viewer.member && !visit.isPast ? (
+        <p class="acts">
+          <a class="btn" href="/gatherings/new">
+            {plan.title}
+          </a>
+        </p>
+      ) : (
+        <p class="soft">{list.whoCan}</p>
+      )}
+      <section class="lead">
+        <h2>{list.ahead}</h2>
+        {ahead.length === 0 && <p class="soft">{list.none}</p>}
+        <Items visit={visit} gatherings={ahead} />
+      </section>
+      {past.length > 0 && (
+        <section class="lead">
+          <h2>{list.past}</h2>
+          <Items visit={visit} gatherings={past} />
+        </section>
+      )}
+      {all.next !== undefined && (
+        <p class="acts">
+          <a class="btn line" href={visit.to(`/gatherings?cursor=${encodeURIComponent(all.next)}`)}>
+            {visit.words.readable.next}
+          </a>
+        </p>
+      )}
+    </div>
+  );
+}

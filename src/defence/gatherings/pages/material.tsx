@@ -1,0 +1,51 @@
+// What came in, went out and was refused at a gathering. For members.
+import type { CustodyTables } from '#custody';
+import type { MaterialReport, MaterialTotal } from '../index.ts';
+import { exactAmount } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+  readonly site: string | null;
+  readonly report: MaterialReport;
+}
+
+export function Material({ visit, custody, site, report }: Props) {
+  const { material: words } = visit.words.gatherings;
+  const part = (title: string, totals: readonly MaterialTotal[]) => (
+    <>
+      <h3>{title}</h3>
+      {totals.length === 0 ? (
+        <p class="soft">{words.nothing}</p>
+      ) : (
+        <table>
+          <tbody>
+            {totals.map(({ material, quantity }) => (
+              <tr>
+                <th scope="row">{custody.material.get(material)?.name ?? material}</th>
+                <td class="n">{exactAmount(visit, quantity)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      <p class="soft">
+        {site === null ? words.everywhere : words.at(custody.place.get(site)?.name ?? visit.name(site))}
+      </p>
+      {part(words.cameIn, report.cameIn)}
+      {part(words.wentOut, report.wentOut)}
+      {part(words.refused, report.refused)}
+      {report.refusals > 0 && (
+        <p class="foot">
+          <a href={visit.to('/defence')}>{words.refusals(report.refusals)}</a>
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,3 @@
+// The commands that pages send. They are not in the main index, because worker threads cannot load decorators.
+export * from '../incident.commands.ts';
+export * from '../../response/response.commands.ts';

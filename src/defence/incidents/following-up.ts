@@ -1,0 +1,49 @@
+// After the alarm: adding words and photos, and closing the incident.
+import { evidenceRejections, holdsRole, isMember, type Membership } from '#community';
+import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
+import type { AddIncidentNote, CloseFalseAlarm, CloseIncident } from './incident.commands.ts';
+import { sceneOf, type IncidentEvent } from './incident.events.ts';
+import { incidentFold, type Incident } from './incident.ts';
+import { incidentRejections } from './rejections.ts';
+
+type Acting = Act & { readonly membership: Membership };
+type Ending = Omit<Extract<IncidentEvent, { type: 'IncidentClosed' }>['data'], 'incident' | 'scene' | 'by'>;
+
+export const noting = decider<IncidentEvent, Incident>()({
+  ...incidentFold,
+  decide: {
+    /** Also once it is closed, so that nobody loses what they were writing. */
+    AddIncidentNote(
+      { incident, text, evidence = [] }: AddIncidentNote,
+      state: Incident,
+      { membership, actor, missing }: Acting & { readonly missing: readonly string[] },
+    ) {
+      if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
+      if (text === undefined && evidence.length === 0) return refuse(incidentRejections.EmptyNote());
+      if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
+      return accept({ type: 'IncidentNoteAdded', data: { incident, by: actor, ...defined({ text }), evidence } });
+    },
+  },
+});
+
+function close(state: Incident, { membership, actor }: Acting, ending: Ending): Decision<IncidentEvent> {
+  if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
+  if (state.status !== 'open') return refuse(incidentRejections.IncidentOver());
+  const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
+  // Somebody who tapped by mistake can take it back, unless another member has raised the alarm too.
+  const takesBack = ending.outcome === 'false-alarm' && state.raisers.every((person) => person === actor);
+  if (!isOfficer && !state.contacts.includes(actor) && !takesBack)
+    return refuse(incidentRejections.MayNotCloseIncident());
+  const { incident, kind } = state;
+  return accept({ type: 'IncidentClosed', data: { incident, scene: sceneOf(state, kind), by: actor, ...ending } });
+}
+
+export const closing = decider<IncidentEvent, Incident>()({
+  ...incidentFold,
+  decide: {
+    CloseIncident: ({ cause, lost, change }: CloseIncident, state: Incident, act: Acting) =>
+      close(state, act, { outcome: 'closed', cause, ...defined({ lost, change }) }),
+    CloseFalseAlarm: ({ reason }: CloseFalseAlarm, state: Incident, act: Acting) =>
+      close(state, act, { outcome: 'false-alarm', cause: reason }),
+  },
+});

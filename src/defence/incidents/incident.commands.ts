@@ -1,0 +1,113 @@
+// Commands on alarms and incidents. Notes and phone numbers are personal, so they are encrypted before they are decided on.
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches, ValidateBy } from 'class-validator';
+import { Personal } from '#runtime';
+import { Doc, IsInstant, IsText, Optional } from '#validation';
+import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
+
+const IsPhoneNumber = (): PropertyDecorator =>
+  ValidateBy({
+    name: 'isPhoneNumber',
+    validator: {
+      validate: (text) => typeof text === 'string' && /^[\d +()/.-]+$/.test(text) && /\d.*\d/.test(text),
+      defaultMessage: () => '$property must be a phone number, such as 112 or +351 21 000 0000',
+    },
+  });
+
+export class RaiseAlarm {
+  @Doc('What is wrong.')
+  @IsIn(ALARM_KINDS)
+  readonly kind!: AlarmKind;
+
+  @Doc('Id of the place or facility. Leave it out if the alarm is about somewhere else.')
+  @Optional()
+  @IsUUID()
+  readonly site?: string;
+
+  @Doc('When the button was tapped. It is recorded only if that was between a minute and 30 days ago.')
+  @Optional()
+  @IsInstant()
+  readonly tappedAt?: string;
+}
+
+class OnIncident {
+  @Doc('The incident’s id.')
+  @IsUUID()
+  readonly incident!: string;
+}
+
+export class AddIncidentNote extends OnIncident {
+  @Doc('What you see or know.')
+  @Optional()
+  @Personal()
+  @IsText(10_000)
+  readonly text?: string;
+
+  @Doc('SHA-256 hashes of photos or other files uploaded with `POST /evidence`.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(10)
+  @ArrayUnique()
+  @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
+  readonly evidence?: readonly string[];
+}
+
+export class CloseIncident extends OnIncident {
+  @Doc('What caused the incident.')
+  @IsText(5_000)
+  readonly cause!: string;
+
+  @Doc('The material that was lost, in words. This does not change any lot: count it or write it off for that.')
+  @Optional()
+  @IsText(5_000)
+  readonly lost?: string;
+
+  @Doc('What to change so that it does not happen again.')
+  @Optional()
+  @IsText(5_000)
+  readonly change?: string;
+}
+
+export class CloseFalseAlarm extends OnIncident {
+  @Doc('Why it was a false alarm.')
+  @IsText(5_000)
+  readonly reason!: string;
+}
+
+export class SaveAlarmPlan {
+  @Doc('Id of the place or facility.')
+  @IsUUID()
+  readonly site!: string;
+
+  @Doc('Ids of the members to alert. Without any, all keepers and stewards are alerted.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(50)
+  @ArrayUnique()
+  @IsUUID(undefined, { each: true })
+  readonly contacts?: readonly string[];
+
+  @Doc('The first thing to do after raising the alarm.')
+  @Optional()
+  @IsText(300)
+  readonly firstStep?: string;
+
+  @Doc('Whom to call.')
+  @Optional()
+  @Personal()
+  @IsText(100)
+  readonly call?: string;
+
+  @Doc('The phone number to call.')
+  @Optional()
+  @Personal()
+  @IsText(30)
+  @IsPhoneNumber()
+  readonly phone?: string;
+}
+
+export class SetEmergencyNumber {
+  @Doc('The public number for an ambulance, such as 112, 999 or 911.')
+  @IsText(30)
+  @IsPhoneNumber()
+  readonly number!: string;
+}

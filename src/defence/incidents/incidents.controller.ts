@@ -1,0 +1,168 @@
+// Routes for alarms, incidents and what is prepared for them.
+import { Controller, Get, Post } from '@nestjs/common';
+import { IsIn } from 'class-validator';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  notFound,
+  Paging,
+  PathId,
+  Public,
+  Reading,
+  Rejects,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import { defined, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import {
+  AddIncidentNote,
+  CloseFalseAlarm,
+  CloseIncident,
+  RaiseAlarm,
+  SaveAlarmPlan,
+  SetEmergencyNumber,
+} from './incident.commands.ts';
+import { INCIDENT_STATES, type IncidentState } from './incident.ts';
+import {
+  alarmsIn,
+  emergencyNumber,
+  incidentById,
+  incidentsWhere,
+  notesIn,
+  planAmong,
+  seesIncidents,
+} from './incidents.queries.ts';
+import { emergencyNumberShown, incidentInFull, incidentRow, planRow } from './incidents.schemas.ts';
+import { incidentsView } from './incidents.view.ts';
+
+class IncidentListing extends Paging {
+  @Doc('Only incidents with this status.')
+  @Optional()
+  @IsIn(INCIDENT_STATES)
+  readonly state?: IncidentState;
+}
+
+const NOT_CLOSED = ['NoSuchIncident', 'IncidentOver', 'MayNotCloseIncident'];
+
+@Controller('incidents')
+export class IncidentsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly secrets: Secrets,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Raise the alarm',
+    'For members. It opens an incident, or joins the one that is open at the same place. Either way, the event in the ' +
+      'response names the `incident`. The place’s contacts are alerted, or all keepers and stewards if it has none.',
+  )
+  @Rejects('MayNotRaiseAlarm', 'NoSuchSite')
+  raise(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':incident/notes')
+  @ForLinkedPersons()
+  @Describes('Add words or photos to an incident', 'For members. File any photos first. The text is stored encrypted.')
+  @Rejects('NoSuchIncident', 'EmptyNote', 'EvidenceNotFiled')
+  note(@Command(AddIncidentNote) command: AddIncidentNote, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':incident/closure')
+  @ForLinkedPersons()
+  @Describes('Close an incident', 'For keepers, stewards, guardians and the place’s contacts.')
+  @Rejects(...NOT_CLOSED)
+  close(@Command(CloseIncident) command: CloseIncident, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':incident/false-alarm')
+  @ForLinkedPersons()
+  @Describes(
+    'Close an incident as a false alarm',
+    'For those who can close it, and for the member who raised it if nobody else has raised it too.',
+  )
+  @Rejects(...NOT_CLOSED)
+  dismiss(@Command(CloseFalseAlarm) command: CloseFalseAlarm, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('plans/:site')
+  @ForLinkedPersons()
+  @Describes(
+    'Save the alarm plan of a place or facility',
+    'For keepers and stewards. It replaces the earlier plan, and an empty one removes it. A facility without a plan ' +
+      'follows that of its place.',
+  )
+  @Rejects('MayNotPrepareAlarms', 'NoSuchSite', 'ContactNotAMember')
+  savePlan(@Command(SaveAlarmPlan) command: SaveAlarmPlan, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('emergency-number')
+  @ForLinkedPersons()
+  @Describes('Set the public emergency number', 'For keepers and stewards. It is shown first when somebody is hurt.')
+  @Rejects('MayNotPrepareAlarms')
+  setNumber(@Command(SetEmergencyNumber) command: SetEmergencyNumber, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Incidents', 'Newest first. Only members see them.')
+  @Answers(incidentRow, 'page')
+  async list(
+    @Reading() at: Reading,
+    @Listing(IncidentListing) { cursor, limit, state }: IncidentListing,
+    @Viewing() viewer: Viewer,
+  ) {
+    const { position, tables } = await this.views.read(incidentsView, at);
+    return answer(position, incidentsWhere(tables, viewer, defined({ state }), defined({ after: cursor, limit })));
+  }
+
+  @Get('plans/:site')
+  @ForLinkedPersons()
+  @Describes('The alarm plan of a place or facility', 'For members.')
+  @Answers(planRow)
+  async plan(
+    @PathId('site', 'Id of the place or facility.') site: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+  ) {
+    const { position, tables } = await this.views.read(incidentsView, at);
+    const plan = seesIncidents(viewer) ? planAmong(tables, [site], (sealed) => this.secrets.open(sealed)) : undefined;
+    return answer(position, plan ?? notFound('plan', site));
+  }
+
+  @Get('emergency-number')
+  @Public()
+  @Describes('The public emergency number')
+  @Answers(emergencyNumberShown)
+  async number(@Reading() at: Reading) {
+    const { position, tables } = await this.views.read(incidentsView, at);
+    return answer(position, { number: emergencyNumber(tables) });
+  }
+
+  @Get(':incident')
+  @ForLinkedPersons()
+  @Describes('One incident, with its alarms and notes')
+  @Answers(incidentInFull)
+  async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(incidentsView, at);
+    const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
+    const notes = notesIn(tables, row, (sealed) => this.secrets.open(sealed));
+    return answer(position, { ...row, alarms: alarmsIn(tables, row), notes });
+  }
+}

@@ -1,0 +1,56 @@
+// Reading incidents and plans. They are for members; only the emergency number is public.
+import { maySee, type Viewer } from '#kernel';
+import type { Page, ReaderOf } from '#runtime';
+import type { IncidentKind } from './incident.events.ts';
+import type { IncidentState } from './incident.ts';
+import { EMERGENCY_ROW, type incidentsView } from './incidents.view.ts';
+
+export type IncidentTables = ReaderOf<typeof incidentsView.tables>;
+type RowIn<T extends keyof IncidentTables> = NonNullable<ReturnType<IncidentTables[T]['get']>>;
+
+/** Decrypts a personal text; undefined if its author's key was destroyed. */
+type Open = (sealed: string) => string | undefined;
+
+export type IncidentRow = RowIn<'incident'> & {
+  readonly kind: IncidentKind;
+  readonly kinds: readonly IncidentKind[];
+  readonly state: IncidentState;
+};
+export type AlarmRow = RowIn<'alarm'> & { readonly kind: IncidentKind; readonly contacts: readonly string[] };
+export type NoteRow = RowIn<'note'> & { readonly evidence: readonly string[] };
+export type PlanRow = RowIn<'plan'> & { readonly contacts: readonly string[] };
+
+export const seesIncidents = (viewer: Viewer): boolean => maySee(viewer, ['community']);
+
+export const incidentById = (tables: IncidentTables, viewer: Viewer, id: string): IncidentRow | undefined =>
+  seesIncidents(viewer) ? (tables.incident.get(id) as IncidentRow | undefined) : undefined;
+
+/** Newest first. */
+export const incidentsWhere = (
+  tables: IncidentTables,
+  viewer: Viewer,
+  where: { readonly state?: IncidentState; readonly scene?: string },
+  asked: { readonly after?: string; readonly limit?: number } = {},
+): Page<IncidentRow> =>
+  seesIncidents(viewer)
+    ? (tables.incident.find({ where, order: 'newest', ...asked }) as Page<IncidentRow>)
+    : { rows: [] };
+
+/** Oldest first. */
+export const alarmsIn = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
+  [...tables.alarm.scan({ incident: key })] as AlarmRow[];
+
+const opened = (sealed: string | null, open: Open): string | null => (sealed === null ? null : (open(sealed) ?? null));
+
+/** Oldest first. */
+export const notesIn = (tables: IncidentTables, { key }: IncidentRow, open: Open): NoteRow[] =>
+  [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: opened(row.text, open) }) as NoteRow);
+
+/** The plan of the first of these places and facilities that has one. */
+export function planAmong(tables: IncidentTables, sites: readonly string[], open: Open): PlanRow | undefined {
+  const row = sites.map((site) => tables.plan.get(site)).find((plan) => plan !== undefined);
+  return row && ({ ...row, call: opened(row.call, open), phone: opened(row.phone, open) } as PlanRow);
+}
+
+export const emergencyNumber = (tables: IncidentTables): string | null =>
+  tables.emergency.get(EMERGENCY_ROW)?.number ?? null;

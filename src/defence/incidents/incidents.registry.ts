@@ -1,0 +1,12 @@
+// What worker threads need for incidents.
+import type { Registered } from '#runtime';
+import { incidentEvents } from './incident.events.ts';
+import { incidentsView } from './incidents.view.ts';
+import { planEvents } from './plan.ts';
+
+export const incidentsRegistry: Registered = {
+  events: [incidentEvents, planEvents],
+  views: [incidentsView],
+  processes: [],
+  inquiries: [],
+};

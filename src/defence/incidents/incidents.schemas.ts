@@ -1,0 +1,63 @@
+// Incidents and plans as the API describes them.
+import { objectOf, rowOf, withProperties } from '#http';
+import { INCIDENT_KINDS } from './incident.events.ts';
+import { INCIDENT_STATES } from './incident.ts';
+import { incidentsView } from './incidents.view.ts';
+
+const ids = (description: string) => ({ type: 'array', items: { type: 'string', format: 'uuid' }, description });
+
+export const incidentRow = rowOf(incidentsView.tables.incident, {
+  key: { format: 'uuid', description: 'The incident’s id.' },
+  kind: { enum: INCIDENT_KINDS, description: 'What its first alarm said was wrong.' },
+  kinds: { type: 'array', items: { enum: INCIDENT_KINDS }, description: 'What all its alarms said, each kind once.' },
+  scene: 'Alarms with the same scene join one incident. It is the place, or else the facility, or else the kind.',
+  place: 'Id of the place; null if the alarm named none, or a facility that has none.',
+  facility: 'Id of the facility, if the alarm was raised at one.',
+  location: 'The name of the place or facility at the time; null if the alarm named none.',
+  by: 'Id of the member who raised the first alarm.',
+  state: { enum: INCIDENT_STATES, description: 'Whether it is open, closed, or closed as a false alarm.' },
+  openedAt: 'When the first alarm arrived.',
+  closedAt: 'When it was closed; null while it is open.',
+  closedBy: 'Id of the member who closed it; null while it is open.',
+  cause: 'What caused it, or why it was a false alarm; null while it is open.',
+  lost: 'The material that was lost, if any was recorded.',
+  change: 'What to change, if anything was recorded.',
+});
+
+const alarmRow = rowOf(incidentsView.tables.alarm, {
+  key: 'A unique key for this row.',
+  incident: 'The incident’s id.',
+  kind: { enum: INCIDENT_KINDS, description: 'What the alarm said was wrong.' },
+  by: 'Id of the member who raised it.',
+  contacts: ids('Ids of the contacts to alert. If it is empty, all keepers and stewards are alerted.'),
+  repeats: 'Whether the same alarm had gone out in the ten minutes before, so that nobody was alerted again.',
+  sabotage: 'Id of the sabotage report that raised it, if one did.',
+  tappedAt: 'When the button was tapped, if the alarm could only be sent later.',
+  at: 'When it arrived.',
+});
+
+const noteRow = rowOf(incidentsView.tables.note, {
+  key: 'A unique key for this row.',
+  incident: 'The incident’s id.',
+  by: 'Id of its author.',
+  text: 'The text; null if there is none, or if its author’s key was destroyed.',
+  evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
+  at: 'When it was added.',
+});
+
+export const incidentInFull = withProperties(incidentRow, {
+  alarms: { type: 'array', items: alarmRow, description: 'Its alarms, oldest first.' },
+  notes: { type: 'array', items: noteRow, description: 'Words and photos that members added, oldest first.' },
+});
+
+export const planRow = rowOf(incidentsView.tables.plan, {
+  key: { format: 'uuid', description: 'Id of the place or facility.' },
+  contacts: ids('Ids of the members to alert.'),
+  firstStep: 'The first thing to do, if the plan says.',
+  call: 'Whom to call, if the plan says.',
+  phone: 'The phone number to call, if the plan has one.',
+});
+
+export const emergencyNumberShown = objectOf<{ readonly number: string | null }>({
+  number: { type: ['string', 'null'], description: 'The number; null if none was set. The pages then suggest 112.' },
+});

@@ -1,0 +1,93 @@
+// Incidents with their alarms and notes, and what is prepared for an alarm.
+import { instantOf, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
+import { union } from './incident.ts';
+import { isEmpty, type PlanEvent } from './plan.ts';
+
+const tables = {
+  incident: temporal(
+    {
+      kind: 'text',
+      /** The kinds of all its alarms, each once. */
+      kinds: 'json',
+      scene: 'text',
+      place: 'text?',
+      facility: 'text?',
+      location: 'text?',
+      by: 'text',
+      state: 'text',
+      openedAt: 'instant',
+      closedAt: 'instant?',
+      closedBy: 'text?',
+      cause: 'text?',
+      lost: 'text?',
+      change: 'text?',
+    },
+    [['state'], ['scene']],
+  ),
+  /** By position. */
+  alarm: temporal(
+    {
+      incident: 'text',
+      kind: 'text',
+      by: 'text',
+      contacts: 'json',
+      repeats: 'boolean',
+      sabotage: 'text?',
+      tappedAt: 'instant?',
+      at: 'instant',
+    },
+    [['incident'], ['sabotage']],
+  ),
+  /** By position. The text is encrypted. */
+  note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: 'json', at: 'instant' }, [['incident']]),
+  /** By place or facility. `call` and `phone` are encrypted. */
+  plan: temporal({ contacts: 'json', firstStep: 'text?', call: 'text?', phone: 'text?' }),
+  /** At most one row. */
+  emergency: temporal({ number: 'text' }),
+};
+
+export const EMERGENCY_ROW = 'public';
+
+type Raised = Recorded<Extract<IncidentEvent, { type: 'IncidentOpened' | 'AlarmJoined' }>>;
+
+function addAlarm({ type, data, position, time }: Raised, rows: RowsOf<typeof tables>): void {
+  const { incident, kind, by, contacts, sabotage = null, tappedAt = null } = data;
+  const repeats = type === 'AlarmJoined' && data.repeats;
+  rows.alarm.open(String(position), { incident, kind, by, contacts, repeats, sabotage, tappedAt, at: instantOf(time) });
+}
+
+export const incidentsView = view<IncidentEvent | PlanEvent>()({
+  name: 'incidents',
+  version: 1,
+  tables,
+  project: {
+    IncidentOpened(event, rows) {
+      const { incident, kind, by, place = null, facility = null, location = null } = event.data;
+      const site = { scene: sceneOf(event.data, kind), place, facility, location };
+      const open = { state: 'open', closedAt: null, closedBy: null, cause: null, lost: null, change: null };
+      rows.incident.open(incident, { kind, kinds: [kind], by, openedAt: instantOf(event.time), ...site, ...open });
+      addAlarm(event, rows);
+    },
+    AlarmJoined(event, rows) {
+      const { incident, kind } = event.data;
+      const kinds = rows.incident.cell(incident, 'kinds') as readonly IncidentKind[];
+      rows.incident.change(incident, { kinds: union(kinds, [kind]) });
+      addAlarm(event, rows);
+    },
+    IncidentNoteAdded: ({ data: { incident, by, text = null, evidence }, position, time }, rows) =>
+      rows.note.open(String(position), { incident, by, text, evidence, at: instantOf(time) }),
+    IncidentClosed: ({ data: { incident, by, outcome, cause, lost = null, change = null }, time }, rows) =>
+      rows.incident.change(incident, { state: outcome, closedAt: instantOf(time), closedBy: by, cause, lost, change }),
+    AlarmPlanSaved({ data }, rows) {
+      const { site, contacts, firstStep = null, call = null, phone = null } = data;
+      if (rows.plan.current(site)) rows.plan.close(site);
+      if (!isEmpty(data)) rows.plan.open(site, { contacts, firstStep, call, phone });
+    },
+    EmergencyNumberSet({ data }, rows) {
+      if (rows.emergency.current(EMERGENCY_ROW)) rows.emergency.change(EMERGENCY_ROW, data);
+      else rows.emergency.open(EMERGENCY_ROW, data);
+    },
+  },
+});

@@ -1,0 +1,50 @@
+// What to do first and whom to call, with or without a plan.
+import type { IncidentKind, PlanRow } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+/** Mobile phones put it through to the emergency services in most countries. */
+export const USUAL_NUMBER = '112';
+
+/** The zero in `+49 (0)30` is not dialled. */
+const dial = (number: string): string => `tel:${number.replace(/^(\+\d+\s*)\(0\)/, '$1').replace(/[^\d+]/g, '')}`;
+
+export function EmergencyCall({ visit, number }: { readonly visit: Visit; readonly number: string | null }) {
+  const { advice } = visit.words.incidents;
+  return (
+    <div class="emergency">
+      <a class="btn wide" href={dial(number ?? USUAL_NUMBER)}>
+        {advice.emergency(number ?? USUAL_NUMBER)}
+      </a>
+      {number === null && <p class="small">{advice.usualNumber(USUAL_NUMBER)}</p>}
+    </div>
+  );
+}
+
+export const FireCall = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
+  <a class="btn line wide" href={dial(number ?? USUAL_NUMBER)}>
+    {visit.words.incidents.advice.fire(number ?? USUAL_NUMBER)}
+  </a>
+);
+
+interface Props {
+  readonly visit: Visit;
+  readonly kind: IncidentKind;
+  readonly plan?: PlanRow | undefined;
+}
+
+export function Advice({ visit, kind, plan }: Props) {
+  const { advice } = visit.words.incidents;
+  const { firstStep = null, call = null, phone = null } = plan ?? {};
+  return (
+    <>
+      <p class="step">{firstStep ?? advice.steps[kind]}</p>
+      {phone === null ? (
+        <p>{call === null ? advice.callAnybody : `${advice.call(call)}.`}</p>
+      ) : (
+        <a class="btn line wide" href={dial(phone)}>
+          {advice.call([call ?? [], phone.replaceAll(' ', '\u00a0')].flat().join(', '))}
+        </a>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,58 @@
+// The page that raises the alarm, with a label or without one.
+import { Controller } from '@nestjs/common';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { RaiseAlarm } from '../commands/index.ts';
+import { emergencyNumber, incidentsView, type Alarm } from '../index.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { AlarmPage } from './alarm.page.tsx';
+import { readSites } from './sites.ts';
+
+@Controller('alarm')
+export class AlarmPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  anywhere(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.labelled(visit);
+  }
+
+  @Page(':site')
+  async labelled(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.isPast) return new SeeOther(visit.to('/incidents'));
+    const [sites, id] = [await readSites(visit), visit.params['site']];
+    const site = id === undefined ? undefined : sites.one(id);
+    // A label that names nothing must still lead to the buttons.
+    if (id !== undefined && !site && visit.viewer.member) return new SeeOther('/alarm');
+    const number = emergencyNumber(await visit.read(incidentsView));
+    return this.pages.show(visit, {
+      title: visit.words.incidents.raise,
+      section: 'defence',
+      alone: true,
+      scripts: ['alarm'],
+      refreshesItself: true,
+      main: AlarmPage({ visit, site, others: site ? [] : sites.all(), number }),
+    });
+  }
+
+  @Form('', 'anywhere')
+  @ForLinkedPersons()
+  raise(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.raiseThere(command, acting);
+  }
+
+  /** Going back and tapping another button raises another alarm, without a question. */
+  @Form(':site', 'labelled')
+  @ForLinkedPersons()
+  raiseThere(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.choose(command, acting, ({ events }) => {
+      const [{ incident }] = events.map(({ data }) => data) as [Alarm];
+      return `/incidents/${incident}`;
+    });
+  }
+}

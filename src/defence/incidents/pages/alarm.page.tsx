@@ -1,0 +1,126 @@
+// What a label opens: five buttons. The parts that are hidden at first belong to browser/alarm.island.ts.
+import { ALARM_KINDS, type AlarmKind } from '../index.ts';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Advice, EmergencyCall, FireCall } from './advice.tsx';
+import type { SiteShown } from './sites.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** The one on the label. */
+  readonly site: SiteShown | undefined;
+  /** Without a label: those to choose from. */
+  readonly others: readonly SiteShown[];
+  readonly number: string | null;
+}
+
+/** A cross, a flame, a drop, an open padlock and an exclamation mark. */
+const ICONS: Readonly<Record<AlarmKind, string>> = {
+  hurt: 'M9 2h6v7h7v6h-7v7H9v-7H2V9h7z',
+  heat: 'M12 1c1 6 8 8 8 14a8 8 0 0 1-16 0c0-3 2-5 3-7l2 4c2-3 3-6 3-11z',
+  leak: 'M12 1c4 6 8 10 8 14a8 8 0 0 1-16 0c0-4 4-8 8-14z',
+  'break-in': 'M1 11h10V7a6 6 0 0 1 12 0v3h-3V7a3 3 0 0 0-6 0v4h3v12H1z',
+  other: 'M9 1h6l-1 14h-4zm3 16a3 3 0 1 1 0 6 3 3 0 0 1 0-6z',
+};
+
+function Tapped({ visit, site, others, number }: Props) {
+  const { alarm: words } = visit.words.incidents;
+  return (
+    <div class="tapped" hidden>
+      <div data-advice="number">
+        <EmergencyCall visit={visit} number={number} />
+      </div>
+      <div class="yours" role="alert">
+        <h2 data-state="sending">{words.sending}</h2>
+        <h2 data-state="sent">{words.sent}</h2>
+        <h2 data-state="waiting signed-out refused">{words.nobodyTold}</h2>
+        <p data-state="waiting">{words.waiting}</p>
+        <p data-state="refused">{words.refused}</p>
+        <p data-state="signed-out">
+          <a class="btn" href={visit.signInPath}>
+            {words.signInToSend}
+          </a>
+        </p>
+      </div>
+      {ALARM_KINDS.map((kind) => (
+        <div data-advice={kind}>
+          <Advice visit={visit} kind={kind} />
+          {kind === 'heat' && <FireCall visit={visit} number={number} />}
+        </div>
+      ))}
+      {(site ? [site] : others).map(
+        ({ ids, plan }) =>
+          plan && (
+            <div data-advice="plan" data-sites={ids.join(' ')}>
+              <Advice visit={visit} kind="other" plan={plan} />
+            </div>
+          ),
+      )}
+      <p data-state="waiting signed-out">
+        <button class="as-link" type="button" data-discard={words.discardAsked}>
+          {words.discard}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+function Buttons({ visit, site }: Props) {
+  return (
+    <PostForm action={site ? `/alarm/${site.key}` : '/alarm'} class="tap">
+      {ALARM_KINDS.map((kind) => (
+        <button name="kind" value={kind}>
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path d={ICONS[kind]} />
+          </svg>
+          {visit.words.incidents.kinds[kind]}
+        </button>
+      ))}
+    </PostForm>
+  );
+}
+
+export function AlarmPage(props: Props) {
+  const { visit, site, others, number } = props;
+  const { alarm: words } = visit.words.incidents;
+  if (!visit.viewer.member)
+    return (
+      <div class="alarm night">
+        <h1>
+          <b>{words.inDanger}</b>
+        </h1>
+        <EmergencyCall visit={visit} number={number} />
+        <p class="step">{words.membersOnly}</p>
+        {visit.viewer.person === undefined && (
+          <a class="btn line wide" href={visit.signInPath}>
+            {words.signIn}
+          </a>
+        )}
+      </div>
+    );
+  return (
+    <div class="alarm night">
+      <p class="where">
+        {site ? <b>{site.name}</b> : <b data-unnamed={words.onTheLabel}>{others.length > 0 && words.noPlace}</b>}
+        {site && <a href="/alarm">{words.elsewhere}</a>}
+      </p>
+      <Mend visit={visit} />
+      <Tapped {...props} />
+      {others.length > 0 && (
+        <details class="sites">
+          <summary>{words.choosePlace}</summary>
+          {others.map(({ key, ids, name }) => (
+            <a href={`/alarm/${key}`} data-sites={ids.join(' ')}>
+              {name}
+            </a>
+          ))}
+        </details>
+      )}
+      <h1>
+        <b>{words.question}</b>
+      </h1>
+      <p>{words.oneTap}</p>
+      <Buttons {...props} />
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+// Forms for closing an incident and for preparing for an alarm.
+import { membersOnly } from '#governance';
+import { notFound } from '#http';
+import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../commands/index.ts';
+import { emergencyNumber, incidentsView } from '../index.ts';
+import { defined } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { membersNamed } from '#web/kit/members.ts';
+import { USUAL_NUMBER } from './advice.tsx';
+import { readSites } from './sites.ts';
+import { theIncident } from './subject.ts';
+
+export const closureForm = commandForm(CloseIncident, {
+  path: 'incidents/:incident/closure',
+  section: 'defence',
+  subject: theIncident,
+  text: (words) => words.incidents.close,
+  sample: () => ({ cause: '?' }),
+});
+
+export const falseAlarmForm = commandForm(CloseFalseAlarm, {
+  path: 'incidents/:incident/false-alarm',
+  section: 'defence',
+  subject: theIncident,
+  text: (words) => words.incidents.falseAlarm,
+  sample: () => ({ reason: '?' }),
+});
+
+export const planForm = commandForm(SaveAlarmPlan, {
+  path: 'incidents/plans/:site',
+  section: 'defence',
+  async subject(visit) {
+    const id = visit.params['site'] ?? '';
+    const { key, name, plan } = (await readSites(visit)).one(id) ?? notFound('place', id);
+    return { title: name, href: `/incidents/plans?site=${key}`, plan };
+  },
+  text: (words) => words.incidents.plan,
+  pickers: { contacts: membersNamed },
+  saved: ({ plan }) =>
+    defined({
+      contacts: plan?.contacts,
+      firstStep: plan?.firstStep ?? undefined,
+      call: plan?.call ?? undefined,
+      phone: plan?.phone ?? undefined,
+    }),
+  sample: () => ({}),
+});
+
+export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
+  path: 'incidents/emergency-number',
+  section: 'defence',
+  async subject(visit) {
+    membersOnly(visit.viewer);
+    const number = emergencyNumber(await visit.read(incidentsView)) ?? USUAL_NUMBER;
+    return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number };
+  },
+  text: (words) => words.incidents.emergency,
+  initial: ({ number }) => ({ number }),
+  sample: ({ number }) => ({ number }),
+});

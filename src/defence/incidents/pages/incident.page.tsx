@@ -1,0 +1,185 @@
+// One incident: what to do first, who does what, what is known, and how it ended.
+import type { ComponentChildren } from 'preact';
+import type { EvidenceRow } from '../../defence-log/index.ts';
+import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
+import { EvidenceList } from '#web/kit/evidence.tsx';
+import { Attachment } from '#web/kit/file.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Advice, EmergencyCall, FireCall } from './advice.tsx';
+import type { SiteShown } from './sites.ts';
+import { whatIsWrong } from './subject.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: IncidentRow;
+  readonly site: SiteShown | undefined;
+  readonly number: string | null;
+  readonly alarms: readonly AlarmRow[];
+  readonly notes: readonly NoteRow[];
+  readonly fileOf: (hash: string) => EvidenceRow | undefined;
+  readonly mayClose: boolean;
+  readonly mayDismiss: boolean;
+  /** What other features add: whom the alert reached, and sections for the wide and the narrow column. */
+  readonly reached: ComponentChildren;
+  readonly wide: ComponentChildren;
+  readonly narrow: ComponentChildren;
+}
+
+function FirstStep({ visit, row, site, number }: Props) {
+  return (
+    <section class="night">
+      <h2>{visit.words.incidents.advice.title}</h2>
+      <Advice visit={visit} kind={row.kinds.includes('hurt') ? 'hurt' : row.kind} plan={site?.plan} />
+      {row.kinds.includes('heat') && <FireCall visit={visit} number={number} />}
+    </section>
+  );
+}
+
+function Outcome({ visit, row, site }: Props) {
+  const { outcome: words } = visit.words.incidents;
+  if (row.state === 'open') return null;
+  const told: readonly (readonly [string, string | null])[] =
+    row.state === 'false-alarm'
+      ? [[words.reason, row.cause]]
+      : [
+          [words.cause, row.cause],
+          [words.lost, row.lost],
+          [words.change, row.change],
+        ];
+  return (
+    <section class="outcome">
+      <h2>{words.title}</h2>
+      <p class="soft">{words.by(visit.name(row.closedBy ?? ''), visit.say.dayAndTime(row.closedAt ?? row.openedAt))}</p>
+      {told.map(([label, text]) => (
+        <>
+          <h3>{label}</h3>
+          {text === null ? <p class="soft">{words.nothing}</p> : <Written>{text}</Written>}
+        </>
+      ))}
+      {row.lost !== null && site && !visit.isPast && (
+        <p class="soft">
+          {words.stock} <a href={site.href}>{site.name}</a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Raised({ visit, alarm }: { readonly visit: Visit; readonly alarm: AlarmRow }) {
+  const { known: words, kinds } = visit.words.incidents;
+  const { by, kind, at, tappedAt, sabotage, contacts, repeats } = alarm;
+  const names = visit.say.list(contacts.map((person) => visit.name(person)));
+  return (
+    <li>
+      {sabotage === null ? (
+        <b>{words.raised(visit.nameFirst(by), kinds[kind])}</b>
+      ) : (
+        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported(visit.nameFirst(by))}</a>
+      )}
+      <span>
+        {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late(visit.say.dayAndTime(tappedAt))} `}
+        {repeats ? words.repeats : contacts.length > 0 ? words.forContacts(names) : words.forOfficers}
+      </span>
+    </li>
+  );
+}
+
+function Noted({ visit, fileOf, note: { by, at, text, evidence } }: Props & { readonly note: NoteRow }) {
+  return (
+    <li>
+      {text !== null && <Written>{text}</Written>}
+      {text === null && evidence.length === 0 && <p class="soft">{visit.words.incidents.known.erased}</p>}
+      {evidence.length > 0 && (
+        <EvidenceList visit={visit} files={evidence.flatMap((hash) => fileOf(hash) ?? [])} isCredited />
+      )}
+      <span>
+        {visit.nameFirst(by)}, {visit.say.dayAndTime(at)}
+      </span>
+    </li>
+  );
+}
+
+function Known(props: Props) {
+  const { visit, row, alarms, notes } = props;
+  const { known: words } = visit.words.incidents;
+  const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
+  return (
+    <section id="known">
+      <h2>{words.title}</h2>
+      <ul class="news">
+        {entries.map((one) => ('kind' in one ? <Raised visit={visit} alarm={one} /> : <Noted {...props} note={one} />))}
+      </ul>
+      {!visit.isPast && visit.viewer.member && (row.state === 'open' || visit.refused) && (
+        <PostForm action={`/incidents/${row.key}/notes`}>
+          <Field visit={visit} name="text" label={row.location === null ? words.textAndPlace : words.text} rows={3} />
+          <Attachment visit={visit} label={words.photo} />
+          <div class="acts">
+            <button class="btn line">{words.add}</button>
+          </div>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+function Closing({ visit, row, mayClose, mayDismiss }: Props) {
+  const { closing: words, close, falseAlarm } = visit.words.incidents;
+  if (row.state !== 'open' || visit.isPast) return null;
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      {!mayClose && <p class="quote">{words.whoCan}</p>}
+      {mayDismiss && (
+        <p class="acts">
+          {mayClose && (
+            <a class="btn line" href={`/incidents/${row.key}/closure`}>
+              {close.title}
+            </a>
+          )}
+          <a class="btn line" href={`/incidents/${row.key}/false-alarm`}>
+            {falseAlarm.title}
+          </a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function IncidentPage(props: Props) {
+  const { visit, row, site, number } = props;
+  const { incidents: words } = visit.words;
+  const isOpen = row.state === 'open';
+  return (
+    <div class="incident">
+      {isOpen && row.kinds.includes('hurt') && <EmergencyCall visit={visit} number={number} />}
+      <p class="when">
+        <a href={visit.to('/incidents')}>{words.title}</a> ·{' '}
+        {site && (
+          <>
+            <a href={visit.to(site.href)}>{site.name}</a> ·{' '}
+          </>
+        )}
+        {visit.say.dayAndTime(row.openedAt)}
+      </p>
+      <h1>
+        {row.location !== null && `${row.location}: `}
+        <b>{whatIsWrong(visit, row)}</b>
+      </h1>
+      {isOpen ? props.reached : <p class="big">{words.states[row.state]}.</p>}
+      <Mend visit={visit} labels={{ text: words.known.text, evidence: words.known.photo }} />
+      <div class="two">
+        <div>
+          {isOpen ? <FirstStep {...props} /> : <Outcome {...props} />}
+          {props.wide}
+        </div>
+        <div>
+          {props.narrow}
+          <Known {...props} />
+          <Closing {...props} />
+        </div>
+      </div>
+    </div>
+  );
+}

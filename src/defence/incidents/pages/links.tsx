@@ -1,0 +1,62 @@
+// The ways to the alarm and to incidents from other pages.
+import type { ComponentChildren } from 'preact';
+import { assetPath } from '#http';
+import { incidentsView, incidentsWhere, seesIncidents } from '../index.ts';
+import { linkTo, type Sentence } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { IncidentItems, RaiseButton } from './list.page.tsx';
+import { incidentTitle } from './subject.ts';
+
+const MOST_SHOWN = 5;
+
+/** One open incident for a headline: an injury before anything else. */
+export async function incidentHeadline(visit: Visit): Promise<readonly Sentence[]> {
+  if (!seesIncidents(visit.viewer)) return [];
+  const { rows } = incidentsWhere(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
+  const row = rows.find(({ kinds }) => kinds.includes('hurt')) ?? rows[0];
+  return row ? [[linkTo(visit.to(`/incidents/${row.key}`))(incidentTitle(visit, row), 'strong'), '.']] : [];
+}
+
+export async function incidentsOnDefence(visit: Visit): Promise<ComponentChildren> {
+  if (!seesIncidents(visit.viewer)) return null;
+  const { incidents: words } = visit.words;
+  const tables = await visit.read(incidentsView);
+  const { rows } = incidentsWhere(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
+  return (
+    <section class="lead">
+      <h2>{words.list.heading(tables.incident.count({ state: 'open' }))}</h2>
+      <IncidentItems visit={visit} rows={rows} />
+      <p class="acts">
+        <RaiseButton visit={visit} />
+        <a href={visit.to('/incidents')}>{words.list.all}</a>
+      </p>
+      <script type="module" src={assetPath('alarm-copy.island.js')} />
+    </section>
+  );
+}
+
+/** For the page of a place or a facility. */
+export function AlarmLinks({ visit, site }: { readonly visit: Visit; readonly site: string }) {
+  const { raiseHere, plans } = visit.words.incidents;
+  if (!visit.viewer.member) return null;
+  return (
+    <p class="acts">
+      {!visit.isPast && <a href={`/alarm/${site}`}>{raiseHere}</a>}
+      <a href={visit.to(`/incidents/plans?site=${site}`)}>{plans.one}</a>
+    </p>
+  );
+}
+
+/** For the page of a sabotage report. Reports from before there were incidents have none. */
+export async function incidentOfReport(visit: Visit, sabotage: string): Promise<ComponentChildren> {
+  const [alarm] = seesIncidents(visit.viewer) ? (await visit.read(incidentsView)).alarm.scan({ sabotage }) : [];
+  return (
+    alarm && (
+      <p class="acts">
+        <a class="btn line" href={visit.to(`/incidents/${alarm.incident}`)}>
+          {visit.words.incidents.see}
+        </a>
+      </p>
+    )
+  );
+}

@@ -1,0 +1,108 @@
+// The labels to print, each with the plan behind it.
+import { PREPARERS } from '../index.ts';
+import { Qr } from '#web/kit/qr.tsx';
+import { Reach } from '#community/people/pages/link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { USUAL_NUMBER } from './advice.tsx';
+import type { SiteShown } from './sites.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly sites: readonly SiteShown[];
+  /** Only one site was asked for. */
+  readonly isOne: boolean;
+  readonly number: string | null;
+}
+
+const mayPrepare = ({ viewer, isPast }: Visit): boolean =>
+  !isPast && PREPARERS.some((role) => viewer.roles.includes(role));
+
+function Label({ visit, number, name, path }: Props & { readonly name: string; readonly path: string }) {
+  const { label } = visit.words.incidents;
+  return (
+    <div class="alarm-label">
+      <h2>{label.heading}</h2>
+      <Qr text={visit.origin + path} label={label.code(name)} isLasting />
+      <p>
+        <b>{name}</b>
+      </p>
+      <p>{label.emergency(number ?? USUAL_NUMBER)}</p>
+    </div>
+  );
+}
+
+function PlanOf({ visit, site: { key, name, href, plan } }: { readonly visit: Visit; readonly site: SiteShown }) {
+  const { plans: words, plan: form } = visit.words.incidents;
+  const contacts = (plan?.contacts ?? []).map((person) => visit.name(person));
+  const call = [plan?.call, plan?.phone].filter(Boolean).join(', ');
+  return (
+    <div class="no-print">
+      <h2>
+        <a href={visit.to(href)}>{name}</a>
+      </h2>
+      <dl>
+        <dt>{form.fields.contacts.label}</dt>
+        <dd>{contacts.length > 0 ? visit.say.list(contacts) : words.officers}</dd>
+        <dt>{form.fields.firstStep.label}</dt>
+        <dd>{plan?.firstStep ?? words.general}</dd>
+        <dt>{form.fields.call.label}</dt>
+        <dd>{call || words.nobody}</dd>
+      </dl>
+      {mayPrepare(visit) && (
+        <p class="acts">
+          <a class="btn line" href={`/incidents/plans/${key}`}>
+            {form.title}
+          </a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function PlansPage(props: Props) {
+  const { visit, sites, isOne, number } = props;
+  const { plans: words, title, emergency } = visit.words.incidents;
+  return (
+    <div class="alarm-plans">
+      <div class="no-print">
+        <p class="when">
+          <a href={visit.to('/incidents')}>{title}</a>
+        </p>
+        <h1>
+          <b>{isOne ? words.one : words.title}</b>
+        </h1>
+        <Reach visit={visit} url={visit.origin} />
+        <p class="quote">
+          {number === null ? words.noNumber(USUAL_NUMBER) : words.number(number)}{' '}
+          {mayPrepare(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
+        </p>
+        <p class="acts">
+          <button class="btn" data-print hidden>
+            {isOne ? words.printOne : words.print}
+          </button>
+          {isOne && <a href={visit.to('/incidents/plans')}>{words.all}</a>}
+        </p>
+      </div>
+      <div class="sheet">
+        {sites.map((site) => (
+          <section>
+            <PlanOf visit={visit} site={site} />
+            <Label {...props} name={site.name} path={`/alarm/${site.key}`} />
+          </section>
+        ))}
+        {!isOne && (
+          <section>
+            <div class="no-print">
+              <h2>{words.anywhere}</h2>
+              <p class="quote">{words.anywhereHint}</p>
+              <p>
+                <a href={visit.to('/places')}>{words.places}</a>
+              </p>
+            </div>
+            <Label {...props} name={visit.community?.name ?? ''} path="/alarm" />
+          </section>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+// An incident as the subject of a page or a form.
+import { notFound } from '#http';
+import { incidentById, incidentsView, type IncidentRow } from '../index.ts';
+import type { Subject } from '#web/command-form/form.page.tsx';
+import type { Visit } from '#web/visit.ts';
+
+/** What all its alarms say is wrong. An injury comes first, whenever it was reported. */
+export const whatIsWrong = ({ words: { incidents } }: Visit, { kinds }: IncidentRow): string =>
+  kinds
+    .toSorted((a, b) => Number(b === 'hurt') - Number(a === 'hurt'))
+    .map((kind) => incidents.wrong[kind])
+    .join(' · ');
+
+export const incidentTitle = (visit: Visit, row: IncidentRow): string =>
+  row.location === null ? whatIsWrong(visit, row) : `${row.location}: ${whatIsWrong(visit, row)}`;
+
+/** The incident that the path names as `:incident`. */
+export async function theIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {
+  const id = visit.params['incident'] ?? '';
+  const row = incidentById(await visit.read(incidentsView), visit.viewer, id) ?? notFound('incident', id);
+  return { title: incidentTitle(visit, row), href: `/incidents/${id}`, row };
+}

@@ -1,0 +1,39 @@
+// What is prepared for an alarm: a plan for each place or facility, and the public emergency number.
+import { describeEvents, type Event, type Fold } from '#kernel';
+import type { Sealed } from '#runtime';
+
+/** `site` is the id of a place or a facility. */
+export const planStream = (site: string): string => `plan-${site}`;
+
+export const EMERGENCY_NUMBER_STREAM = 'emergency-number';
+
+/** Who can change plans and the emergency number. */
+export const PREPARERS = ['keeper', 'steward'] as const;
+
+export interface Plan {
+  readonly site: string;
+  readonly contacts: readonly string[];
+  readonly firstStep?: string;
+  /** Whom to call. */
+  readonly call?: Sealed;
+  readonly phone?: Sealed;
+}
+
+export type PlanEvent =
+  /** Replaces the earlier plan. */
+  Event<'AlarmPlanSaved', Plan & { readonly by: string }> | Event<'EmergencyNumberSet', { readonly number: string }>;
+
+export const planEvents = describeEvents<PlanEvent>({
+  AlarmPlanSaved: { wire: 'incidents.alarm-plan-saved.v1', visibility: 'community' },
+  EmergencyNumberSet: { wire: 'incidents.emergency-number-set.v1', visibility: 'public' },
+});
+
+/** An empty plan counts as none, so that the plan of the place or facility around it applies again. */
+export const isEmpty = ({ contacts, firstStep, call, phone }: Plan): boolean =>
+  contacts.length === 0 && [firstStep, call, phone].every((text) => text === undefined);
+
+export const planFold: Fold<PlanEvent, Plan | null> = {
+  name: 'plan',
+  initial: null,
+  evolve: (_, { type, data }) => (type === 'AlarmPlanSaved' && !isEmpty(data) ? data : null),
+};

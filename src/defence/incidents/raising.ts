@@ -1,0 +1,77 @@
+// Raising the alarm, with a button or with a sabotage report. It opens an incident, or joins the one that is open there.
+import { isMember, type Membership } from '#community';
+import type { ReportSabotage } from '../sabotage/commands/index.ts';
+import { reporting, type ReportContext, type SabotageEvent } from '../sabotage/index.ts';
+import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Decision } from '#kernel';
+import type { RaiseAlarm } from './incident.commands.ts';
+import type { Alarm, IncidentEvent, Site } from './incident.events.ts';
+import type { Incident } from './incident.ts';
+import { incidentRejections } from './rejections.ts';
+
+/** Five people who see the same smoke should not make every phone ring five times. */
+const QUIET = { minutes: 10 };
+
+export interface Scene {
+  /** undefined if the command names something that is neither a place nor a facility. */
+  readonly site: Site | undefined;
+  /** The contacts in the site's plan who are still members in good standing. */
+  readonly contacts: readonly string[];
+  /** The incident that is open there. */
+  readonly open: Incident;
+}
+
+function raised(
+  what: Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage'>,
+  { site, contacts, open }: Scene,
+  { actor, now }: Act,
+): IncidentEvent {
+  const alarm = { ...what, ...site, by: actor, contacts: contacts.filter((person) => person !== actor) };
+  if (open.status !== 'open') return { type: 'IncidentOpened', data: alarm };
+  const last = open.alertedAt[what.kind];
+  const repeats = last !== undefined && now < after(last, QUIET);
+  return { type: 'AlarmJoined', data: { ...alarm, incident: open.incident, repeats } };
+}
+
+/** A phone's clock may be wrong, and that must never stop an alarm. */
+function delayOf({ tappedAt }: RaiseAlarm, { now }: Act): Pick<Alarm, 'tappedAt'> {
+  if (tappedAt === undefined) return {};
+  const delay = msOf(now) - msOf(tappedAt);
+  const isLate = delay >= msOfDuration({ minutes: 1 }) && delay <= msOfDuration({ days: 30 });
+  return isLate ? { tappedAt: instantOf(msOf(tappedAt)) } : {};
+}
+
+export const raising = decider<IncidentEvent, null>()({
+  name: 'raising',
+  initial: null,
+  evolve: () => null,
+  decide: {
+    RaiseAlarm(command: RaiseAlarm, _: null, act: Act & { readonly membership: Membership; readonly scene: Scene }) {
+      if (!isMember(act.membership)) return refuse(incidentRejections.MayNotRaiseAlarm());
+      if (!act.scene.site) return refuse(incidentRejections.NoSuchSite());
+      return accept(raised({ incident: act.newId(), kind: command.kind, ...delayOf(command, act) }, act.scene, act));
+    },
+  },
+});
+
+/** The report and its alarm are appended together, so reports in older logs never raise one. */
+export const reportingWithAlarm = decider<SabotageEvent | IncidentEvent, null>()({
+  name: 'reporting-with-alarm',
+  initial: null,
+  evolve: () => null,
+  decide: {
+    ReportSabotage(
+      command: ReportSabotage,
+      _: null,
+      act: ReportContext & { readonly scene: Scene },
+    ): Decision<SabotageEvent | IncidentEvent> {
+      const report = reporting.decide.ReportSabotage(command, reporting.initial, act);
+      if (!report.accepted) return report;
+      const alarm = raised(
+        { incident: act.newId('incident'), kind: 'sabotage', sabotage: act.newId() },
+        act.scene,
+        act,
+      );
+      return accept<SabotageEvent | IncidentEvent>(...report.events, alarm);
+    },
+  },
+});

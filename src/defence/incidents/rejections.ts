@@ -1,0 +1,25 @@
+// Why an alarm, or a command on an incident, is refused.
+import { defineRejections } from '#kernel';
+
+export const incidentRejections = defineRejections({
+  MayNotRaiseAlarm: [
+    403,
+    'only members in good standing can raise the alarm',
+    'Tell a member at once. If somebody is in danger, call the emergency number.',
+  ],
+  NoSuchSite: [422, 'this place or facility could not be found', 'Choose one from the list.'],
+  NoSuchIncident: [404, 'this incident could not be found', 'Check the link, or look for it in the list of incidents.'],
+  IncidentOver: [409, 'this incident has been closed', 'If something is wrong again, raise a new alarm.'],
+  EmptyNote: [422, 'the note is empty', 'Write something or add a photo.'],
+  MayNotCloseIncident: [
+    403,
+    'only keepers, stewards, guardians and the place’s contacts can close an incident',
+    'Add a note with what you know, and ask one of them.',
+  ],
+  MayNotPrepareAlarms: [
+    403,
+    'only keepers and stewards can change alarm plans and the emergency number',
+    'Ask one of them.',
+  ],
+  ContactNotAMember: [422, 'one of the contacts is not a member in good standing', 'Choose somebody else.'],
+});

@@ -1,0 +1,63 @@
+// The check at a gate: finds what a label stands for, and says whether it may leave.
+import type { containersView } from '#custody/containers';
+import { anyLot, type CustodyTables } from '#custody';
+import { mayLeave, type LotLeaving } from '#custody/leaving';
+import { defined, type Instant } from '#kernel';
+import type { Inquiry, ReaderOf } from '#runtime';
+import { networkRejections } from './rejections.ts';
+
+export const GATE_ANSWERS = ['yes', 'no', 'wait'] as const;
+
+export interface GateCheck {
+  readonly answer: (typeof GATE_ANSWERS)[number];
+  /** null if the label is a lot's. */
+  readonly container: string | null;
+  readonly lots: readonly LotLeaving[];
+}
+
+/** The views and the log, all at one position. */
+interface Sources {
+  readonly custody: CustodyTables;
+  readonly containers: ReaderOf<typeof containersView.tables>;
+  readonly inquiries: {
+    answer<A, R>(inquiry: Inquiry<A, R>, asked: A, asking: { by: string; asOf: number }): Promise<R>;
+  };
+  readonly position: number;
+  readonly now: Instant;
+}
+
+const ID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
+
+/** A QR code holds an address with the id. People type a lot's number or a container's name. */
+function idsFor({ custody, containers }: Sources, label: string): string[] {
+  const text = label.trim().toLowerCase();
+  const id = ID.exec(text)?.[0];
+  if (id) return anyLot(custody, id) || containers.container.get(id) ? [id] : [];
+  const number = text.replace(/[\s-]/g, '');
+  const lots = /^[0-9a-f]{8}$/.test(number)
+    ? [
+        ...custody.lot.find({ text: number, where: { number } }).rows,
+        ...custody.emptied.list({ where: { number } }).rows,
+      ]
+    : [];
+  const found =
+    lots.length > 0 ? lots : [...containers.container.scan()].filter(({ name }) => name.toLowerCase() === text);
+  return found.map(({ key }) => key);
+}
+
+/** One lot that may not leave stops its whole container. @throws Rejection NoSuchLabel, LabelNotUnique */
+export async function checkAtGate(
+  sources: Sources,
+  { label, to, by }: { readonly label: string; readonly to: string | undefined; readonly by: string },
+): Promise<GateCheck> {
+  const { containers, inquiries, position, now } = sources;
+  const [id, ...others] = idsFor(sources, label);
+  if (id === undefined) throw networkRejections.NoSuchLabel();
+  if (others.length > 0) throw networkRejections.LabelNotUnique();
+  const container = containers.container.get(id) ? id : null;
+  const ids = container === null ? [id] : Array.from(containers.packed.scan({ container }), ({ key }) => key);
+  const lots = await inquiries.answer(mayLeave, { lots: ids, now, ...defined({ to }) }, { by, asOf: position });
+  const grounds = new Set(lots.map(({ ground }) => ground));
+  if (grounds.has('refused')) return { answer: 'no', container, lots };
+  return { answer: grounds.has('depends') || grounds.has('not-for-sale') ? 'wait' : 'yes', container, lots };
+}

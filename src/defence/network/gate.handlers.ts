@@ -1,0 +1,17 @@
+// What the marking of a gate is decided with.
+import { CommandHandler } from '@nestjs/cqrs';
+import { membership, memberStream, party, partyStream } from '#community';
+import { placeFold, placeStream } from '#custody';
+import { DeciderHandler } from '#http';
+import { MarkGate } from './gate.commands.ts';
+import { gateStream, gating } from './gate.ts';
+
+@CommandHandler(MarkGate)
+export class MarkGateHandler extends DeciderHandler(gating, MarkGate, {
+  stream: ({ place }) => gateStream(place),
+  context(command, load, { actor }) {
+    const place = load(placeFold, placeStream(command.place));
+    const host = place.status === 'absent' ? party.initial : load(party, partyStream(place.party));
+    return { standing: load(membership, memberStream(actor)), place, host };
+  },
+}) {}

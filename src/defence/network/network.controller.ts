@@ -1,0 +1,109 @@
+// Routes for the network of places and its gates.
+import { Controller, Get, Put } from '@nestjs/common';
+import { IsUUID } from 'class-validator';
+import { eachShown, paging } from '#community';
+import { containersView } from '#custody/containers';
+import { materialCustody } from '#custody';
+import { mandatesView, membersOnly } from '#governance';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Inquiries,
+  Listing,
+  LogReader,
+  momentOf,
+  Paging,
+  Reading,
+  Rejects,
+  ServiceClock,
+  timedAnswer,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { Doc, IsText, Optional } from '#validation';
+import { checkAtGate } from './gate-check.ts';
+import { MarkGate } from './gate.commands.ts';
+import { placeInNetwork, standingBarriers } from './network.queries.ts';
+import { gateCheck, networkPlace } from './network.schemas.ts';
+import { networkView } from './network.view.ts';
+
+class LabelAtGate {
+  @Doc('The address in the label’s QR code, the id of a lot or container, a lot’s number or a container’s name.')
+  @IsText(500)
+  readonly label!: string;
+
+  @Doc(
+    'Id of the party that is taking it. By default the outsider who has it or was offered it, or else any outsider. ' +
+      'The nil UUID stands for an outsider who is not registered.',
+  )
+  @Optional()
+  @IsUUID()
+  readonly to?: string;
+}
+
+@Controller()
+export class NetworkController {
+  constructor(
+    private readonly clock: ServiceClock,
+    private readonly commands: Commands,
+    private readonly inquiries: Inquiries,
+    private readonly log: LogReader,
+    private readonly views: Views,
+  ) {}
+
+  @Get('network')
+  @ForLinkedPersons()
+  @Describes(
+    'The network of places',
+    'For members. Each place with its routes and materials. Outsiders’ places are left out.',
+  )
+  @Answers(networkPlace, 'page')
+  @Rejects('MembersOnly')
+  async places(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    membersOnly(viewer);
+    const { position, tables } = await this.views.read(networkView, at);
+    const mandates = await this.views.read(mandatesView, { asOf: position, waitFor: position });
+    const barriers = standingBarriers(mandates.tables, momentOf(at, this.log, this.clock));
+    const page = tables.place.list(paging({ after: cursor, limit }));
+    return timedAnswer(
+      position,
+      eachShown(page, (row) => placeInNetwork(tables, row, barriers)),
+    );
+  }
+
+  @Get('network/gate')
+  @ForLinkedPersons()
+  @Describes(
+    'Whether a lot or container may leave',
+    'For members. It is judged by the rules that a handover would meet, and nothing is recorded. Unless the lot is on offer, ' +
+      'both a sale and a change of custody are checked.',
+  )
+  @Answers(gateCheck)
+  @Rejects('MembersOnly', 'NoSuchLabel', 'LabelNotUnique', 'TooMuchContention', 'ShuttingDown')
+  async check(@Reading() at: Reading, @Listing(LabelAtGate) { label, to }: LabelAtGate, @Viewing() viewer: Viewer) {
+    membersOnly(viewer);
+    const { position, tables: custody } = await this.views.read(materialCustody, at);
+    const { tables: containers } = await this.views.read(containersView, { asOf: position, waitFor: position });
+    const sources = {
+      custody,
+      containers,
+      inquiries: this.inquiries,
+      position,
+      now: momentOf(at, this.log, this.clock),
+    };
+    return timedAnswer(position, await checkAtGate(sources, { label, to, by: viewer.person as string }));
+  }
+
+  @Put('places/:place/gate')
+  @ForLinkedPersons()
+  @Describes('Mark a place as a gate, or take that back', 'For keepers and stewards. It changes the map, but no rule.')
+  @Rejects('MayNotMarkGates', 'NoSuchPlace', 'NotOurPlace')
+  mark(@Command(MarkGate) command: MarkGate, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+}

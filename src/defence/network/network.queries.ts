@@ -1,0 +1,53 @@
+// Reading the network: a place with its routes, what it stores, and how much of that the barriers protect.
+import { keepsIn, type BarrierScope } from '#community';
+import type { mandatesView } from '#governance';
+import type { Instant } from '#kernel';
+import type { Read, ReaderOf } from '#runtime';
+import type { networkView } from './network.view.ts';
+
+export type NetworkTables = ReaderOf<typeof networkView.tables>;
+export type NetworkPlaceRow = Read<typeof networkView.tables.place.columns>;
+export type BarrierRow = Read<typeof mandatesView.tables.barrier.columns>;
+
+export interface Route {
+  readonly other: string;
+  readonly loads: number;
+}
+
+export interface Stored {
+  readonly material: string;
+  readonly lots: number;
+  /** How many of the lots a barrier covers. */
+  readonly covered: number;
+}
+
+export interface NetworkPlace extends NetworkPlaceRow {
+  readonly routes: readonly Route[];
+  readonly stored: readonly Stored[];
+}
+
+export const standingBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>, now: Instant): BarrierRow[] =>
+  [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
+
+/** The material with the most lots comes first. A barrier also covers what was made of its materials. */
+export function storedAt({ stored }: NetworkTables, place: NetworkPlaceRow, barriers: readonly BarrierRow[]): Stored[] {
+  const isKeptIn = (material: string) =>
+    barriers.some(({ scope }) => keepsIn({ scope: scope as BarrierScope }, material));
+  const sums = new Map<string, Stored>();
+  for (const { material, madeOf, lots } of [place.key, place.name].flatMap((spot) => [...stored.scan({ spot })])) {
+    const sum = sums.get(material) ?? { lots: 0, covered: 0 };
+    const covered = [material, ...(madeOf as readonly string[])].some(isKeptIn) ? lots : 0;
+    sums.set(material, { material, lots: sum.lots + lots, covered: sum.covered + covered });
+  }
+  return [...sums.values()].toSorted((a, b) => b.lots - a.lots);
+}
+
+/** The busiest route comes first. */
+export function placeInNetwork(
+  tables: NetworkTables,
+  row: NetworkPlaceRow,
+  barriers: readonly BarrierRow[],
+): NetworkPlace {
+  const routes = Array.from(tables.route.scan({ place: row.key }), ({ other, loads }) => ({ other, loads }));
+  return { ...row, routes: routes.toSorted((a, b) => b.loads - a.loads), stored: storedAt(tables, row, barriers) };
+}

@@ -1,0 +1,12 @@
+// What worker threads need for the network of places.
+import { mayLeave } from '#custody/leaving';
+import type { Registered } from '#runtime';
+import { gateEvents } from './gate.ts';
+import { networkView } from './network.view.ts';
+
+export const networkRegistry: Registered = {
+  events: [gateEvents],
+  views: [networkView],
+  processes: [],
+  inquiries: [mayLeave],
+};

@@ -1,0 +1,116 @@
+// The network: the community's places, the loads that moved between them, and what is stored at each. All of it is
+// counted as it happens, so that reading it costs the same however long the log is.
+import type { PartyEvent } from '#community';
+import type { AnyLotEvent, PlaceEvent } from '#custody';
+import type { Quantity } from '#kernel';
+import { temporal, view, type Row, type RowsOf } from '#runtime';
+import type { GateEvent } from './gate.ts';
+
+const tables = {
+  /** Outsiders' places are not part of the network. */
+  place: temporal({ name: 'text', party: 'text', gate: 'boolean', loads: 'integer' }),
+  outsider: temporal({}),
+  /** By name. As elsewhere, a lot whose location is a place's name counts as being at that place. */
+  named: temporal({ place: 'text' }),
+  /** Loads in both directions together. Each route has a row from either end. */
+  route: temporal({ place: 'text', other: 'text', loads: 'integer' }, [['place']]),
+  /** `spot` is a place's id, or else the location as it was typed. `last`: the last place on the map that it was at. */
+  lot: temporal({ spot: 'text', last: 'text?', material: 'text', madeOf: 'json', isEmpty: 'boolean' }),
+  stored: temporal({ spot: 'text', material: 'text', madeOf: 'json', lots: 'integer' }, [['spot']]),
+} as const;
+
+type Rows = RowsOf<typeof tables>;
+type Lot = Row<typeof tables.lot.columns>;
+
+const isZero = ({ amount }: Quantity): boolean => amount === '0';
+
+const placeAt = (rows: Rows, spot: string): string | undefined =>
+  rows.place.current(spot) ? spot : rows.named.cell(spot, 'place');
+
+function countStored({ stored }: Rows, { spot, material, madeOf, isEmpty }: Lot, change: 1 | -1): void {
+  if (isEmpty) return;
+  const key = JSON.stringify([spot, material, madeOf]);
+  const before = stored.cell(key, 'lots');
+  if (before === undefined) stored.open(key, { spot, material, madeOf, lots: change });
+  else if (before + change === 0) stored.close(key);
+  else stored.change(key, { lots: before + change });
+}
+
+function openLot(rows: Rows, id: string, lot: Lot): void {
+  rows.lot.open(id, lot);
+  countStored(rows, lot, 1);
+}
+
+function changeLot(rows: Rows, id: string, patch: Partial<Lot>): void {
+  const before = rows.lot.current(id);
+  const after = before && { ...before, ...patch };
+  if (!before || !after || JSON.stringify(before) === JSON.stringify(after)) return;
+  countStored(rows, before, -1);
+  countStored(rows, after, 1);
+  rows.lot.change(id, patch);
+}
+
+function countLoad(rows: Rows, place: string, other: string): void {
+  const key = `${place} ${other}`;
+  const loads = rows.route.cell(key, 'loads');
+  if (loads === undefined) rows.route.open(key, { place, other, loads: 1 });
+  else rows.route.change(key, { loads: loads + 1 });
+  rows.place.change(place, { loads: (rows.place.cell(place, 'loads') ?? 0) + 1 });
+}
+
+/** A load that stops off the map on its way, with a carrier say, still joins the two places. */
+function move(rows: Rows, id: string, spot: string | undefined): void {
+  const lot = rows.lot.current(id);
+  if (!lot || spot === undefined) return;
+  const [from, to] = [placeAt(rows, lot.spot) ?? lot.last, placeAt(rows, spot)];
+  if (from && to && from !== to && !lot.isEmpty) {
+    countLoad(rows, from, to);
+    countLoad(rows, to, from);
+  }
+  changeLot(rows, id, { spot, last: to ?? from });
+}
+
+function nameAs({ named }: Rows, name: string, place: string): void {
+  if (!named.current(name)) named.open(name, { place });
+}
+
+export const networkView = view<PartyEvent | PlaceEvent | AnyLotEvent | GateEvent>()({
+  name: 'network',
+  version: 1,
+  tables,
+  project: {
+    PartyRegistered({ data: { party, kind } }, rows) {
+      if (kind !== 'facility') rows.outsider.open(party, {});
+    },
+    PlaceRegistered({ data: { place, name, party } }, rows) {
+      if (rows.outsider.current(party)) return;
+      rows.place.open(place, { name, party, gate: false, loads: 0 });
+      nameAs(rows, name, place);
+    },
+    PlaceRenamed({ data: { place, name } }, rows) {
+      const former = rows.place.cell(place, 'name');
+      if (former === undefined) return;
+      if (rows.named.cell(former, 'place') === place) rows.named.close(former);
+      rows.place.change(place, { name });
+      nameAs(rows, name, place);
+    },
+    GateMarked: ({ data: { place, gate } }, rows) => rows.place.change(place, { gate }),
+
+    LotRegistered({ data: { lot, material, madeOf = [], quantity, place, location } }, rows) {
+      openLot(rows, lot, { spot: place ?? location, last: null, material, madeOf, isEmpty: isZero(quantity) });
+    },
+    LotSplit({ data: { lot, part, quantity, left } }, rows) {
+      const whole = rows.lot.current(lot);
+      if (whole) openLot(rows, part, { ...whole, isEmpty: isZero(quantity) });
+      changeLot(rows, lot, { isEmpty: isZero(left) });
+    },
+    LotMerged({ data: { lot, into, total, madeOf = [] } }, rows) {
+      move(rows, lot, rows.lot.cell(into, 'spot'));
+      changeLot(rows, lot, { isEmpty: true });
+      changeLot(rows, into, { madeOf, isEmpty: isZero(total) });
+    },
+    QuantityBooked: ({ data: { lot, left } }, rows) => changeLot(rows, lot, { isEmpty: isZero(left) }),
+    LotMoved: ({ data: { lot, place } }, rows) => move(rows, lot, place),
+    OfferAccepted: ({ data: { lot, place, location } }, rows) => move(rows, lot, place ?? location),
+  },
+});

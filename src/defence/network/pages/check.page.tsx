@@ -1,0 +1,168 @@
+// The check at a gate: one large word, the reason, and the form for the next label.
+import { ANY_OUTSIDER, type LotLeaving } from '#custody/leaving';
+import { anyLot, type CustodyTables } from '#custody';
+import type { GovernanceTables, mandatesView } from '#governance';
+import { Rejection } from '#kernel';
+import type { GateCheck } from '../index.ts';
+import type { ReaderOf } from '#runtime';
+import { refusalText } from '#web/frame/refused.tsx';
+import { Field, Select } from '#web/kit/form.tsx';
+import { partiesNamed } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import { lotName, what } from '#custody/lots/pages/naming.ts';
+import { explainedRefusal } from '#custody/enforcement/pages/refusal.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface Checked extends GateCheck {
+  readonly containerName: string | undefined;
+  readonly custody: CustodyTables;
+  readonly governance: GovernanceTables;
+  readonly mandates: ReaderOf<typeof mandatesView.tables>;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly checked: Checked;
+}
+
+function reasonsFor({ visit, checked }: Props, { ground, to, refusal }: LotLeaving): readonly string[] {
+  const { grounds } = visit.words.network.check;
+  if (refusal) {
+    const rejection = Rejection.fromJSON(refusal);
+    const byRule = explainedRefusal(visit, checked.governance, checked.mandates, rejection);
+    if (!byRule) return [refusalText(visit, rejection)];
+    const rules = byRule.rules.map(({ title, says }) => `${visit.words.materials.quoted(title)}: ${says.join(' ')}`);
+    return [...byRule.barriers, ...rules];
+  }
+  if (ground === 'depends') return [grounds.depends];
+  if (ground === 'not-for-sale') return [grounds.notForSale];
+  if (to === null || ground === 'free') return [grounds.free];
+  return [ground === 'offered' ? grounds.offered(visit.name(to)) : grounds.handedOver(visit.name(to))];
+}
+
+function Lot({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
+  const { visit, checked } = props;
+  const row = anyLot(checked.custody, leaving.lot);
+  return (
+    <li>
+      <a href={visit.to(`/lots/${leaving.lot}`)}>{lotName(visit, leaving.lot)}</a>
+      {row && `: ${what(visit, checked.custody, row)}`}
+      {reasonsFor(props, leaving).map((reason) => (
+        <p>{reason}</p>
+      ))}
+    </li>
+  );
+}
+
+/** A form that only reads stays at the moment that is being read. */
+const Moment = ({ visit }: Pick<Props, 'visit'>) =>
+  visit.isPast ? <input type="hidden" name="asOf" value={visit.position} /> : null;
+
+function Taker({ visit, checked }: Props) {
+  const { check } = visit.words.network;
+  const outsiders = byName([...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')]);
+  if ((outsiders.length === 0 && checked.answer !== 'wait') || checked.lots.length === 0) return null;
+  const taker = checked.lots[0]?.to ?? '';
+  const options = outsiders.map(({ id, name }) => [id, name] as const);
+  return (
+    <form method="get" action="/network/gate" class="gate-taker">
+      <Moment visit={visit} />
+      <input type="hidden" name="label" value={checked.container ?? checked.lots[0]?.lot} />
+      <Select
+        visit={visit}
+        name="to"
+        label={check.taker}
+        value={taker}
+        options={[['', visit.words.form.choose], ...options, [ANY_OUTSIDER, check.anybody]]}
+        required
+      />
+      <button class="btn line">{check.again}</button>
+    </form>
+  );
+}
+
+function Answer(props: Props) {
+  const { visit, checked } = props;
+  const { check } = visit.words.network;
+  const { answer, container, containerName, lots } = checked;
+  // Of a container that is stopped, only the lots that stop it.
+  const stopping = answer === 'no' ? ['refused'] : ['depends', 'not-for-sale'];
+  const deciding = lots.filter(({ ground }) => answer === 'yes' || stopping.includes(ground));
+  return (
+    <div id="answer">
+      <p class={`gate-word ${answer}`} role="alert">
+        {check.answers[answer]}
+      </p>
+      <section>
+        {container !== null && (
+          <h2>
+            <a href={visit.to(`/containers/${container}`)}>{containerName}</a>
+          </h2>
+        )}
+        {lots.length === 0 && <p>{check.emptyContainer}</p>}
+        <ul class="news">
+          {deciding.map((leaving) => (
+            <Lot {...props} leaving={leaving} />
+          ))}
+        </ul>
+        <Taker {...props} />
+      </section>
+    </div>
+  );
+}
+
+export function CheckPage({
+  visit,
+  result,
+}: {
+  readonly visit: Visit;
+  readonly result: Checked | Rejection | undefined;
+}) {
+  const { check, title } = visit.words.network;
+  const { aim, denied, noCamera, notLoaded } = visit.words.custody.intake.scan;
+  const isRefused = result instanceof Rejection;
+  return (
+    <div class="slim gate-check">
+      <p class="when">
+        <a href={visit.to('/network')}>{title}</a>
+      </p>
+      <h1>
+        <b>{check.question}</b>
+      </h1>
+      {!result && <p class="quote">{check.about}</p>}
+      {isRefused && (
+        <p class="wrong" role="alert" id="answer">
+          <b>{refusalText(visit, result)}</b>
+        </p>
+      )}
+      {result && !isRefused && <Answer visit={visit} checked={result} />}
+      <button class="btn tall" id="scan" type="button" hidden>
+        {result ? check.scanNext : check.scan}
+      </button>
+      <p
+        id="scan-note"
+        role="status"
+        data-aim={aim}
+        data-foreign={check.foreign}
+        data-denied={denied}
+        data-no-camera={noCamera}
+        data-not-loaded={notLoaded}
+      />
+      <form method="get" action="/network/gate">
+        <Moment visit={visit} />
+        <Field
+          visit={visit}
+          name="label"
+          label={check.label}
+          value={isRefused ? visit.query['label'] : ''}
+          autocomplete="off"
+          autocapitalize="none"
+          required
+        />
+        <div class="acts">
+          <button class="btn line">{check.submit}</button>
+        </div>
+      </form>
+    </div>
+  );
+}

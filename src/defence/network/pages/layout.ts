@@ -1,0 +1,150 @@
+// Where each place goes on the map. d3-force seeds its own random numbers, so the same network gives the same picture.
+import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
+import type { NetworkPlace } from '../index.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Frame {
+  readonly name: 'wide' | 'tall';
+  readonly size: Point;
+  /** Half the width and height of the wall around the places. */
+  readonly wall: Point;
+  /** The room that a place needs with its name. */
+  readonly room: Point;
+  /** The direction of the first gate, in radians. */
+  readonly firstGate: number;
+}
+
+export interface Placed extends Point {
+  readonly place: NetworkPlace;
+  /** Where its name goes. A gate sits on the wall, and its name inside. */
+  readonly label: Point;
+  /** For a gate: the way out, in radians. */
+  readonly outwards?: number;
+}
+
+export interface Link {
+  readonly from: Placed;
+  readonly to: Placed;
+  readonly loads: number;
+}
+
+/** One picture for desks and one for phones, where the wide one's names would be too small to read. */
+export function framesFor(places: number): readonly Frame[] {
+  const [wide, tall] = [Math.max(400, 340 + 14 * places), Math.max(380, 190 + 36 * places)];
+  return [
+    {
+      name: 'wide',
+      size: { x: 920, y: wide },
+      wall: { x: 365, y: wide / 2 - 18 },
+      room: { x: 140, y: 76 },
+      firstGate: 3.05,
+    },
+    {
+      name: 'tall',
+      size: { x: 360, y: tall },
+      wall: { x: 177, y: tall / 2 - 48 },
+      room: { x: 112, y: 70 },
+      firstGate: -1.7,
+    },
+  ];
+}
+
+/** How far the wall is from the middle, as a share of its half axes: a rounded square, slightly uneven. */
+const reach = (angle: number): number =>
+  (Math.abs(Math.cos(angle)) ** 3 + Math.abs(Math.sin(angle)) ** 3) ** (-1 / 3) *
+  (0.97 + 0.02 * Math.sin(3 * angle + 1) + 0.01 * Math.sin(5 * angle));
+
+/** The middle of the map is at 0, 0. */
+export const onWall = (wall: Point, angle: number): Point => ({
+  x: wall.x * reach(angle) * Math.cos(angle),
+  y: wall.y * reach(angle) * Math.sin(angle),
+});
+
+interface Body {
+  readonly id: string;
+  x?: number;
+  y?: number;
+  fx?: number;
+  fy?: number;
+}
+
+function keepInside(bodies: readonly Body[], wall: Point): void {
+  for (const body of bodies) {
+    const [x, y] = [(body.x ?? 0) / wall.x, (body.y ?? 0) / wall.y];
+    const excess = Math.hypot(x, y) / reach(Math.atan2(y, x));
+    if (excess > 1) Object.assign(body, { x: (x * wall.x) / excess, y: (y * wall.y) / excess });
+  }
+}
+
+/** Busy routes pull harder, but only by each doubling of their loads: one more load rarely moves anything. */
+function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, room: number): void {
+  const drawn = new Set(places.map(({ key }) => key));
+  const links = places.flatMap(({ key, routes }, index) =>
+    routes
+      .filter(({ other }) => drawn.has(other) && places.findIndex((place) => place.key === other) > index)
+      .map(({ other, loads }) => ({ source: key, target: other, pull: 0.012 * (1 + Math.floor(Math.log2(loads))) }))
+      .toSorted((a, b) => a.target.localeCompare(b.target)),
+  );
+  // Places without threads drift to the wall, and leave the spare room to the others.
+  const joined = new Set(links.flatMap(({ source, target }) => [source, target]));
+  const radius = Math.max(room / 2, 0.9 * Math.sqrt((wall.x * wall.y) / Math.max(joined.size, 4)));
+  const inwards = ({ id }: Body): number => (joined.has(id) ? 0.02 : -0.15);
+  const routes = forceLink<Body, (typeof links)[number]>(links).id(({ id }) => id);
+  const alone = bodies.filter(({ id }) => !joined.has(id));
+  for (const [i, body] of alone.entries()) Object.assign(body, onWall(wall, 0.9 + (2 * Math.PI * i) / alone.length));
+  const simulation = forceSimulation(bodies).stop().alphaDecay(0.04);
+  const run = (ticks: number): void => {
+    for (let tick = 0; tick < ticks; tick++) {
+      simulation.tick();
+      keepInside(bodies, wall);
+    }
+  };
+  simulation
+    .force(
+      'routes',
+      routes.distance(radius * 2.6).strength(({ pull }) => pull),
+    )
+    .force('apart', forceManyBody().strength(-radius * 5))
+    .force('room', forceCollide<Body>(({ id }) => (joined.has(id) ? radius : room / 2)).strength(0.4))
+    .force('x', forceX<Body>().strength(inwards))
+    .force('y', forceY<Body>().strength(inwards));
+  run(80);
+  // At last only the names count: none may cover another.
+  for (const name of ['routes', 'apart', 'x', 'y']) simulation.force(name, null);
+  simulation.force('room', forceCollide(room * 0.57));
+  run(60);
+}
+
+export function layOut(places: readonly NetworkPlace[], { wall, room, firstGate }: Frame): Placed[] {
+  const gates = places.filter(({ gate }) => gate);
+  const angles = new Map(gates.map(({ key }, i) => [key, firstGate + (2 * Math.PI * i) / gates.length]));
+  // Names are wider than high. The forces work on a map that is squeezed until each place needs a circle.
+  const squeeze = room.y / room.x;
+  const inner = { x: (wall.x - room.x * 0.55) * squeeze, y: wall.y - room.y * 0.6 };
+  const bodies = places.map(({ key }): Body => {
+    const angle = angles.get(key);
+    const fixed = angle === undefined ? undefined : onWall(inner, angle);
+    return { id: key, ...(fixed && { fx: fixed.x, fy: fixed.y }) };
+  });
+  settle(places, bodies, inner, room.y);
+  return places.map((place, i) => {
+    const at = { x: (bodies[i]?.x ?? 0) / squeeze, y: bodies[i]?.y ?? 0 };
+    const outwards = angles.get(place.key);
+    return outwards === undefined
+      ? { place, x: at.x, y: at.y - 16, label: { x: at.x, y: at.y + 15 } }
+      : { place, ...onWall(wall, outwards), label: at, outwards };
+  });
+}
+
+/** Each route between two places on the map, once. */
+export const linksOf = (placed: readonly Placed[]): Link[] =>
+  placed.flatMap((from, index) =>
+    placed.slice(index + 1).flatMap((to) => {
+      const loads = from.place.routes.find(({ other }) => other === to.place.key)?.loads;
+      return loads ? [{ from, to, loads }] : [];
+    }),
+  );

@@ -1,0 +1,63 @@
+// The map as a list: for screen readers, and for towns with more places than fit on the map.
+import type { NetworkPlace } from '../index.ts';
+import { NextPage } from '#custody/ledger/pages/links.tsx';
+import { stuffOf } from '#custody/lots/pages/naming.ts';
+import { coverOf, isChosen, toggling, type NetworkSeen } from './seen.ts';
+
+const MOST_NAMED = 3;
+
+function Place({ seen, place }: { readonly seen: NetworkSeen; readonly place: NetworkPlace }) {
+  const { visit, custody, all } = seen;
+  const { say, words } = visit;
+  const { list, map } = words.network;
+  const { key, name, gate, stored, routes } = place;
+  const some = (names: readonly string[]): string =>
+    say.list(
+      names.length > MOST_NAMED + 1
+        ? [...names.slice(0, MOST_NAMED), list.more(say.number(names.length - MOST_NAMED))]
+        : names,
+    );
+  const materials = stored.map(({ material }) => stuffOf(visit, custody, material));
+  const others = routes.map(({ other, loads }) => `${all.get(other)?.name} (${say.number(loads)})`);
+  const [chosen, cover] = [isChosen(seen, key), coverOf(place)];
+  return (
+    <li id={`place-${key}`}>
+      <div>
+        <a href={visit.to(`/places/${key}`)}>{name}</a>
+        {gate && <small>{list.gate}</small>}
+        {cover && <small class="covered">{list.covered[cover]}</small>}
+      </div>
+      <a
+        class={chosen ? 'btn' : 'btn line'}
+        href={`${toggling(seen, key)}#place-${key}`}
+        aria-label={chosen ? map.leaveOut(name) : map.choose(name)}
+      >
+        {chosen ? list.leaveOut : list.choose}
+      </a>
+      <p>
+        <span>{stored.length > 0 ? list.stores(some(materials)) : list.empty}</span>
+        {routes.length > 0 && <span>{list.routes(some(others))}</span>}
+      </p>
+    </li>
+  );
+}
+
+export function PlaceList({ seen }: { readonly seen: NetworkSeen }) {
+  const { visit, listed, chosen } = seen;
+  const { list } = visit.words.network;
+  return (
+    <section id="list">
+      <h2>{list.title}</h2>
+      <ul class="news net-list">
+        {listed.rows.map((place) => (
+          <Place seen={seen} place={place} />
+        ))}
+      </ul>
+      <NextPage visit={visit} page={listed} />
+      <p class="foot">
+        {chosen.length > 0 && <a href="#protect">{list.toBarrier}</a>}
+        {!visit.isPast && <a href="/places#add">{visit.words.custody.heaps.places.add}</a>}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,72 @@
+// Pages for the network of places, and for the check at a gate.
+import { Controller } from '@nestjs/common';
+import { containersView } from '#custody/containers';
+import { materialCustody } from '#custody';
+import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { Acting, Command, ForLinkedPersons, Inquiries, type Html, type SeeOther } from '#http';
+import { isUuid, Rejection } from '#kernel';
+import { MarkGate } from '../commands/index.ts';
+import { checkAtGate } from '../index.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CheckPage, type Checked } from './check.page.tsx';
+import { NetworkPage } from './network.page.tsx';
+import { networkSeen } from './seen.ts';
+
+/** A label that was mistyped is answered on the page, with the form. */
+function refusalOnly(error: unknown): Rejection {
+  if (error instanceof Rejection && error.status < 500) return error;
+  throw error;
+}
+
+@Controller('network')
+export class NetworkPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly inquiries: Inquiries,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async map(@Visiting() visit: Visit): Promise<Html> {
+    membersOnly(visit.viewer);
+    const main = NetworkPage({ seen: await networkSeen(visit) });
+    return this.pages.show(visit, { title: visit.words.network.title, section: 'defence', main });
+  }
+
+  @Form('gates', 'map')
+  @ForLinkedPersons()
+  mark(@Command(MarkGate) command: MarkGate, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/network');
+  }
+
+  @Page('gate')
+  async gate(@Visiting() visit: Visit): Promise<Html> {
+    membersOnly(visit.viewer);
+    const label = visit.query['label']?.trim();
+    const result = label ? await this.check(visit, label).catch(refusalOnly) : undefined;
+    return this.pages.show(visit, {
+      title: visit.words.network.check.title,
+      section: 'defence',
+      main: CheckPage({ visit, result }),
+      scripts: ['gate'],
+      ...(result instanceof Rejection && { status: result.status }),
+    });
+  }
+
+  private async check(visit: Visit, label: string): Promise<Checked> {
+    const { position, now, viewer, query } = visit;
+    const [custody, containers, governance, mandates] = await Promise.all([
+      visit.read(materialCustody),
+      visit.read(containersView),
+      visit.read(protocolStatus),
+      visit.read(mandatesView),
+    ]);
+    const asked = { label, to: [query['to']].find(isUuid), by: viewer.person as string };
+    const check = await checkAtGate({ custody, containers, inquiries: this.inquiries, position, now }, asked);
+    const containerName = check.container === null ? undefined : containers.container.get(check.container)?.name;
+    return { ...check, containerName, custody, governance, mandates };
+  }
+}

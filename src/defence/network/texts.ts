@@ -1,0 +1,86 @@
+// The map of places, and its gates.
+import { count, first, spelled } from '#web/words/en/grammar.ts';
+
+export const network = {
+  title: 'The network',
+  onTheMap: 'See the map',
+  moved: (n: number, shown: string) => `${shown} ${count(n, 'load has', 'loads have')} moved between our places.`,
+  noLoads: 'No load has moved between our places yet.',
+  barriers: (n: number) => `${first(spelled(n))} ${n > 1 ? 'barriers are' : 'barrier is'} in force.`,
+  noPlaces: {
+    title: 'There are no places on the map yet',
+    how: 'Add the yards, sheds and gates where you keep material. The map then draws a thread for each load that moves between them.',
+  },
+  map: {
+    label: 'Map of our places. The list below has the same information.',
+    skip: 'Skip the map',
+    threads: (n: number, shown: string) =>
+      n === 1
+        ? 'Each thread is one load that went this way.'
+        : `Each thread stands for up to ${shown} loads that went this way.`,
+    noThreads: 'A thread grows here whenever a lot is moved or handed over from one place to another.',
+    roads: 'The red branches are the ways out through a gate. They do not stand for loads.',
+    rings:
+      'A green ring shows where a barrier protects everything, and a broken ring where it protects some of the lots.',
+    busiest: (drawn: string, all: string) =>
+      `The map shows ${drawn} of the ${all} places: gates first, then the busiest. The list has them all.`,
+    choose: (place: string) => `Choose ${place}`,
+    leaveOut: (place: string) => `Leave out ${place}`,
+  },
+  protect: {
+    title: 'Protect with a barrier',
+    how: 'Choose places on the map or in the list. The materials stored there are filled in for a barrier, which stops them from going to outsiders.',
+    nothing: (places: string) => `Nothing is stored at ${places}. Choose another place.`,
+    stored: (places: string, materials: string) => `Stored at ${places}: ${materials}.`,
+    everywhere: 'A barrier covers these materials everywhere, not only at the places you chose.',
+    clear: 'Clear my choice',
+    all: 'All barriers',
+  },
+  list: {
+    title: 'Places',
+    gate: 'gate',
+    covered: { all: 'protected', some: 'partly protected' },
+    stores: (materials: string) => `Stores ${materials}.`,
+    empty: 'Nothing is stored here.',
+    routes: (places: string) => `Loads to and from ${places}.`,
+    more: (n: string) => `${n} more`,
+    choose: 'Choose',
+    leaveOut: 'Leave out',
+    toBarrier: 'Protect the chosen places',
+  },
+  gates: {
+    title: 'Gates',
+    none: 'No place is marked as a gate yet. A gate is where material comes in and goes out.',
+    place: 'New gate',
+    mark: 'Mark as a gate',
+    unmark: 'Remove the gate mark',
+    who: 'Keepers and stewards can mark a place as a gate.',
+  },
+  check: {
+    title: 'Check a load at the gate',
+    question: 'May this leave?',
+    about: 'Scan the label of a lot or container, or type what it says. Checking records nothing.',
+    answers: { yes: 'Yes', no: 'No', wait: 'Wait' },
+    grounds: {
+      free: 'Nothing keeps it here. A keeper still has to record the handover before it goes.',
+      offered: (party: string) =>
+        `It is on offer to ${party}, who may take it. The handover still has to be completed.`,
+      handedOver: (party: string) => `It has been handed over to ${party}.`,
+      notForSale: 'It may be carried or stored, but not sold. Ask a keeper to record the offer, then check again.',
+      depends: 'A rule or a barrier can keep it from some outsiders. Say who is taking it, and check again.',
+    },
+    emptyContainer: 'According to the books, this container is empty. Look inside before it goes.',
+    taker: 'Who is taking it?',
+    anybody: 'An outsider not listed here',
+    again: 'Check again',
+    scan: 'Scan a label',
+    scanNext: 'Scan the next label',
+    foreign: 'This QR code is not the label of a lot or container. Try another, or type what the label says.',
+    label: 'Lot number or container name',
+    submit: 'Check',
+  },
+  recordSentences: {
+    'GateMarked gate=true': '{actor} marked {name} as a [gate](/network).',
+    GateMarked: '{actor} noted that {name} is no longer a [gate](/network).',
+  },
+};

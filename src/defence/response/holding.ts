@@ -1,0 +1,51 @@
+// Ordering and lifting a hold. Custody enforces it, and a vote repeats it.
+import {
+  charter,
+  holdRejections as rejections,
+  holdsRole,
+  isHolding,
+  isInForce,
+  isSameSite,
+  needsVoteUntil,
+  type Charter,
+  type CharterEvent,
+  type Membership,
+} from '#community';
+import { accept, after, decider, defined, refuse, type Act } from '#kernel';
+import type { LiftHold, OrderHold } from './response.commands.ts';
+import { stillOpen, type Responding } from './response.ts';
+
+export const ordering = decider<CharterEvent, Charter>()({
+  ...charter,
+  decide: {
+    OrderHold({ hours }: OrderHold, state, { membership, actor, now, newId, ...context }: Responding) {
+      if (!holdsRole(membership, 'keeper') && !holdsRole(membership, 'guardian'))
+        return refuse(rejections.MayNotOrderHold());
+      if (!isInForce(state) || !state.rules.holds) return refuse(rejections.NoHolds());
+      const { incident, place, facility, location } = stillOpen(context.incident);
+      if (location === undefined) return refuse(rejections.HoldNeedsPlace());
+      const site = defined({ place, facility });
+      const recent = state.holds?.find((one) => isSameSite(one, site) && now < needsVoteUntil(one));
+      if (recent) {
+        const refusal = isHolding(recent, now) ? rejections.OnHoldAlready : rejections.HoldNeedsVote;
+        return refuse(refusal({ hold: recent.hold }));
+      }
+      const data = { hold: newId(), incident, ...site, location, by: actor, until: after(now, { hours }) };
+      return accept({ type: 'HoldOrdered', data });
+    },
+  },
+});
+
+export const lifting = decider<CharterEvent, Charter>()({
+  ...charter,
+  decide: {
+    LiftHold({ hold }: LiftHold, state, { membership, actor, now }: Act & { readonly membership: Membership }) {
+      if (!holdsRole(membership, 'steward')) return refuse(rejections.MayNotLiftHold());
+      const found = isInForce(state) ? state.holds?.find((one) => one.hold === hold) : undefined;
+      if (!found) return refuse(rejections.NoSuchHold());
+      if (!isHolding(found, now)) return refuse(rejections.HoldOver());
+      const { incident, location } = found;
+      return accept({ type: 'HoldLifted', data: { hold, incident, location, by: actor } });
+    },
+  },
+});

@@ -1,0 +1,107 @@
+// Routes for holds on the lots at an incident's place.
+import { Controller, Get, Post } from '@nestjs/common';
+import { IsUUID } from 'class-validator';
+import { isHolding } from '#community';
+import { holdsView, lotsOnHold } from '#custody/holds';
+import { materialCustody } from '#custody';
+import {
+  Acting,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  LogReader,
+  momentOf,
+  notFound,
+  Paging,
+  PathId,
+  Reading,
+  Rejects,
+  ServiceClock,
+  timedAnswer,
+  Viewing,
+  Views,
+} from '#http';
+import { defined, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import { seesIncidents } from '../incidents/incidents.queries.ts';
+import { LiftHold, OrderHold } from './response.commands.ts';
+import { holdRow, holdWithLots } from './response.schemas.ts';
+
+class HoldListing extends Paging {
+  @Doc('Only holds ordered for the incident with this id.')
+  @Optional()
+  @IsUUID()
+  readonly incident?: string;
+}
+
+const idsOf = (lots: readonly { readonly key: string }[]): string[] => lots.map(({ key }) => key);
+
+@Controller()
+export class HoldsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Post('incidents/:incident/holds')
+  @ForLinkedPersons()
+  @Describes(
+    'Put the lots at an incident’s place on hold',
+    'For keepers and guardians, if the charter’s rule `holds` is on. The lots can then only be moved and counted, and stay on ' +
+      'hold when moved. Within 30 days, only a proposal of the kind `repeat-hold` can put the same place on hold again.',
+  )
+  @Rejects('MayNotOrderHold', 'NoHolds', 'NoSuchIncident', 'IncidentOver')
+  @Rejects('HoldNeedsPlace', 'OnHoldAlready', 'HoldNeedsVote')
+  order(@Command(OrderHold) command: OrderHold, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('holds/:hold/lifting')
+  @ForLinkedPersons()
+  @Describes('Lift a hold', 'For stewards.')
+  @Rejects('MayNotLiftHold', 'NoSuchHold', 'HoldOver')
+  lift(@Command(LiftHold) command: LiftHold, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('holds')
+  @ForLinkedPersons()
+  @Describes('Holds', 'Newest first. For members.')
+  @Answers(holdRow, 'page')
+  async list(
+    @Reading() at: Reading,
+    @Listing(HoldListing) { cursor, limit, incident }: HoldListing,
+    @Viewing() viewer: Viewer,
+  ) {
+    const { position, tables } = await this.views.read(holdsView, at);
+    if (!seesIncidents(viewer)) return timedAnswer(position, { rows: [] });
+    const now = momentOf(at, this.log, this.clock);
+    const page = tables.hold.find({
+      where: defined({ incident }),
+      order: 'newest',
+      ...defined({ after: cursor, limit }),
+    });
+    return timedAnswer(position, {
+      ...page,
+      rows: page.rows.map((row) => ({ ...row, standing: isHolding(row, now) })),
+    });
+  }
+
+  @Get('holds/:hold')
+  @ForLinkedPersons()
+  @Describes('One hold, with its lots', 'For members.')
+  @Answers(holdWithLots)
+  async one(@PathId('hold', 'The hold’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(holdsView, at);
+    const row = (seesIncidents(viewer) ? tables.hold.get(id) : undefined) ?? notFound('hold', id);
+    const standing = isHolding(row, momentOf(at, this.log, this.clock));
+    const custody = await this.views.read(materialCustody, { asOf: position, waitFor: position });
+    const { there, moved } = standing ? lotsOnHold(tables, custody.tables, row) : { there: [], moved: [] };
+    return timedAnswer(position, { ...row, standing, lots: idsOf(there), moved: idsOf(moved) });
+  }
+}

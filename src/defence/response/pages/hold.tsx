@@ -1,0 +1,151 @@
+// The hold on an incident's page: the lots that it covers, or the way to order or repeat it.
+import type { ComponentChildren, VNode } from 'preact';
+import { isHolding, isSameSite, needsVoteUntil } from '#community';
+import { holdsView, lotsOnHold, recentHolds, type HoldRow } from '#custody/holds';
+import { materialCustody, type LotRow } from '#custody';
+import type { IncidentRow } from '../../incidents/index.ts';
+import { quantityOf } from '#kernel';
+import { proposing } from '#governance/enactment/pages/guardian.ts';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import type { Visit } from '#web/visit.ts';
+import { holdInWords } from './hold-words.ts';
+
+const MOST_LISTED = 12;
+
+interface Props {
+  readonly visit: Visit;
+  readonly hold: HoldRow;
+}
+
+const Section = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <section id="hold" class="hold">
+    <h2>{title}</h2>
+    {children}
+  </section>
+);
+
+/** @param isElsewhere whether to say where each lot is */
+function Lots({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRow[]; isElsewhere?: boolean }) {
+  const more = lots.length - MOST_LISTED;
+  return (
+    <ul>
+      {lots.slice(0, MOST_LISTED).map((lot) => (
+        <li>
+          <Swatch code={lot.material} />
+          <span>
+            <a href={visit.to(`/lots/${lot.key}`)}>{visit.materialName(lot.material) ?? lot.material}</a>
+            <span class="hint">
+              {visit.amount(quantityOf(lot))}
+              {isElsewhere && ` · ${lot.location}`}
+            </span>
+          </span>
+        </li>
+      ))}
+      {more > 0 && <li>{visit.words.holds.more(more)}</li>}
+    </ul>
+  );
+}
+
+function Repeating({ visit, hold }: Props) {
+  const { holds: words } = visit.words;
+  if (visit.isPast || !visit.community?.rules.holds || visit.now >= needsVoteUntil(hold)) return null;
+  return (
+    <p class="quiet">
+      {words.needsVote(visit.say.end.day(needsVoteUntil(hold)))}{' '}
+      <a href={proposing({ kind: 'repeat-hold', hold: hold.key })}>{words.propose}</a>
+    </p>
+  );
+}
+
+function Standing({ visit, hold, there, moved }: Props & ReturnType<typeof lotsOnHold>) {
+  const { holds: words } = visit.words;
+  const isSteward = visit.viewer.roles.includes('steward');
+  return (
+    <Section title={words.lotsOnHold(there.length + moved.length)}>
+      <MaterialPatterns codes={[...there, ...moved].map(({ material }) => material)} />
+      <p class="soft">
+        {holdInWords(visit, hold)} {words.onlyMoved}
+      </p>
+      {there.length > 0 && <Lots visit={visit} lots={there} />}
+      {there.length > MOST_LISTED && hold.place !== null && (
+        <a href={visit.to(`/places/${hold.place}`)}>{words.seePlace}</a>
+      )}
+      {moved.length > 0 && <h3>{words.moved}</h3>}
+      {moved.length > 0 && <Lots visit={visit} lots={moved} isElsewhere />}
+      {!visit.isPast && (
+        <div class="acts">
+          {isSteward ? (
+            <a class="btn line" href={`/holds/${hold.key}/lift`}>
+              {words.lift.title}
+            </a>
+          ) : (
+            words.askSteward
+          )}
+        </div>
+      )}
+      <Repeating visit={visit} hold={hold} />
+    </Section>
+  );
+}
+
+function Ended({ visit, hold }: Props) {
+  const { holds: words } = visit.words;
+  return (
+    <Section title={words.ended}>
+      <p class="soft">
+        {holdInWords(visit, hold)} {hold.liftedBy !== null && words.liftedBy(visit.nameFirst(hold.liftedBy))}
+      </p>
+      <Repeating visit={visit} hold={hold} />
+    </Section>
+  );
+}
+
+function Ordering({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
+  const { holds: words } = visit.words;
+  const mayOrder = visit.viewer.roles.some((role) => role === 'keeper' || role === 'guardian');
+  if (!visit.community?.rules.holds) {
+    return mayOrder ? (
+      <Section title={words.protect}>
+        <p class="soft">
+          {words.off} <a href="/charter#holds">{words.seeRule}</a>
+        </p>
+      </Section>
+    ) : null;
+  }
+  if (incident.location === null) {
+    return (
+      <Section title={words.protect}>
+        <p class="soft">
+          {words.needsPlace} <a href="/alarm">{visit.words.incidents.raise}</a>
+        </p>
+      </Section>
+    );
+  }
+  return (
+    <Section title={words.protect}>
+      <p class="soft">{words.whatFor}</p>
+      {mayOrder ? (
+        <div class="acts">
+          <a class="btn line" href={`/incidents/${incident.key}/hold`}>
+            {words.order.submit}
+          </a>
+        </div>
+      ) : (
+        <p>{words.whoCan}</p>
+      )}
+    </Section>
+  );
+}
+
+export async function holdSection(visit: Visit, incident: IncidentRow): Promise<VNode | null> {
+  const tables = await visit.read(holdsView);
+  const isOpen = incident.state === 'open';
+  // An earlier incident's hold counts too while it keeps this one from having its own.
+  const recent = isOpen ? recentHolds(tables, visit.now).find((one) => isSameSite(one, incident)) : undefined;
+  const canOrder = isOpen && !recent && !visit.isPast;
+  if (canOrder) return <Ordering visit={visit} incident={incident} />;
+  const hold = recent ?? [...tables.hold.scan({ incident: incident.key })].at(-1);
+  if (!hold) return null;
+  if (!isHolding(hold, visit.now)) return <Ended visit={visit} hold={hold} />;
+  return <Standing visit={visit} hold={hold} {...lotsOnHold(tables, await visit.read(materialCustody), hold)} />;
+}

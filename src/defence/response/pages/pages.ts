@@ -1,0 +1,40 @@
+// Who does what in an incident.
+import { incidentsView, incidentsWhere } from '../../incidents/index.ts';
+import { responseView, tasksIn, type TaskRow } from '../index.ts';
+import type { Task } from '#personal/my-page';
+import type { FeaturePages } from '#web/feature-pages.ts';
+import type { Visit } from '#web/visit.ts';
+import { responseForms } from './response.forms.ts';
+import { taskStatus } from './task-list.tsx';
+
+/** The reader's own task, or anybody's that is overdue. */
+function onToday(visit: Visit, task: TaskRow): Task | undefined {
+  const { today } = visit.words.response;
+  const href = `/incidents/${task.incident}#task-${task.key}`;
+  if (task.overdue) {
+    const title = today.openAgain(task.title, taskStatus(visit, task));
+    return { kind: 'overdue-incident-tasks', urgency: 'alarm', title, href, action: today.take };
+  }
+  if (task.state !== 'taken' || task.by !== visit.viewer.person) return undefined;
+  const deadline = task.reportBy ?? undefined;
+  return {
+    kind: 'incident-tasks',
+    urgency: 'high',
+    title: today.yours(task.title),
+    href,
+    action: today.report,
+    deadline,
+  };
+}
+
+export const responsePages: FeaturePages = {
+  routes: responseForms,
+
+  async tasks(visit) {
+    if (visit.isPast) return [];
+    const { rows } = incidentsWhere(await visit.read(incidentsView), visit.viewer, { state: 'open' });
+    if (rows.length === 0) return [];
+    const tables = await visit.read(responseView);
+    return rows.flatMap((incident) => tasksIn(tables, incident)).flatMap((task) => onToday(visit, task) ?? []);
+  },
+};

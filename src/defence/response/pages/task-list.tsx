@@ -1,0 +1,119 @@
+// Who does what in an incident. The everyday steps are one tap; a refused one comes back on its own form.
+import type { IncidentRow } from '../../incidents/index.ts';
+import { reportsOn, tasksIn, type ResponseTables, type TaskRow } from '../index.ts';
+import type { Instant } from '#kernel';
+import { PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export const USUAL_MINUTES = 30;
+const MINUTES = [10, USUAL_MINUTES, 60, 120, 240];
+const ORDER = ['open', 'taken', 'done'];
+
+interface Props {
+  readonly visit: Visit;
+  readonly task: TaskRow;
+}
+
+/** Today goes without saying. */
+const shortly = (visit: Visit, at: Instant): string =>
+  visit.say.daysFromNow(at) === 0 ? visit.say.time(at) : visit.when(at);
+
+export function taskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
+  const { status } = visit.words.response;
+  if (by === null) return status.open;
+  if (reportBy === null) return status.done(visit.nameFirst(by), shortly(visit, changedAt));
+  const [name, due] = [visit.nameFirst(by), shortly(visit, reportBy)];
+  if (by === visit.viewer.person) return state === 'taken' ? status.yours(due) : status.yoursOverdue(due);
+  return state === 'taken' ? status.taken(name, due) : status.overdue(name, due);
+}
+
+function Steps({ visit, task }: Props) {
+  const { response: words } = visit.words;
+  const path = `/incidents/${task.incident}/tasks/${task.key}`;
+  // Screen readers hear which task each button is for.
+  const about = { 'aria-describedby': `title-${task.key}` };
+  const markDone = (
+    <a href={`${path}/finish`} {...about}>
+      {words.finish.title}
+    </a>
+  );
+  if (task.state === 'open') {
+    return (
+      <PostForm action={`${path}/take`} class="acts">
+        <select class="f" name="minutes" aria-label={words.whenReport} {...about}>
+          {MINUTES.map((minutes) => (
+            <option value={minutes} selected={minutes === USUAL_MINUTES}>
+              {words.reportIn(minutes)}
+            </option>
+          ))}
+        </select>
+        <button class="btn" {...about}>
+          {words.take.submit}
+        </button>
+        {markDone}
+      </PostForm>
+    );
+  }
+  if (task.by !== visit.viewer.person) return <div>{markDone}</div>;
+  return (
+    <PostForm action={`${path}/finish`} class="acts">
+      <button class="btn" {...about}>
+        {words.done}
+      </button>
+      <a class="btn line" href={`${path}/report`} {...about}>
+        {words.report.title}
+      </a>
+      <a href={`${path}/give-back`} {...about}>
+        {words.giveBack.title}
+      </a>
+    </PostForm>
+  );
+}
+
+function Adding({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
+  const { add } = visit.words.response;
+  return (
+    <PostForm action={`/incidents/${incident.key}/tasks/new`} class="add-task">
+      <label for="task-title">{add.fields.title.label}</label>
+      <input class="f" id="task-title" name="title" required autocomplete="off" />
+      <button class="btn line">{add.submit}</button>
+    </PostForm>
+  );
+}
+
+export function TaskList({ visit, tables, incident }: { visit: Visit; tables: ResponseTables; incident: IncidentRow }) {
+  const { response: words } = visit.words;
+  const isLive = incident.state === 'open' && !visit.isPast;
+  const tasks = tasksIn(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
+  if (!isLive && tasks.length === 0) return null;
+  return (
+    <section id="tasks" class="who-does-what">
+      <h2>{words.title}</h2>
+      {tasks.length === 0 && <p class="soft">{words.none}</p>}
+      <ul>
+        {tasks.map((task) => (
+          <li id={`task-${task.key}`} class={`is-${task.state}${isLive && task.state === 'open' ? ' yours' : ''}`}>
+            <b id={`title-${task.key}`}>{task.title}</b>
+            <span>
+              {incident.state !== 'open' && task.state !== 'done' ? words.status.unfinished : taskStatus(visit, task)}
+            </span>
+            {reportsOn(tables, task, visit.open).map(({ by, at, text }) => (
+              <Written class="small">
+                {visit.nameFirst(by)}, {shortly(visit, at)}:{' '}
+                {text === null ? words.erased : visit.words.materials.quoted(text)}
+              </Written>
+            ))}
+            {isLive && task.state !== 'done' && <Steps visit={visit} task={task} />}
+          </li>
+        ))}
+      </ul>
+      {isLive && <Adding visit={visit} incident={incident} />}
+      {isLive && !tables.countdown.get(incident.key) && (
+        <p class="foot">
+          <a href={`/incidents/${incident.key}/countdown/set`}>{words.countdown.ask}</a>
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,116 @@
+// Routes for an incident's countdown and tasks.
+import { Controller, Get, Post } from '@nestjs/common';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  notFound,
+  PathId,
+  Reading,
+  Rejects,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { incidentById } from '../incidents/incidents.queries.ts';
+import { incidentsView } from '../incidents/incidents.view.ts';
+import {
+  AddIncidentTask,
+  FinishIncidentTask,
+  GiveBackIncidentTask,
+  ReportOnIncidentTask,
+  SetCountdown,
+  StopCountdown,
+  TakeIncidentTask,
+} from './response.commands.ts';
+import { reportsOn, tasksIn } from './response.queries.ts';
+import { incidentResponse } from './response.schemas.ts';
+import { responseView } from './response.view.ts';
+
+const RESPONDING = ['MayNotRespond', 'NoSuchIncident', 'IncidentOver'];
+const ON_TASK = [...RESPONDING, 'NoSuchTask', 'TaskFinished'];
+
+@Controller('incidents/:incident')
+export class ResponseController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly secrets: Secrets,
+    private readonly views: Views,
+  ) {}
+
+  @Post('countdown')
+  @ForLinkedPersons()
+  @Describes('Set an incident’s countdown', 'For members. It replaces the earlier countdown, if there is one.')
+  @Rejects(...RESPONDING, 'CountdownInThePast')
+  set(@Command(SetCountdown) command: SetCountdown, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('countdown/stop')
+  @ForLinkedPersons()
+  @Describes('Stop an incident’s countdown', 'For members, once the danger is over.')
+  @Rejects(...RESPONDING, 'NoCountdownRunning')
+  stop(@Command(StopCountdown) command: StopCountdown, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tasks')
+  @ForLinkedPersons()
+  @Describes('Add a task to an incident', 'For members. It is open until somebody takes it.')
+  @Rejects(...RESPONDING, 'TooManyTasks')
+  add(@Command(AddIncidentTask) command: AddIncidentTask, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tasks/:task/taking')
+  @ForLinkedPersons()
+  @Describes('Take an open task', 'For members. The task opens again unless you report or finish it in time.')
+  @Rejects(...ON_TASK, 'TaskTaken')
+  take(@Command(TakeIncidentTask) command: TakeIncidentTask, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tasks/:task/reports')
+  @ForLinkedPersons()
+  @Describes('Report on your task', 'You keep the task, and say when you will report next.')
+  @Rejects(...ON_TASK, 'NotYourTask')
+  report(@Command(ReportOnIncidentTask) command: ReportOnIncidentTask, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tasks/:task/completion')
+  @ForLinkedPersons()
+  @Describes('Mark a task as done', 'For any member, whoever has the task.')
+  @Rejects(...ON_TASK)
+  finish(@Command(FinishIncidentTask) command: FinishIncidentTask, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('tasks/:task/return')
+  @ForLinkedPersons()
+  @Describes('Give your task back', 'It opens again for somebody else.')
+  @Rejects(...ON_TASK, 'NotYourTask')
+  giveBack(@Command(GiveBackIncidentTask) command: GiveBackIncidentTask, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('response')
+  @ForLinkedPersons()
+  @Describes('An incident’s countdown and tasks', 'For members.')
+  @Answers(incidentResponse)
+  async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(responseView, at);
+    const incidents = await this.views.read(incidentsView, { asOf: position, waitFor: position });
+    const incident = incidentById(incidents.tables, viewer, id) ?? notFound('incident', id);
+    const tasks = tasksIn(tables, incident).map((task) => ({
+      ...task,
+      reports: reportsOn(tables, task, (sealed) => this.secrets.open(sealed)),
+    }));
+    return answer(position, { countdown: tables.countdown.get(id) ?? null, tasks });
+  }
+}

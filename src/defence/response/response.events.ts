@@ -1,0 +1,47 @@
+// The events of the response to an incident: its countdown, and who does what. Members see them.
+import { describeEvents, type Event, type Instant } from '#kernel';
+import type { Sealed } from '#runtime';
+
+/** Apart from the incident's own stream, so that tasks never hold up an alarm. */
+export const responseStream = (incident: string): string => `response-${incident}`;
+
+export interface OfTask {
+  readonly incident: string;
+  readonly task: string;
+  /** What is to be done. */
+  readonly title: string;
+  /** The taker, in an overdue task's event. */
+  readonly by: string;
+  /** When the next report on any of the incident's tasks is due, after this event. */
+  readonly nextDue?: Instant;
+}
+
+export type TaskEvent =
+  | Event<'IncidentTaskAdded', OfTask>
+  | Event<'IncidentTaskTaken', OfTask & { readonly reportBy: Instant }>
+  | Event<'IncidentTaskReported', OfTask & { readonly report: Sealed; readonly reportBy: Instant }>
+  | Event<'IncidentTaskFinished', OfTask & { readonly report?: Sealed }>
+  | Event<'IncidentTaskGivenBack', OfTask>
+  | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
+
+export type CountdownEvent =
+  | Event<
+      'CountdownSet',
+      { readonly incident: string; readonly by: string; readonly endsAt: Instant; readonly loss: string }
+    >
+  | Event<'CountdownStopped', { readonly incident: string; readonly by: string }>;
+
+export type ResponseEvent = TaskEvent | CountdownEvent;
+
+const visibility = 'community';
+
+export const responseEvents = describeEvents<ResponseEvent>({
+  CountdownSet: { wire: 'incidents.countdown-set.v1', visibility },
+  CountdownStopped: { wire: 'incidents.countdown-stopped.v1', visibility },
+  IncidentTaskAdded: { wire: 'incidents.task-added.v1', visibility },
+  IncidentTaskTaken: { wire: 'incidents.task-taken.v1', visibility },
+  IncidentTaskReported: { wire: 'incidents.task-reported.v1', visibility },
+  IncidentTaskFinished: { wire: 'incidents.task-finished.v1', visibility },
+  IncidentTaskGivenBack: { wire: 'incidents.task-given-back.v1', visibility },
+  IncidentTaskOverdue: { wire: 'incidents.task-overdue.v1', visibility },
+});

@@ -1,0 +1,76 @@
+// Command handlers for an incident's countdown, tasks and hold.
+import { CommandHandler } from '@nestjs/cqrs';
+import { CHARTER_STREAM, membership, memberStream } from '#community';
+import { DeciderHandler } from '#http';
+import type { Act } from '#kernel';
+import { handles, type Load } from '#runtime';
+import { incidentStream } from '../incidents/incident.events.ts';
+import { incidentFold } from '../incidents/incident.ts';
+import { lifting, ordering } from './holding.ts';
+import {
+  AddIncidentTask,
+  FinishIncidentTask,
+  GiveBackIncidentTask,
+  LiftHold,
+  OrderHold,
+  ReopenOverdueTasks,
+  ReportOnIncidentTask,
+  SetCountdown,
+  StopCountdown,
+  TakeIncidentTask,
+} from './response.commands.ts';
+import { responseStream } from './response.events.ts';
+import { responding } from './response.ts';
+
+type OnIncident = { readonly incident: string };
+
+const context = ({ incident }: OnIncident, load: Load, { actor }: Act) => ({
+  incident: load(incidentFold, incidentStream(incident)),
+  membership: load(membership, memberStream(actor)),
+});
+
+const streams = { stream: ({ incident }: OnIncident) => responseStream(incident), context };
+
+@CommandHandler(SetCountdown)
+export class SetCountdownHandler extends DeciderHandler(responding, SetCountdown, streams) {}
+
+@CommandHandler(StopCountdown)
+export class StopCountdownHandler extends DeciderHandler(responding, StopCountdown, streams) {}
+
+@CommandHandler(AddIncidentTask)
+export class AddIncidentTaskHandler extends DeciderHandler(responding, AddIncidentTask, streams) {}
+
+@CommandHandler(TakeIncidentTask)
+export class TakeIncidentTaskHandler extends DeciderHandler(responding, TakeIncidentTask, streams) {}
+
+@CommandHandler(ReportOnIncidentTask)
+export class ReportOnIncidentTaskHandler extends DeciderHandler(responding, ReportOnIncidentTask, streams) {}
+
+@CommandHandler(FinishIncidentTask)
+export class FinishIncidentTaskHandler extends DeciderHandler(responding, FinishIncidentTask, streams) {}
+
+@CommandHandler(GiveBackIncidentTask)
+export class GiveBackIncidentTaskHandler extends DeciderHandler(responding, GiveBackIncidentTask, streams) {}
+
+@CommandHandler(OrderHold)
+export class OrderHoldHandler extends DeciderHandler(ordering, OrderHold, { stream: () => CHARTER_STREAM, context }) {}
+
+@CommandHandler(LiftHold)
+export class LiftHoldHandler extends DeciderHandler(lifting, LiftHold, {
+  stream: () => CHARTER_STREAM,
+  context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
+}) {}
+
+export const responseHandlers = [
+  SetCountdownHandler,
+  StopCountdownHandler,
+  AddIncidentTaskHandler,
+  TakeIncidentTaskHandler,
+  ReportOnIncidentTaskHandler,
+  FinishIncidentTaskHandler,
+  GiveBackIncidentTaskHandler,
+  OrderHoldHandler,
+  LiftHoldHandler,
+];
+
+export const reopeningBinding = handles(responding, [ReopenOverdueTasks], streams);

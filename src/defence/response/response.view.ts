@@ -1,0 +1,66 @@
+// Incidents' countdowns, tasks and reports.
+import { instantOf, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { ResponseEvent } from './response.events.ts';
+
+const tables = {
+  /** By incident. */
+  countdown: temporal({ loss: 'text', endsAt: 'instant', stoppedAt: 'instant?' }),
+  task: temporal(
+    {
+      incident: 'text',
+      title: 'text',
+      state: 'text',
+      by: 'text?',
+      reportBy: 'instant?',
+      overdue: 'boolean',
+      changedAt: 'instant',
+    },
+    [['incident']],
+  ),
+  /** By position. The text is encrypted. */
+  report: temporal({ task: 'text', by: 'text', text: 'text', at: 'instant' }, [['task']]),
+};
+
+type Reported = Recorded<Extract<ResponseEvent, { type: 'IncidentTaskReported' | 'IncidentTaskFinished' }>>;
+
+function addReport({ data: { task, by, report }, position, time }: Reported, rows: RowsOf<typeof tables>): void {
+  if (report !== undefined) rows.report.open(String(position), { task, by, text: report, at: instantOf(time) });
+}
+
+const free = (time: number) => ({
+  state: 'open',
+  by: null,
+  reportBy: null,
+  overdue: false,
+  changedAt: instantOf(time),
+});
+
+export const responseView = view<ResponseEvent>()({
+  name: 'incident-response',
+  version: 1,
+  tables,
+  project: {
+    CountdownSet({ data: { incident, loss, endsAt } }, { countdown }) {
+      const row = { loss, endsAt, stoppedAt: null };
+      if (countdown.current(incident)) countdown.change(incident, row);
+      else countdown.open(incident, row);
+    },
+    CountdownStopped: ({ data, time }, rows) => rows.countdown.change(data.incident, { stoppedAt: instantOf(time) }),
+    IncidentTaskAdded: ({ data: { task, incident, title }, time }, rows) =>
+      rows.task.open(task, { incident, title, ...free(time) }),
+    IncidentTaskTaken: ({ data: { task, by, reportBy }, time }, rows) =>
+      rows.task.change(task, { ...free(time), state: 'taken', by, reportBy }),
+    IncidentTaskReported(event, rows) {
+      rows.task.change(event.data.task, { reportBy: event.data.reportBy, changedAt: instantOf(event.time) });
+      addReport(event, rows);
+    },
+    IncidentTaskFinished(event, rows) {
+      rows.task.change(event.data.task, { ...free(event.time), state: 'done', by: event.data.by });
+      addReport(event, rows);
+    },
+    IncidentTaskGivenBack: ({ data, time }, rows) => rows.task.change(data.task, free(time)),
+    IncidentTaskOverdue: ({ data, time }, rows) =>
+      rows.task.change(data.task, { state: 'open', overdue: true, changedAt: instantOf(time) }),
+  },
+});

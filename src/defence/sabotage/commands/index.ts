@@ -1,0 +1,3 @@
+// Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
+export * from '../sabotage.commands.ts';
+export { FileEvidence } from '#community/evidence/evidence.commands.ts';

@@ -1,0 +1,2 @@
+// What other features may use of sabotage reports.
+export * from './sabotage.ts';

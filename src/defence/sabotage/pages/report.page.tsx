@@ -1,0 +1,178 @@
+import type { ComponentChildren } from 'preact';
+import type { EvidenceRow, SabotageReport } from '../../defence-log/index.ts';
+import { callableBy } from '#governance';
+import { RaiseBarrier } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import { mayPropose } from '#governance/enactment/pages/guardian.ts';
+import { ProposeRally } from '#governance/sessions/pages/mandates/mandates.page.tsx';
+import { EvidenceList } from '#web/kit/evidence.tsx';
+import { Attachment } from '#web/kit/file.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { type NoWitness } from './report.ts';
+
+export interface ReportSeen {
+  readonly report: SabotageReport;
+  readonly evidence: readonly EvidenceRow[];
+  readonly noWitness: NoWitness | undefined;
+  /** The link to the incident that the report opened or joined. */
+  readonly incident?: ComponentChildren;
+}
+
+/** Only members see files. The reporter and the witnesses can add more. */
+function Evidence({
+  visit,
+  seen: { report, evidence, noWitness },
+}: {
+  readonly visit: Visit;
+  readonly seen: ReportSeen;
+}) {
+  const { defence } = visit.words;
+  const mayAdd = noWitness === 'reporter' || noWitness === 'witness';
+  if (evidence.length === 0 && !mayAdd) return null;
+  return (
+    <section id="files">
+      <h2>{defence.evidence}</h2>
+      <EvidenceList visit={visit} files={evidence} />
+      {mayAdd ? (
+        <PostForm action={`/sabotage/${report.key}/evidence`}>
+          <Attachment visit={visit} label={defence.adding.label} required />
+          <div class="acts">
+            <button class="btn line">{defence.adding.act}</button>
+          </div>
+        </PostForm>
+      ) : (
+        !visit.isPast && <p class="soft">{defence.adding.who}</p>
+      )}
+    </section>
+  );
+}
+
+function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: SabotageReport }) {
+  const {
+    words: { defence },
+    say,
+  } = visit;
+  const missing = report.needed - report.corroborations;
+  return (
+    <section>
+      <h2>{defence.witnesses}</h2>
+      <ol class="steps">
+        <li>
+          <b>{visit.name(report.reporter)}</b>
+          {defence.reported(say.dayAndTime(report.reportedAt))}
+        </li>
+        {report.corroborators.rows.map(({ by, statement, at }) => (
+          <li>
+            <b>{visit.name(by)}</b>
+            {statement === null ? (
+              defence.confirms
+            ) : (
+              <Written as="span">{visit.words.people.said(statement)}</Written>
+            )}{' '}
+            <span class="soft">{say.dayAndTime(at)}</span>
+          </li>
+        ))}
+        {missing > 0 && (
+          <li class="next">
+            <b>{defence.missing(missing)}</b>
+            {defence.thenConfirmed}
+          </li>
+        )}
+      </ol>
+    </section>
+  );
+}
+
+function Corroborate({
+  visit,
+  report,
+  noWitness,
+}: { readonly visit: Visit } & Pick<ReportSeen, 'report' | 'noWitness'>) {
+  const {
+    words: { defence },
+  } = visit;
+  // That it is confirmed stands at the top.
+  if (noWitness === 'past' || noWitness === 'confirmed') return null;
+  if (noWitness !== undefined)
+    return (
+      <section>
+        <p>{defence.noWitness[noWitness]}</p>
+      </section>
+    );
+  return (
+    <PostForm action={`/sabotage/${report.key}/corroborations`} class="yours">
+      <h2>{defence.didYouSee}</h2>
+      <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={3} />
+      <div class="acts">
+        <button class="btn">{defence.corroborate}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+/** What the community can do about sabotage that has been confirmed. */
+function NextSteps({ visit }: { readonly visit: Visit }) {
+  const { viewer, community, words } = visit;
+  if (!community || !mayPropose(visit)) return null;
+  const { next } = words.defence;
+  return (
+    <section class="procedure">
+      <h2>{next.title}</h2>
+      <p>{next.ways}</p>
+      <div class="acts">
+        <RaiseBarrier visit={visit} />
+        <ProposeRally visit={visit} />
+      </div>
+      <hr />
+      <p>{community.rules.emergency ? next.emergency : next.noEmergency}</p>
+      {callableBy(viewer, community.rules).includes('emergency') && (
+        <div class="acts">
+          <a class="btn line" href="/sessions/new?kind=emergency">
+            {next.call}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function ReportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ReportSeen }) {
+  const {
+    words: { defence },
+    say,
+  } = visit;
+  const { report, noWitness } = seen;
+  const facility = visit.name(report.facility);
+  return (
+    <>
+      <h1>
+        <Phrase
+          of={
+            report.state === 'confirmed'
+              ? defence.isConfirmed(facility)
+              : defence.waitsForWitnesses(facility, report.needed - report.corroborations)
+          }
+        />
+      </h1>
+      <Mend visit={visit} labels={{ statement: defence.whatYouKnow, evidence: defence.adding.label }} />
+      {report.statement !== null && <Written class="big">{visit.words.people.said(report.statement)}</Written>}
+      <p class="soft">
+        {visit.name(report.reporter)}
+        {report.occurredAt !== null && `, ${defence.happened(say.moment(report.occurredAt))}`}
+      </p>
+      {seen.incident}
+      <div class="two">
+        <div>
+          <Corroborate visit={visit} report={report} noWitness={noWitness} />
+          {report.state === 'confirmed' && <NextSteps visit={visit} />}
+          <Evidence visit={visit} seen={seen} />
+        </div>
+        <div>
+          <Witnesses visit={visit} report={report} />
+        </div>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+// Command handlers for evidence and corroboration. A report also raises the alarm, so its handler is in `incidents`.
+import { CommandHandler } from '@nestjs/cqrs';
+import { evidence, evidenceStream, membership, memberStream } from '#community';
+import { DeciderHandler } from '#http';
+import type { Act } from '#kernel';
+import { handles, type CommandBinding, type Load } from '#runtime';
+import { FileEvidence } from '#community/evidence/evidence.commands.ts';
+import { AddSabotageEvidence, CorroborateSabotage } from './sabotage.commands.ts';
+import { addingEvidence, corroborating, sabotageStream } from './sabotage.ts';
+
+const standing = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
+
+/** Attaches files to a report that has been made already. */
+@CommandHandler(AddSabotageEvidence)
+export class AddSabotageEvidenceHandler extends DeciderHandler(addingEvidence, AddSabotageEvidence, {
+  stream: ({ sabotage }) => sabotageStream(sabotage),
+  context: (command, load, act) => ({
+    ...standing(load, act),
+    evidence: command.evidence.map((hash) => load(evidence, evidenceStream(hash))),
+  }),
+}) {}
+
+export const defenceBindings: readonly CommandBinding[] = [
+  handles(evidence, [FileEvidence], {
+    stream: ({ hash }) => evidenceStream(hash),
+    context: (_, load, act) => standing(load, act),
+  }),
+  handles(corroborating, [CorroborateSabotage], {
+    stream: ({ sabotage }) => sabotageStream(sabotage),
+    context: (_, load, act) => standing(load, act),
+  }),
+];

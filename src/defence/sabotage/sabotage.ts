@@ -1,0 +1,239 @@
+// Sabotage of a facility: reported by one member with evidence, confirmed when enough others corroborate it.
+import {
+  evidenceRejections,
+  isMember,
+  isRegistered,
+  type Charter,
+  type Evidence,
+  type EvidenceHash,
+  type Membership,
+  type Party,
+} from '#community';
+import {
+  accept,
+  decider,
+  defineRejections,
+  describeEvents,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Audience,
+  type Decision,
+  type Event,
+  type Instant,
+  type Recorded,
+} from '#kernel';
+import type { Sealed } from '#runtime';
+import type { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from './sabotage.commands.ts';
+
+export type SabotageId = string;
+
+export const sabotageStream = (sabotage: SabotageId): string => `sabotage-${sabotage}`;
+
+/** Files in one report. */
+export const MOST_EVIDENCE = 50;
+
+export type SabotageEvent =
+  | Event<
+      'SabotageReported',
+      {
+        readonly sabotage: SabotageId;
+        readonly facility: string;
+        readonly reporter: string;
+        readonly statement: Sealed;
+        readonly evidence: readonly EvidenceHash[];
+        readonly occurredAt?: Instant;
+        /** How many other members must corroborate it, by the rules at the time of the report. */
+        readonly needed: number;
+      }
+    >
+  | Event<
+      'SabotageCorroborated',
+      { readonly sabotage: SabotageId; readonly facility: string; readonly by: string; readonly statement?: Sealed }
+    >
+  | Event<
+      'SabotageEvidenceAdded',
+      {
+        readonly sabotage: SabotageId;
+        readonly facility: string;
+        readonly by: string;
+        readonly evidence: readonly EvidenceHash[];
+      }
+    >
+  | Event<'SabotageConfirmed', { readonly sabotage: SabotageId; readonly facility: string; readonly k: number }>;
+
+/** The community's members, and those who answer for the facility. */
+const concerned = ({ facility }: { readonly facility: string }): readonly Audience[] => [
+  'community',
+  { party: facility },
+];
+
+export const sabotageEvents = describeEvents<SabotageEvent>({
+  SabotageReported: { wire: 'defence.sabotage-reported.v1', visibility: concerned },
+  SabotageCorroborated: { wire: 'defence.sabotage-corroborated.v1', visibility: concerned },
+  SabotageEvidenceAdded: { wire: 'defence.sabotage-evidence-added.v1', visibility: concerned },
+  SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: concerned },
+});
+
+export const sabotageRejections = defineRejections({
+  MayNotReport: [403, 'only members in good standing can report or confirm sabotage', 'Tell a member what you saw.'],
+  NotAFacility: [422, 'this is not a registered facility', 'Choose one that is, or ask a steward to register it.'],
+  NotYetHappened: [422, 'the time you entered is in the future', 'Enter when the incident happened.'],
+  NoSuchReport: [404, 'this report could not be found', 'Check the link, or look for it in the list.'],
+  OwnReport: [403, 'you cannot confirm your own report', 'Ask other members who saw what happened.'],
+  CorroboratedAlready: [409, 'you have already confirmed this report', 'You do not need to do anything else.'],
+  NotAWitness: [
+    403,
+    'only the reporter and those who confirmed the report can add files',
+    'Ask one of them to add yours.',
+  ],
+  EvidenceAttachedAlready: [409, 'this file is already part of the report', 'You do not need to do anything else.'],
+  TooMuchEvidence: [422, `a report can have at most ${MOST_EVIDENCE} files`, 'Make a new report for the others.'],
+  SabotageConfirmedAlready: [
+    409,
+    'enough members have already confirmed this report',
+    'You do not need to do anything else.',
+  ],
+});
+
+/** reported, then confirmed by enough corroborations. */
+export const SABOTAGE_STATES = ['reported', 'confirmed'] as const;
+export type SabotageState = (typeof SABOTAGE_STATES)[number];
+
+export type Sabotage =
+  | { readonly status: 'absent' }
+  | {
+      readonly status: SabotageState;
+      readonly facility: string;
+      readonly reporter: string;
+      readonly needed: number;
+      /** Members who corroborated it, in order. */
+      readonly corroborators: readonly string[];
+      readonly evidence: readonly EvidenceHash[];
+    };
+
+export interface ReportContext extends Act {
+  /** The membership of the person who sent the command. */
+  readonly membership: Membership;
+  readonly charter: Charter;
+  readonly facility: Party;
+  /** The state of each piece of evidence that the report names. */
+  readonly evidence: readonly Evidence[];
+}
+
+export interface CorroborationContext extends Act {
+  readonly membership: Membership;
+}
+
+export interface AdditionContext extends CorroborationContext {
+  /** The state of each piece of evidence that the command names. */
+  readonly evidence: readonly Evidence[];
+}
+
+const notFiled = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
+  hashes.filter((_, index) => states[index]?.status !== 'filed');
+
+function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
+  if (event.type === 'SabotageReported') {
+    const { facility, reporter, needed, evidence } = event.data;
+    return { status: 'reported', facility, reporter, needed, evidence, corroborators: [] };
+  }
+  if (state.status === 'absent') return state;
+  switch (event.type) {
+    case 'SabotageCorroborated':
+      return { ...state, corroborators: [...state.corroborators, event.data.by] };
+    case 'SabotageEvidenceAdded':
+      return { ...state, evidence: [...state.evidence, ...event.data.evidence] };
+    case 'SabotageConfirmed':
+      return { ...state, status: 'confirmed' };
+    default:
+      return state;
+  }
+}
+
+const fold = { name: 'sabotage', initial: { status: 'absent' } as Sabotage, evolve };
+
+export const reporting = decider<SabotageEvent, Sabotage>()({
+  ...fold,
+  decide: {
+    ReportSabotage(command: ReportSabotage, _: Sabotage, context: ReportContext): Decision<SabotageEvent> {
+      const { membership, charter, facility, now, actor } = context;
+      if (!isMember(membership) || charter.status === 'absent') return refuse(sabotageRejections.MayNotReport());
+      if (!isRegistered(facility) || facility.kind !== 'facility') return refuse(sabotageRejections.NotAFacility());
+      const missing = notFiled(command.evidence, context.evidence);
+      if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
+      const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
+      if (occurredAt !== undefined && occurredAt > now)
+        return refuse(sabotageRejections.NotYetHappened({ occurredAt }));
+      return accept({
+        type: 'SabotageReported',
+        data: {
+          sabotage: context.newId(),
+          facility: facility.party,
+          reporter: actor,
+          statement: command.statement,
+          evidence: command.evidence,
+          ...(occurredAt === undefined ? {} : { occurredAt }),
+          needed: charter.rules.corroborations,
+        },
+      });
+    },
+  },
+});
+
+export const addingEvidence = decider<SabotageEvent, Sabotage>()({
+  ...fold,
+  decide: {
+    AddSabotageEvidence(
+      command: AddSabotageEvidence,
+      state: Sabotage,
+      context: AdditionContext,
+    ): Decision<SabotageEvent> {
+      const { membership, actor } = context;
+      if (!isMember(membership)) return refuse(sabotageRejections.MayNotReport());
+      if (state.status === 'absent') return refuse(sabotageRejections.NoSuchReport());
+      const { facility, reporter, corroborators } = state;
+      if (actor !== reporter && !corroborators.includes(actor)) return refuse(sabotageRejections.NotAWitness());
+      const missing = notFiled(command.evidence, context.evidence);
+      if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
+      const evidence = command.evidence.filter((hash) => !state.evidence.includes(hash));
+      if (evidence.length === 0) return refuse(sabotageRejections.EvidenceAttachedAlready());
+      if (state.evidence.length + evidence.length > MOST_EVIDENCE) return refuse(sabotageRejections.TooMuchEvidence());
+      return accept({
+        type: 'SabotageEvidenceAdded',
+        data: { sabotage: command.sabotage, facility, by: actor, evidence },
+      });
+    },
+  },
+});
+
+export const corroborating = decider<SabotageEvent, Sabotage>()({
+  ...fold,
+  decide: {
+    CorroborateSabotage(
+      command: CorroborateSabotage,
+      state: Sabotage,
+      context: CorroborationContext,
+    ): Decision<SabotageEvent> {
+      const { membership, actor } = context;
+      if (!isMember(membership)) return refuse(sabotageRejections.MayNotReport());
+      if (state.status === 'absent') return refuse(sabotageRejections.NoSuchReport());
+      const { facility, reporter, corroborators, needed } = state;
+      if (actor === reporter) return refuse(sabotageRejections.OwnReport());
+      if (corroborators.includes(actor)) return refuse(sabotageRejections.CorroboratedAlready());
+      if (state.status === 'confirmed') return refuse(sabotageRejections.SabotageConfirmedAlready());
+      const { sabotage, statement } = command;
+      const said = statement === undefined ? {} : { statement };
+      const corroborated: SabotageEvent = {
+        type: 'SabotageCorroborated',
+        data: { sabotage, facility, by: actor, ...said },
+      };
+      if (corroborators.length + 1 < needed) return accept(corroborated);
+      return accept<SabotageEvent>(corroborated, {
+        type: 'SabotageConfirmed',
+        data: { sabotage, facility, k: needed },
+      });
+    },
+  },
+});

@@ -1,0 +1,42 @@
+// What the figures of a summary are called, and where its entries lead.
+import type { CustodyTables } from '#custody';
+import type { GovernanceTables } from '#governance';
+import type { Quantity } from '#kernel';
+import { SOON_DAYS, type Entry, type Pattern } from '../index.ts';
+import { ruleNamed } from '#web/kit/rules.ts';
+import { stuffOf } from '#custody/lots/pages/naming.ts';
+import { Remembered } from '#web/today/remembered.ts';
+import type { Visit } from '#web/visit.ts';
+
+export const summaryPath = (party: string): string => `/defence/parties/${party}`;
+
+const PATHS = { request: '/requests', refusal: '/refused-requests', handover: '/transfers' } as const;
+
+export const entryPath = ({ kind, id }: Entry): string => `${PATHS[kind]}/${id}`;
+
+const MOST_REMEMBERED = 200;
+
+export type Naming = ReturnType<typeof naming>;
+
+/** A page names a few materials and rules many times over, so each is looked up once. */
+export function naming(visit: Visit, custody: CustodyTables, governance: GovernanceTables) {
+  const materials = new Remembered<string>(MOST_REMEMBERED);
+  const rules = new Remembered<{ readonly text: string; readonly to?: string }>(MOST_REMEMBERED);
+  const stuff = (code: string): string => materials.get(code, () => stuffOf(visit, custody, code));
+  return {
+    stuff,
+    what: (quantity: Quantity, code: string): string => visit.words.materials.of(visit.amount(quantity), stuff(code)),
+    rule: (by: string) =>
+      rules.get(by, () => {
+        const rule = ruleNamed(governance, by);
+        return rule ? { text: rule.title, to: visit.to(rule.to) } : { text: by };
+      }),
+    pattern: ({ kind, material, party, later }: Pattern): string =>
+      visit.words.siphoning.patterns.told[kind]({
+        party: visit.name(party),
+        later: later === party ? undefined : visit.name(later),
+        stuff: stuff(material),
+        days: SOON_DAYS,
+      }),
+  };
+}

@@ -1,0 +1,176 @@
+// One outside party with its affiliates: the figures for each material, the patterns, and what members can do about it.
+import type { Page } from '#runtime';
+import type { Entry, PatternWithEntries, ReportedAttempt } from '../index.ts';
+import { BarrierWays } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
+import { draftAsQuery, mayPropose, proposing } from '#governance/enactment/pages/guardian.ts';
+import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { entryPath, type Naming } from './naming.ts';
+import { LatestReports } from './reports.page.tsx';
+import { Trend, type SummarySeen } from './summaries.page.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly names: Naming;
+  readonly summary: SummarySeen;
+  readonly patterns: readonly PatternWithEntries[];
+  readonly handovers: readonly (Entry & { readonly material: string })[];
+  /** Absent for readers outside the community. */
+  readonly reports: Page<ReportedAttempt> | undefined;
+}
+
+function Materials({ visit, names, summary: { materials, party, affiliates, refused } }: Props) {
+  const { say, words } = visit;
+  const { siphoning } = words;
+  const times = (n: number): string => siphoning.times(n, say.number(n));
+  return (
+    <section>
+      <h2>{siphoning.byMaterial}</h2>
+      {materials.length === 0 && <p class="soft">{siphoning.noDealings}</p>}
+      <MaterialPatterns codes={materials.map(({ material }) => material)} />
+      <ul class="summaries">
+        {materials.map((one) => (
+          <li>
+            <h3 class="with-swatch">
+              <Swatch code={one.material} />
+              {visit.materialName(one.material) ?? one.material}
+            </h3>
+            <dl>
+              <dt>{siphoning.asked}</dt>
+              <dd>{one.asked === 0 ? siphoning.never : times(one.asked)}</dd>
+              <dt>{siphoning.refused}</dt>
+              <dd>
+                {one.refused === 0 && siphoning.never}
+                {one.refusedBy.map(({ rule, refused: n }) => (
+                  <span class="own-line">
+                    <Phrase of={siphoning.timesByRule(times(n), names.rule(rule))} />
+                  </span>
+                ))}
+              </dd>
+              <dt>{siphoning.received}</dt>
+              <dd>{say.list(one.received.map((amount) => visit.amount(amount))) || siphoning.nothing}</dd>
+            </dl>
+          </li>
+        ))}
+      </ul>
+      {refused > 0 && (
+        <p class="foot">
+          {[party, ...affiliates].map((one) => (
+            <a href={visit.to(`/defence?party=${one}`)}>{words.defence.allOf(visit.name(one))}</a>
+          ))}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Patterns({ visit, names, patterns }: Props) {
+  const { patterns: words } = visit.words.siphoning;
+  return (
+    <section id="patterns" class="observed">
+      <h2>{words.title}</h2>
+      <p class="soft">{words.about}</p>
+      {patterns.map((pattern, n) => (
+        <details open={n === 0}>
+          <summary>{names.pattern(pattern)}</summary>
+          <ol class="steps">
+            {pattern.entries.map((entry) => (
+              <li>
+                <a href={visit.to(entryPath(entry))}>
+                  {words.entry[entry.kind](
+                    visit.name(entry.party),
+                    names.what(entry.quantity, pattern.material),
+                    visit.name(entry.member ?? entry.party),
+                  )}
+                </a>
+                <span class="soft small">{visit.say.dayAndTime(entry.at)}</span>
+              </li>
+            ))}
+          </ol>
+          {pattern.hasMore && <p class="quote small">{words.more}</p>}
+        </details>
+      ))}
+    </section>
+  );
+}
+
+function Handovers({ visit, names, handovers }: Props) {
+  return (
+    <section>
+      <h2>{visit.words.siphoning.handovers}</h2>
+      <ul class="news">
+        {handovers.map((one) => (
+          <li>
+            <a href={visit.to(entryPath(one))}>{names.what(one.quantity, one.material)}</a>
+            <span class="small">
+              {visit.name(one.party)} · {visit.say.dayAndTime(one.at)}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** What was refused or reported; failing that, whatever the party has asked for or received. */
+function materialsAtStake({ summary: { materials }, reports }: Props): string[] {
+  const refused = materials.filter((one) => one.refused > 0).map(({ material }) => material);
+  const wanted = new Set([...refused, ...(reports?.rows ?? []).flatMap(({ material }) => material ?? [])]);
+  return wanted.size > 0 ? [...wanted] : materials.map(({ material }) => material);
+}
+
+function Responses(props: Props) {
+  const { visit, summary } = props;
+  const { respond } = visit.words.siphoning;
+  const draft = { materials: materialsAtStake(props), parties: [summary.party, ...summary.affiliates] };
+  return (
+    <section class="respond">
+      <h2>{visit.words.defence.next.title}</h2>
+      <p>{respond.rule}</p>
+      <p class="acts">
+        <a class="btn" href={proposing({ rule: 'untouchable', ...draftAsQuery(draft) })}>
+          {respond.propose}
+        </a>
+      </p>
+      <hr />
+      <p>{respond.barrier}</p>
+      <BarrierWays visit={visit} {...draft} />
+    </section>
+  );
+}
+
+export function PartySummaryPage(props: Props) {
+  const { visit, names, summary, patterns, handovers, reports } = props;
+  const { say, words } = visit;
+  const { party, affiliates, asked, refused, trend } = summary;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/defence')}>{words.frame.defence}</a>
+      </p>
+      <h1>
+        <b>{visit.name(party)}</b>
+      </h1>
+      <p class="big">
+        {affiliates.length > 0 && `${words.siphoning.includes(say.list(affiliates.map((one) => visit.name(one))))} `}
+        {asked > 0 && words.siphoning.refusedOf(refused, say.number(refused), asked, say.number(asked))}
+      </p>
+      {refused > 0 && <Trend visit={visit} weeks={trend} />}
+      <p class="foot">
+        <a href={visit.to(`/parties/${party}`)}>{words.siphoning.toParty}</a>
+      </p>
+      <div class="two">
+        <div>
+          {patterns.length > 0 && <Patterns {...props} />}
+          <Materials {...props} />
+        </div>
+        <div>
+          {mayPropose(visit) && <Responses {...props} />}
+          {reports && <LatestReports visit={visit} names={names} page={reports} party={party} />}
+          {handovers.length > 0 && <Handovers {...props} />}
+        </div>
+      </div>
+    </>
+  );
+}

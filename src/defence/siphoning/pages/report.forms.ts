@@ -1,0 +1,40 @@
+// A member records an attempt made at the gate or by phone, or withdraws that report.
+import { materialCustody } from '#custody';
+import { defined } from '#kernel';
+import { ReportAttempt, WithdrawAttemptReport } from '../commands/index.ts';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { namedLike } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import { summaryPath } from './naming.ts';
+
+const named = (rows: Iterable<{ readonly key: string; readonly name: string }>, search: string | undefined) =>
+  namedLike(
+    byName(rows).map(({ key, name }) => ({ id: key, name })),
+    search,
+  );
+
+export const reportForm = commandForm(ReportAttempt, {
+  path: 'reported-attempts/new',
+  section: 'defence',
+  subject: ({ words }) => ({ title: words.frame.defence, href: '/defence' }),
+  text: (words) => words.siphoning.form,
+  pickers: {
+    // Expelled parties stay on the list: they can still turn up at the gate.
+    party: ({ people }, search) =>
+      named(
+        [...people.party.scan()].filter(({ kind, standing }) => kind !== 'facility' && standing !== 'retired'),
+        search,
+      ),
+    material: async (visit, search) => named((await visit.read(materialCustody)).material.scan(), search),
+  },
+  initial: (_, { query }) => ({ channel: 'gate', ...defined({ party: query['party'] }) }) as const,
+  sample: () => ({ channel: 'gate', statement: '…' }) as const,
+  next: ({ party }) => (party === undefined ? '/reported-attempts' : `${summaryPath(party)}#reports`),
+});
+
+export const withdrawalForm = commandForm(WithdrawAttemptReport, {
+  path: 'reported-attempts/:report/withdrawal',
+  section: 'defence',
+  subject: ({ words }) => ({ title: words.siphoning.reports.title, href: '/reported-attempts' }),
+  text: (words) => words.siphoning.withdrawal,
+});

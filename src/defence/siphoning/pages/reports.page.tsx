@@ -1,0 +1,98 @@
+// Attempts that members reported. Each is shown as that member's word.
+import type { Page } from '#runtime';
+import type { Channel, ReportedAttempt } from '../index.ts';
+import { excerpt } from '#web/kit/excerpt.ts';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { summaryPath, type Naming } from './naming.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly names: Naming;
+  readonly page: Page<ReportedAttempt>;
+  /** The party that a new report starts with. */
+  readonly party?: string;
+}
+
+export function RecordButton({ visit, party }: Omit<Props, 'names' | 'page'>) {
+  if (!visit.viewer.member || visit.isPast) return null;
+  return (
+    <div class="acts">
+      <a class="btn" href={`/reported-attempts/new${party === undefined ? '' : `?party=${party}`}`}>
+        {visit.words.siphoning.form.title}
+      </a>
+    </div>
+  );
+}
+
+function ReportList({ visit, names, page, isBrief = false }: Props & { readonly isBrief?: boolean }) {
+  const { words, say } = visit;
+  const { reports, form, withdrawal } = words.siphoning;
+  return (
+    <ul class="news">
+      {page.rows.map(({ key, party, material, channel, statement, reporter, occurredAt }) => (
+        <li>
+          {party === null ? <b>{reports.unknown}</b> : <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>}
+          <Written>
+            {statement === null ? words.disputes.erased : words.people.said(isBrief ? excerpt(statement) : statement)}
+          </Written>
+          <span class="small">
+            {[
+              reports.by(visit.name(reporter)),
+              form.fields.channel.options[channel as Channel],
+              ...(material === null ? [] : [names.stuff(material)]),
+            ].join(' · ')}
+          </span>
+          <span class="small">{say.dayAndTime(occurredAt)}</span>
+          {reporter === visit.viewer.person && !visit.isPast && (
+            <a class="small" href={`/reported-attempts/${key}/withdrawal`}>
+              {withdrawal.title}
+            </a>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The latest reports, beside the summaries or on a party's page. */
+export function LatestReports(props: Props) {
+  const { visit, page, party } = props;
+  const { reports } = visit.words.siphoning;
+  return (
+    <section id="reports">
+      <h2>{reports.title}</h2>
+      <p class="soft">{reports.about}</p>
+      {party !== undefined && <RecordButton {...props} />}
+      {page.rows.length === 0 && <p>{reports.none}</p>}
+      <ReportList {...props} isBrief={party === undefined} />
+      {page.rows.length > 0 && <a href={visit.to('/reported-attempts')}>{reports.all}</a>}
+    </section>
+  );
+}
+
+export function ReportsPage(props: Props) {
+  const { visit, page } = props;
+  const { frame, readable, siphoning } = visit.words;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/defence')}>{frame.defence}</a>
+      </p>
+      <h1>
+        <b>{siphoning.reports.title}</b>
+      </h1>
+      <p>{siphoning.reports.about}</p>
+      <RecordButton {...props} />
+      <section class="lead">
+        {page.rows.length === 0 && <p class="soft">{siphoning.reports.none}</p>}
+        <ReportList {...props} />
+        {page.next !== undefined && (
+          <a class="btn line" href={visit.to(`/reported-attempts?cursor=${encodeURIComponent(page.next)}`)}>
+            {readable.next}
+          </a>
+        )}
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+// A page for each outside party, and the list of attempts that members reported.
+import { Controller } from '@nestjs/common';
+import { materialCustody } from '#custody';
+import { membersOnly, protocolStatus } from '#governance';
+import { notFound, SeeOther, type Html } from '#http';
+import {
+  groupOf,
+  handoversTo,
+  reportedAttempts,
+  seesEverybody,
+  siphoningView,
+  summaryOf,
+  withEntries,
+} from '../index.ts';
+import { Trends } from '../services/index.ts';
+import { Pages } from '#web/pages.ts';
+import { Histories } from '#history/record/pages/histories.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { naming } from './naming.ts';
+import { PartySummaryPage } from './party.page.tsx';
+import { ReportsPage } from './reports.page.tsx';
+
+const LATEST = 5;
+const ROWS = 25;
+
+const namesFor = async (visit: Visit) =>
+  naming(visit, await visit.read(materialCustody), await visit.read(protocolStatus));
+
+@Controller()
+export class SiphoningPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly trends: Trends,
+    private readonly histories: Histories,
+  ) {}
+
+  @Page('defence/parties/:party')
+  async party(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, people } = visit;
+    if (viewer.parties.length === 0) membersOnly(viewer);
+    const id = visit.params['party'] ?? '';
+    // A rule can refuse one of our own facilities too, but only outsiders have a summary.
+    if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
+    const tables = await visit.read(siphoningView);
+    const group = groupOf(tables, people, viewer, id) ?? notFound('party', id);
+    const trendOf = await this.trends.weekly(visit.position, visit.say.now);
+    const summary = { ...summaryOf(tables, viewer, group), trend: trendOf(group) };
+    const reports = group
+      .flatMap((party) => reportedAttempts(tables, viewer, visit, { party, limit: LATEST }).rows)
+      .toSorted((a, b) => b.since - a.since);
+    return this.pages.show(visit, {
+      title: visit.name(summary.party),
+      section: 'defence',
+      replay: await this.histories.replay(visit, summary.party),
+      main: PartySummaryPage({
+        visit,
+        summary,
+        names: await namesFor(visit),
+        patterns: summary.patterns.map((pattern) => withEntries(tables, pattern)),
+        handovers: handoversTo(tables, group, LATEST),
+        reports: seesEverybody(viewer) ? { rows: reports.slice(0, LATEST) } : undefined,
+      }),
+    });
+  }
+
+  @Page('reported-attempts')
+  async reports(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, query } = visit;
+    membersOnly(viewer);
+    const asked = { after: query['cursor'] || undefined, limit: ROWS };
+    const page = reportedAttempts(await visit.read(siphoningView), viewer, visit, asked);
+    return this.pages.show(visit, {
+      title: visit.words.siphoning.reports.title,
+      section: 'defence',
+      main: ReportsPage({ visit, page, names: await namesFor(visit) }),
+    });
+  }
+}

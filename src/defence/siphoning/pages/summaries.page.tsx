@@ -1,0 +1,163 @@
+// The summaries of outside parties on the defence page.
+import type { ComponentChildren } from 'preact';
+import { seesEverybody, type Group, type MaterialSummary, type Summary } from '../index.ts';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { summaryPath, type Naming } from './naming.ts';
+import { RecordButton } from './reports.page.tsx';
+
+export type SummarySeen = Summary & { readonly trend: readonly number[] };
+
+export interface SummariesSeen {
+  readonly names: Naming;
+  readonly shown: readonly SummarySeen[];
+  /** Those that only get a link. */
+  readonly others: readonly Group[];
+}
+
+/** Of each list in a summary. The party's own page has the rest. */
+const MOST = 3;
+const [BAR, GAP, HEIGHT] = [14, 3, 40];
+
+const total = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+export function Trend({ visit, weeks }: { readonly visit: Visit; readonly weeks: readonly number[] }) {
+  const { trend, noTrend } = visit.words.siphoning;
+  const most = Math.max(...weeks);
+  if (most === 0) return <span>{noTrend}</span>;
+  const half = weeks.length / 2;
+  const [before, lately] = [total(weeks.slice(0, half)), total(weeks.slice(half))];
+  return (
+    <span class="trend">
+      <svg width={weeks.length * (BAR + GAP) - GAP} height={HEIGHT} aria-hidden="true">
+        {weeks.map((n, week) => {
+          const height = n === 0 ? 2 : Math.max(5, Math.round((n / most) * HEIGHT));
+          const look = n === 0 ? 'f-line' : 'f-dulse';
+          return <rect x={week * (BAR + GAP)} y={HEIGHT - height} width={BAR} height={height} class={look} />;
+        })}
+      </svg>
+      <span>{trend(lately, visit.say.number(lately), visit.say.number(before))}</span>
+    </span>
+  );
+}
+
+function Few({ visit, items }: { readonly visit: Visit; readonly items: readonly ComponentChildren[] }) {
+  const { andMore, nothing } = visit.words.siphoning;
+  if (items.length === 0) return <>{nothing}</>;
+  return (
+    <>
+      {items.slice(0, MOST).map((item, n) => [n > 0 && ', ', item])}
+      {items.length > MOST && ` ${andMore(items.length - MOST)}`}
+    </>
+  );
+}
+
+/** For each rule, the materials that it refused. The rule with the most refusals comes first. */
+function byRule(materials: readonly MaterialSummary[]) {
+  const refusals = materials.flatMap(({ material, refusedBy }) => refusedBy.map((one) => ({ ...one, material })));
+  return [...Map.groupBy(refusals, ({ rule }) => rule)]
+    .map(([rule, alike]) => ({
+      rule,
+      refused: total(alike.map(({ refused }) => refused)),
+      materials: alike.map(({ material }) => material),
+    }))
+    .toSorted((a, b) => b.refused - a.refused);
+}
+
+function PartySummary({ visit, names, summary }: { visit: Visit; names: Naming; summary: SummarySeen }) {
+  const { say, words } = visit;
+  const { siphoning } = words;
+  const { party, affiliates, materials, patterns, reports, refused, trend } = summary;
+  const asked = materials.filter((one) => one.asked > 0).toSorted((a, b) => b.asked - a.asked);
+  const got = materials.flatMap(({ material, received }) => received.map((amount) => names.what(amount, material)));
+  const counted = (text: string, n: number): string => `${text} (${siphoning.times(n, say.number(n))})`;
+  return (
+    <li>
+      <h3>
+        <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>
+      </h3>
+      {affiliates.length > 0 && (
+        <p class="soft">{siphoning.togetherWith(say.list(affiliates.map((one) => visit.name(one))))}</p>
+      )}
+      <dl>
+        {(asked.length > 0 || reports === 0) && (
+          <>
+            <dt>{siphoning.asked}</dt>
+            <dd>
+              <Few visit={visit} items={asked.map((one) => counted(names.stuff(one.material), one.asked))} />
+            </dd>
+          </>
+        )}
+        <dt>{siphoning.refused}</dt>
+        <dd>
+          {refused === 0 && siphoning.nothing}
+          {byRule(materials).map((one) => (
+            <span class="own-line">
+              <Few visit={visit} items={one.materials.map(names.stuff)} />
+              <Phrase
+                of={siphoning.byRule(names.rule(one.rule), siphoning.times(one.refused, say.number(one.refused)))}
+              />
+            </span>
+          ))}
+        </dd>
+        <dt>{siphoning.received}</dt>
+        <dd>
+          <Few visit={visit} items={got} />
+        </dd>
+        {refused > 0 && (
+          <>
+            <dt>{siphoning.trendTitle}</dt>
+            <dd>
+              <Trend visit={visit} weeks={trend} />
+            </dd>
+          </>
+        )}
+        {reports > 0 && (
+          <>
+            <dt>{siphoning.reports.short}</dt>
+            <dd>
+              <a href={`${visit.to(summaryPath(party))}#reports`}>{siphoning.reports.count(reports)}</a>
+            </dd>
+          </>
+        )}
+        {patterns.length > 0 && (
+          <>
+            <dt>{siphoning.patterns.title}</dt>
+            <dd>
+              {patterns.slice(0, MOST).map((pattern) => (
+                <span class="own-line">{names.pattern(pattern)}</span>
+              ))}
+              <a href={`${visit.to(summaryPath(party))}#patterns`}>{siphoning.patterns.see(patterns.length)}</a>
+            </dd>
+          </>
+        )}
+      </dl>
+    </li>
+  );
+}
+
+export function Summaries({ visit, names, shown, others }: SummariesSeen & { readonly visit: Visit }) {
+  const { siphoning } = visit.words;
+  return (
+    <section>
+      <h2>{seesEverybody(visit.viewer) ? siphoning.title : siphoning.ownTitle}</h2>
+      {shown.length === 0 && <p class="soft">{siphoning.none}</p>}
+      <RecordButton visit={visit} />
+      <ul class="summaries">
+        {shown.map((summary) => (
+          <PartySummary visit={visit} names={names} summary={summary} />
+        ))}
+      </ul>
+      {others.length > 0 && (
+        <details>
+          <summary>{siphoning.others(others.length)}</summary>
+          <p class="foot">
+            {others.map(([party]) => (
+              <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>
+            ))}
+          </p>
+        </details>
+      )}
+    </section>
+  );
+}

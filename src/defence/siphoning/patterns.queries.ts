@@ -1,0 +1,100 @@
+// Patterns in what a party and its affiliates did. They are observations with their entries: nothing is scored, and no
+// rule depends on them. Members' reports are left out, because nobody has checked those.
+import type { Quantity } from '#kernel';
+import type { Read, ReaderOf } from '#runtime';
+import type { Entry, siphoningTables } from './siphoning.rows.ts';
+
+export type SiphoningTables = ReaderOf<typeof siphoningTables>;
+export type TallyRow = Read<typeof siphoningTables.tally.columns>;
+
+export const PATTERN_KINDS = ['repeated-tries', 'asked-by-affiliate', 'through-a-member'] as const;
+export type PatternKind = (typeof PATTERN_KINDS)[number];
+
+export interface Pattern {
+  readonly kind: PatternKind;
+  readonly material: string;
+  /** The party that was refused. */
+  readonly party: string;
+  /** The party that asked for the material afterwards, or received it. */
+  readonly later: string;
+}
+
+/** `member`: who handed it over, or sold it. */
+export type PatternEntry = Entry & { readonly member?: string };
+
+export interface PatternWithEntries extends Pattern {
+  /** Oldest first. */
+  readonly entries: readonly PatternEntry[];
+  readonly hasMore: boolean;
+}
+
+/** A pattern shows this many of its latest entries, and the refusals that they followed. */
+export const LATEST_ENTRIES = 10;
+
+/** `tallies`: those of one group. */
+export function patternsIn({ followed }: SiphoningTables, tallies: readonly TallyRow[]): Pattern[] {
+  const byMaterial = Map.groupBy(tallies, ({ material }) => material);
+  return tallies.flatMap(({ party, material, refused, firstRefused }) => {
+    if (firstRefused === null) return [];
+    return (byMaterial.get(material) ?? []).flatMap(({ party: later, lastAsked, received }) => {
+      const where = { party, receiver: later, material };
+      const found: Record<PatternKind, boolean> = {
+        'repeated-tries': later === party && refused > 1,
+        'asked-by-affiliate': later !== party && lastAsked !== null && lastAsked > firstRefused,
+        'through-a-member': (received as Quantity[]).length > 0 && followed.list({ where, limit: 1 }).rows.length > 0,
+      };
+      return PATTERN_KINDS.filter((kind) => found[kind]).map((kind) => ({ kind, material, party, later }));
+    });
+  });
+}
+
+type HandoverRow = Read<typeof siphoningTables.handover.columns>;
+
+export const handoverEntry = ({ key: id, party, quantity, position, at }: HandoverRow): Entry => ({
+  kind: 'handover',
+  id,
+  party,
+  quantity: quantity as Quantity,
+  position,
+  at,
+});
+
+const inOrder = (a: Entry, b: Entry): number => a.position - b.position;
+
+function askedAfterRefusal({ asking }: SiphoningTables, { kind, material, party, later }: Pattern) {
+  const listed = (who: string, what: Entry['kind'], order: 'oldest' | 'newest', limit: number): Entry[] =>
+    asking
+      .list({ where: { party: who, material, kind: what }, order, limit })
+      .rows.map(({ id, quantity, since, at }) => ({
+        kind: what,
+        id,
+        party: who,
+        quantity: quantity as Quantity,
+        position: since,
+        at,
+      }));
+  const [first] = listed(party, 'refusal', 'oldest', 1) as [Entry];
+  const kinds = kind === 'repeated-tries' ? (['refusal'] as const) : (['refusal', 'request'] as const);
+  const after = kinds
+    .flatMap((what) => listed(later, what, 'newest', LATEST_ENTRIES + 1))
+    .filter(({ position }) => position > first.position)
+    .toSorted(inOrder);
+  return { entries: [first, ...after.slice(-LATEST_ENTRIES)], hasMore: after.length > LATEST_ENTRIES };
+}
+
+function handedOverAfterRefusal({ followed, handover }: SiphoningTables, { material, party, later }: Pattern) {
+  const where = { party, receiver: later, material };
+  const { rows, next } = followed.list({ where, order: 'newest', limit: LATEST_ENTRIES });
+  const entries = rows.flatMap(({ refusal, transfer, member }): PatternEntry[] => [
+    refusal as Entry,
+    { ...handoverEntry(handover.get(transfer) as HandoverRow), member },
+  ]);
+  // Several handovers can follow the same refusal.
+  const distinct = new Map(entries.map((entry) => [entry.id, entry]));
+  return { entries: [...distinct.values()].toSorted(inOrder), hasMore: next !== undefined };
+}
+
+export const withEntries = (tables: SiphoningTables, pattern: Pattern): PatternWithEntries => ({
+  ...pattern,
+  ...(pattern.kind === 'through-a-member' ? handedOverAfterRefusal : askedAfterRefusal)(tables, pattern),
+});

@@ -1,0 +1,21 @@
+// The command handlers for members' reports of attempts.
+import { CommandHandler } from '@nestjs/cqrs';
+import { material, materialStream, memberStream, membership, party, partyStream } from '#community';
+import { DeciderHandler } from '#http';
+import { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
+import { reportingAttempts, reportStream, withdrawingReports } from './report.ts';
+
+@CommandHandler(ReportAttempt)
+export class ReportAttemptHandler extends DeciderHandler(reportingAttempts, ReportAttempt, {
+  stream: (_, act) => reportStream(act.newId()),
+  context: (command, load, { actor }) => ({
+    membership: load(membership, memberStream(actor)),
+    party: command.party === undefined ? undefined : load(party, partyStream(command.party)),
+    material: command.material === undefined ? undefined : load(material, materialStream(command.material)),
+  }),
+}) {}
+
+@CommandHandler(WithdrawAttemptReport)
+export class WithdrawAttemptReportHandler extends DeciderHandler(withdrawingReports, WithdrawAttemptReport, {
+  stream: ({ report }) => reportStream(report),
+}) {}

@@ -1,0 +1,104 @@
+// A member's report of an attempt made in person or by phone. It is one person's word, so no clause counts it.
+import { communityRejections, isExternal, isMember, type Material, type Membership, type Party } from '#community';
+import { sabotageRejections } from '../sabotage/index.ts';
+import {
+  accept,
+  decider,
+  defined,
+  defineRejections,
+  describeEvents,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Decision,
+  type Event,
+  type Fold,
+  type Instant,
+} from '#kernel';
+import type { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
+
+export const reportStream = (report: string): string => `reported-attempt-${report}`;
+
+export const CHANNELS = ['gate', 'phone', 'other'] as const;
+export type Channel = (typeof CHANNELS)[number];
+
+type AttemptReported = Event<
+  'AttemptReported',
+  {
+    readonly report: string;
+    readonly reporter: string;
+    readonly channel: Channel;
+    /** Absent if nobody knows who it was, or the party is not registered. */
+    readonly party?: string;
+    readonly material?: string;
+    /** Sealed. */
+    readonly statement: string;
+    readonly occurredAt?: Instant;
+  }
+>;
+
+export type AttemptReportEvent = AttemptReported | Event<'AttemptReportWithdrawn', { readonly report: string }>;
+
+// The party that is named does not see the report.
+export const attemptReportEvents = describeEvents<AttemptReportEvent>({
+  AttemptReported: { wire: 'defence.attempt-reported.v1', visibility: 'community' },
+  AttemptReportWithdrawn: { wire: 'defence.attempt-report-withdrawn.v1', visibility: 'community' },
+});
+
+export const siphoningRejections = defineRejections({
+  MayNotReportAttempt: [403, 'only active members can record an attempt', 'Tell a member what happened.'],
+  NoSuchAttemptReport: [404, 'there is no such report', 'It may have been withdrawn already.'],
+  NotYourAttemptReport: [
+    403,
+    'only the member who made a report can withdraw it',
+    'Ask them, or record what you know.',
+  ],
+  NotAnOutsideParty: [
+    422,
+    'this is not a registered outside party',
+    'Choose another, or leave the party out and say who it was in your report.',
+  ],
+});
+
+export interface AttemptReportContext extends Act {
+  readonly membership: Membership;
+  readonly party: Party | undefined;
+  readonly material: Material | undefined;
+}
+
+/** Who made the report; null before it is made and once it is withdrawn. */
+const reporterFold: Fold<AttemptReportEvent, string | null> = {
+  name: 'reported-attempt',
+  initial: null,
+  evolve: (_, { type, data }) => (type === 'AttemptReported' ? data.reporter : null),
+};
+
+export const reportingAttempts = decider<AttemptReportEvent, string | null>()({
+  ...reporterFold,
+  decide: {
+    ReportAttempt(command: ReportAttempt, _, context: AttemptReportContext): Decision<AttemptReportEvent> {
+      const { channel, party, material, statement } = command;
+      if (!isMember(context.membership)) return refuse(siphoningRejections.MayNotReportAttempt());
+      if (context.party && !isExternal(context.party)) return refuse(siphoningRejections.NotAnOutsideParty());
+      if (material !== undefined && context.material?.status !== 'registered')
+        return refuse(communityRejections.NotInTheCatalogue({ materials: [material] }));
+      const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
+      if (occurredAt !== undefined && occurredAt > context.now)
+        return refuse(sabotageRejections.NotYetHappened({ occurredAt }));
+      const report = { report: context.newId(), reporter: context.actor, channel, statement };
+      return accept({ type: 'AttemptReported', data: { ...report, ...defined({ party, material, occurredAt }) } });
+    },
+  },
+});
+
+export const withdrawingReports = decider<AttemptReportEvent, string | null>()({
+  ...reporterFold,
+  decide: {
+    WithdrawAttemptReport({ report }: WithdrawAttemptReport, reporter, { actor }: Act): Decision<AttemptReportEvent> {
+      if (reporter === null) return refuse(siphoningRejections.NoSuchAttemptReport());
+      if (reporter !== actor) return refuse(siphoningRejections.NotYourAttemptReport());
+      return accept({ type: 'AttemptReportWithdrawn', data: { report } });
+    },
+  },
+});

@@ -1,0 +1,118 @@
+// Routes for the summaries of outside parties, and for members' reports of attempts.
+import { Controller, Get, Post } from '@nestjs/common';
+import { communityView } from '#community';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  LogReader,
+  notFound,
+  PathId,
+  Reading,
+  Rejects,
+  Secrets,
+  ServiceClock,
+  timedAnswer,
+  timeOfPosition,
+  Viewing,
+  Views,
+} from '#http';
+import type { Viewer } from '#kernel';
+import { withEntries } from './patterns.queries.ts';
+import { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
+import { ReportedAttemptListing, reportRow, summary, summaryWithEntries } from './siphoning.schemas.ts';
+import { siphoningView } from './siphoning.view.ts';
+import { activeGroups, groupOf, reportedAttempts, summaryOf } from './summaries.queries.ts';
+import { Trends } from './trends.service.ts';
+
+@Controller('defence')
+export class SummariesController {
+  constructor(
+    private readonly views: Views,
+    private readonly trends: Trends,
+    private readonly clock: ServiceClock,
+    private readonly log: LogReader,
+  ) {}
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes(
+    'One summary for each outside party and its affiliates',
+    'Parties that were refused or reported come first. Members see all; a representative sees their own party alone.',
+  )
+  @Answers(summary, 'page')
+  async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables, people, trendOf } = await this.read(at);
+    const groups = activeGroups(tables, people, viewer);
+    const rows = groups.map((group) => ({ ...summaryOf(tables, viewer, group), trend: trendOf(group) }));
+    return timedAnswer(position, { rows });
+  }
+
+  @Get('parties/:party')
+  @ForLinkedPersons()
+  @Describes(
+    'The summary that includes a party, with the entries behind each pattern',
+    'For members and the party’s representatives.',
+  )
+  @Answers(summaryWithEntries)
+  async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables, people, trendOf } = await this.read(at);
+    const group = groupOf(tables, people, viewer, party) ?? notFound('party', party);
+    const found = summaryOf(tables, viewer, group);
+    const patterns = found.patterns.map((pattern) => withEntries(tables, pattern));
+    return timedAnswer(position, { ...found, patterns, trend: trendOf(group) });
+  }
+
+  private async read(at: Reading) {
+    const { position, tables } = await this.views.read(siphoningView, at);
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const now = at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position);
+    return { position, tables, people, trendOf: await this.trends.weekly(position, now) };
+  }
+}
+
+@Controller('reported-attempts')
+export class ReportedAttemptsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Record an attempt made at the gate or by phone',
+    'Members only. It is shown as your report. It never shuts a party out, and does not count as a refused request.',
+  )
+  @Rejects('MayNotReportAttempt', 'NotAnOutsideParty', 'NotInTheCatalogue', 'NotYetHappened')
+  report(@Command(ReportAttempt) command: ReportAttempt, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':report/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Withdraw your report of an attempt', 'It is no longer listed or counted, but stays in the history.')
+  @Rejects('NoSuchAttemptReport', 'NotYourAttemptReport')
+  withdraw(@Command(WithdrawAttemptReport) command: WithdrawAttemptReport, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Attempts that members reported, newest first', 'For members. The party that is named cannot see them.')
+  @Answers(reportRow, 'page')
+  async list(
+    @Reading() at: Reading,
+    @Listing(ReportedAttemptListing) { cursor, ...filter }: ReportedAttemptListing,
+    @Viewing() viewer: Viewer,
+  ) {
+    const { position, tables } = await this.views.read(siphoningView, at);
+    return answer(position, reportedAttempts(tables, viewer, this.secrets, { ...filter, after: cursor }));
+  }
+}

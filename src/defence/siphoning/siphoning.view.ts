@@ -1,0 +1,171 @@
+// Who is after what: what each outside party asked for, was refused and got, and what members reported.
+import type { CharterEvent, PartyEvent } from '#community';
+import type { AttemptEvent, LotEvent, MovementEvent, RequestEvent } from '#custody';
+import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Recorded } from '#kernel';
+import { view, type Row, type RowsOf } from '#runtime';
+import type { AttemptReportEvent } from './report.ts';
+import { ALL, siphoningTables, tallyKey, type Entry, type FromOutsiders, type RuleCounts } from './siphoning.rows.ts';
+import { sumCounts, sumQuantities } from './sums.ts';
+
+/** A handover this many days after a refusal, or fewer, counts as soon after it. */
+export const SOON_DAYS = 30;
+const SOON = SOON_DAYS * 86_400_000;
+
+type Watched = CharterEvent | PartyEvent | LotEvent | MovementEvent | RequestEvent | AttemptEvent | AttemptReportEvent;
+type Of<T extends Watched['type']> = Recorded<Extract<Watched, { type: T }>>;
+type Rows = RowsOf<typeof siphoningTables>;
+type Tally = Row<typeof siphoningTables.tally.columns>;
+type Handover = Row<typeof siphoningTables.handover.columns>;
+
+const NOTHING = {
+  asked: 0,
+  refused: 0,
+  rules: {},
+  received: [],
+  fromOutsiders: {},
+  firstRefused: null,
+  lastAsked: null,
+  lastRefusal: null,
+};
+
+function changeTally(rows: Rows, party: string, material: string, change: (before: Tally) => Partial<Tally>): void {
+  const key = tallyKey(party, material);
+  const before = rows.tally.current(key);
+  const empty = { ...NOTHING, party, material };
+  if (before) rows.tally.change(key, change(before));
+  else rows.tally.open(key, { ...empty, ...change(empty) });
+}
+
+/** Returns false, and notes nothing, if the party is not an outsider. */
+function noteActivity(rows: Rows, party: string, time: number, counted?: 'refused' | 'reports'): boolean {
+  const before = rows.outsider.current(party);
+  if (before)
+    rows.outsider.change(party, { activeAt: instantOf(time), ...(counted && { [counted]: before[counted] + 1 }) });
+  return before !== undefined;
+}
+
+const amountOf = (rows: Rows, lot: string): Quantity => quantityOf(rows.lot.current(lot) as Quantity);
+
+function receive(rows: Rows, { party, from, material }: Handover, ...amounts: readonly Quantity[]): void {
+  const plus = (before: readonly Quantity[] = []) => sumQuantities([...before, ...amounts]);
+  changeTally(rows, party, material, (before) => {
+    const givers = before.fromOutsiders as FromOutsiders;
+    return {
+      received: plus(before.received as readonly Quantity[]),
+      fromOutsiders: rows.outsider.current(from) ? { ...givers, [from]: plus(givers[from]) } : givers,
+    };
+  });
+}
+
+function requested({ data, position, time }: Of<'MaterialRequested'>, rows: Rows): void {
+  const { request: id, party, material, lot = '' } = data;
+  if (!noteActivity(rows, party, time)) return;
+  const quantity = data.quantity ?? amountOf(rows, lot);
+  rows.asking.add({ kind: 'request', id, party, material, quantity, at: instantOf(time) });
+  changeTally(rows, party, material, ({ asked }) => ({ asked: asked + 1, lastAsked: position }));
+}
+
+function refused({ data, position, time }: Of<'SiphonAttempted'>, rows: Rows): void {
+  const { attempt: id, party, material, quantity, clauses, barriers = [] } = data;
+  if (!noteActivity(rows, party, time, 'refused')) return;
+  const entry = { kind: 'refusal', id, party, quantity, at: instantOf(time) } as const;
+  const rules = [...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)];
+  rows.asking.add({ ...entry, material });
+  changeTally(rows, party, material, (before) => ({
+    asked: before.asked + 1,
+    refused: before.refused + 1,
+    rules: sumCounts([before.rules as RuleCounts, Object.fromEntries(rules.map((rule) => [rule, 1]))]),
+    firstRefused: before.firstRefused ?? position,
+    lastAsked: position,
+    lastRefusal: { ...entry, position } satisfies Entry,
+  }));
+  const parties = refusedTo(rows, material);
+  if (parties.length === 0) rows.refusedTo.open(material, { parties: [party] });
+  else if (!parties.includes(party)) rows.refusedTo.change(material, { parties: [...parties, party] });
+}
+
+const refusedTo = (rows: Rows, material: string) => (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
+
+/** The member who held the lot, or else the one who sold it while somebody else held it. */
+function memberBehind({ from, owner, passes }: Of<'OfferAccepted'>['data'], rows: Rows): string | undefined {
+  const givers = passes === 'custody' ? [from] : [from, owner];
+  return givers.find((id) => !rows.ours.current(id) && !rows.outsider.current(id));
+}
+
+function handedOver({ data, position, time }: Of<'OfferAccepted'>, rows: Rows): void {
+  const { transfer, lot, material, from, to, arrival } = data;
+  // A party that buys what it already holds gets nothing more.
+  if (from === to || !noteActivity(rows, to, time)) return;
+  const quantity = amountOf(rows, lot);
+  const turnedAway = arrival?.refused ?? null;
+  const handover = { party: to, from, material, quantity, turnedAway, position, at: instantOf(time) };
+  rows.handover.open(transfer, handover);
+  receive(rows, handover, quantity);
+
+  const member = memberBehind(data, rows);
+  if (member === undefined) return;
+  for (const party of refusedTo(rows, material)) {
+    const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal') as Entry;
+    if (time - msOf(refusal.at) <= SOON)
+      rows.followed.add({ party, receiver: to, material, refusal, transfer, member });
+  }
+}
+
+function booked({ data: { lot, left, reweighed } }: Of<'QuantityBooked'>, rows: Rows): void {
+  rows.lot.change(lot, left);
+  const before = reweighed && rows.handover.current(reweighed.transfer);
+  if (!before) return;
+  const { arrived, transfer } = reweighed;
+  const quantity = before.turnedAway ? subtract(arrived, before.turnedAway as Quantity) : arrived;
+  rows.handover.change(transfer, { quantity });
+  receive(rows, before, quantity, negated(before.quantity as Quantity));
+}
+
+function reported({ data, time }: Of<'AttemptReported'>, rows: Rows): void {
+  const reportedAt = instantOf(time);
+  const { report, party = null, material = null, occurredAt = reportedAt, ...said } = data;
+  rows.report.open(report, { ...said, party, material, occurredAt, reportedAt });
+  if (party !== null) noteActivity(rows, party, time, 'reports');
+}
+
+function withdrawn({ data: { report } }: Of<'AttemptReportWithdrawn'>, rows: Rows): void {
+  const party = rows.report.cell(report, 'party');
+  rows.report.close(report);
+  const before = party && rows.outsider.current(party);
+  if (before) rows.outsider.change(party, { reports: before.reports - 1 });
+}
+
+export const siphoningView = view<Watched>()({
+  name: 'siphoning',
+  version: 2,
+  tables: siphoningTables,
+  project: {
+    CommunityFounded: ({ data }, rows) => rows.ours.open(data.community, {}),
+    PartyRegistered({ data: { party, kind } }, rows) {
+      if (kind === 'facility') rows.ours.open(party, {});
+      else rows.outsider.open(party, { refused: 0, reports: 0, activeAt: null });
+    },
+
+    LotRegistered: ({ data }, rows) => rows.lot.open(data.lot, data.quantity),
+    LotSplit({ data: { lot, left, part, quantity } }, rows) {
+      rows.lot.change(lot, left);
+      rows.lot.open(part, quantity);
+    },
+    LotMerged({ data: { lot, into, total } }, rows) {
+      rows.lot.change(lot, { amount: '0' });
+      rows.lot.change(into, total);
+    },
+    QuantityBooked: booked,
+
+    MaterialRequested: requested,
+    SiphonAttempted: refused,
+    OfferAccepted: handedOver,
+    AttemptReported: reported,
+    AttemptReportWithdrawn: withdrawn,
+    OfferDenied(_, rows) {
+      const offers = rows.stopped.cell(ALL, 'offers');
+      if (offers === undefined) rows.stopped.open(ALL, { offers: 1 });
+      else rows.stopped.change(ALL, { offers: offers + 1 });
+    },
+  },
+});

@@ -1,0 +1,146 @@
+// One summary for each outside party and its affiliates. Members see them all; a representative sees only their own
+// party's requests and handovers, without its affiliates, the patterns or what members reported.
+import { affiliatesOf, eachShown, paging, type CommunityTables, type PageOf } from '#community';
+import { maySee, negated, type Instant, type Quantity, type Viewer } from '#kernel';
+import type { Page, Read, Secrets } from '#runtime';
+import { handoverEntry, patternsIn, type Pattern, type SiphoningTables, type TallyRow } from './patterns.queries.ts';
+import type { Entry, FromOutsiders, RuleCounts, siphoningTables } from './siphoning.rows.ts';
+import { sumCounts, sumQuantities } from './sums.ts';
+
+/** Ids of a party and its affiliates, the party first. */
+export type Group = readonly [string, ...string[]];
+
+export interface MaterialSummary {
+  readonly material: string;
+  readonly asked: number;
+  readonly refused: number;
+  readonly refusedBy: readonly { readonly rule: string; readonly refused: number }[];
+  readonly received: readonly Quantity[];
+}
+
+export interface Summary {
+  readonly party: string;
+  readonly affiliates: readonly string[];
+  readonly asked: number;
+  readonly refused: number;
+  readonly reports: number;
+  readonly materials: readonly MaterialSummary[];
+  readonly patterns: readonly Pattern[];
+}
+
+type People = Pick<CommunityTables, 'party'>;
+
+export const seesEverybody = (viewer: Viewer): boolean => maySee(viewer, ['community']);
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** Affiliation is declared one way, but groups parties both ways, and through each other. */
+function grouped(outsiders: readonly string[], people: People): Group[] {
+  const ties = new Map(outsiders.map((party) => [party, new Set<string>()]));
+  const declared = new Set<string>();
+  for (const party of outsiders)
+    for (const affiliate of affiliatesOf(people, party).filter((one) => ties.has(one))) {
+      ties.get(party)?.add(affiliate);
+      ties.get(affiliate)?.add(party);
+      declared.add(affiliate);
+    }
+  const groups: Group[] = [];
+  const placed = new Set<string>();
+  // A group is named after a party that is nobody's affiliate, if it has one.
+  for (const head of [...outsiders.filter((party) => !declared.has(party)), ...declared]) {
+    if (placed.has(head)) continue;
+    const group = new Set([head]);
+    for (const party of group) for (const other of ties.get(party) ?? []) group.add(other);
+    for (const party of group) placed.add(party);
+    groups.push([head, ...[...group].slice(1)]);
+  }
+  return groups;
+}
+
+function groupsSeenBy(viewer: Viewer, outsiders: readonly string[], people: People): Group[] {
+  if (seesEverybody(viewer)) return grouped(outsiders, people);
+  return outsiders.filter((party) => viewer.parties.includes(party)).map((party) => [party]);
+}
+
+export function groupOf(tables: SiphoningTables, people: People, viewer: Viewer, party: string): Group | undefined {
+  const outsiders = [...tables.outsider.scan()].map(({ key }) => key);
+  return groupsSeenBy(viewer, outsiders, people).find((group) => group.includes(party));
+}
+
+/** Groups that have anything to show. Those that were refused or reported come first, then the most recently active. */
+export function activeGroups(tables: SiphoningTables, people: People, viewer: Viewer): Group[] {
+  const outsiders = new Map([...tables.outsider.scan()].map((row) => [row.key, row]));
+  const groups = groupsSeenBy(viewer, [...outsiders.keys()], people);
+  // Reports must not show through the order, or through which parties are listed.
+  if (!seesEverybody(viewer)) return groups.filter(([party]) => tables.tally.count({ party }) > 0);
+  return groups
+    .map((group) => {
+      const rows = group.flatMap((party) => outsiders.get(party) ?? []);
+      const activeAt: Instant | undefined = rows
+        .flatMap((row) => row.activeAt ?? [])
+        .toSorted()
+        .at(-1);
+      return { group, activeAt: activeAt ?? '', standsOut: rows.some((row) => row.refused + row.reports > 0) };
+    })
+    .filter(({ group, standsOut }) => standsOut || group.some((party) => tables.tally.count({ party }) > 0))
+    .toSorted((a, b) => Number(b.standsOut) - Number(a.standsOut) || b.activeAt.localeCompare(a.activeAt))
+    .map(({ group }) => group);
+}
+
+/** What one party of a group hands to another is nothing new to the group. */
+const receivedBy = (group: Group, { received, fromOutsiders }: TallyRow): Quantity[] => [
+  ...(received as readonly Quantity[]),
+  ...group.flatMap((giver) => (fromOutsiders as FromOutsiders)[giver] ?? []).map(negated),
+];
+
+const materialSummary = (group: Group, material: string, tallies: readonly TallyRow[]): MaterialSummary => ({
+  material,
+  asked: sum(tallies.map(({ asked }) => asked)),
+  refused: sum(tallies.map(({ refused }) => refused)),
+  refusedBy: Object.entries(sumCounts(tallies.map(({ rules }) => rules as RuleCounts)))
+    .map(([rule, refused]) => ({ rule, refused }))
+    .toSorted((a, b) => b.refused - a.refused),
+  received: sumQuantities(tallies.flatMap((tally) => receivedBy(group, tally))),
+});
+
+/** `group` must come from `groupOf` or `activeGroups`, for the same viewer. */
+export function summaryOf(tables: SiphoningTables, viewer: Viewer, group: Group): Summary {
+  const [party, ...affiliates] = group;
+  const tallies = group.flatMap((one) => [...tables.tally.scan({ party: one })]);
+  const materials = [...Map.groupBy(tallies, ({ material }) => material)]
+    .map(([material, alike]) => materialSummary(group, material, alike))
+    .toSorted((a, b) => b.refused - a.refused || b.asked - a.asked);
+  const isInside = seesEverybody(viewer);
+  return {
+    party,
+    affiliates,
+    asked: sum(materials.map(({ asked }) => asked)),
+    refused: sum(materials.map(({ refused }) => refused)),
+    reports: isInside ? sum(group.map((one) => tables.outsider.get(one)?.reports ?? 0)) : 0,
+    materials,
+    patterns: isInside ? patternsIn(tables, tallies) : [],
+  };
+}
+
+/** The group's latest handovers, newest first. */
+export const handoversTo = ({ handover }: SiphoningTables, group: Group, limit: number) =>
+  group
+    .flatMap((party) => handover.list({ where: { party }, order: 'newest', limit }).rows)
+    .map((row): Entry & { readonly material: string } => ({ ...handoverEntry(row), material: row.material }))
+    .toSorted((a, b) => b.position - a.position)
+    .slice(0, limit);
+
+type ReportRow = Read<typeof siphoningTables.report.columns>;
+export type ReportedAttempt = Omit<ReportRow, 'statement'> & { readonly statement: string | null };
+
+/** Newest first; empty for readers outside the community. */
+export function reportedAttempts(
+  { report }: SiphoningTables,
+  viewer: Viewer,
+  secrets: Pick<Secrets, 'open'>,
+  { party, ...page }: PageOf & { readonly party?: string | undefined },
+): Page<ReportedAttempt> {
+  if (!seesEverybody(viewer)) return { rows: [] };
+  const rows = report.list({ ...(party === undefined ? {} : { where: { party } }), order: 'newest', ...paging(page) });
+  return eachShown(rows, (row) => ({ ...row, statement: secrets.open(row.statement) ?? null }));
+}

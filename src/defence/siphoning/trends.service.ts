@@ -1,0 +1,46 @@
+// What happened between two moments is the difference between the view's totals at both.
+import { Injectable } from '@nestjs/common';
+import { LogReader, Views } from '#http';
+import type { SiphoningTables } from './patterns.queries.ts';
+import { ALL } from './siphoning.rows.ts';
+import { siphoningView } from './siphoning.view.ts';
+import type { Group } from './summaries.queries.ts';
+
+const WEEK = 7 * 86_400_000;
+const WEEKS = 8;
+
+@Injectable()
+export class Trends {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+  ) {}
+
+  /** Gives a group's refusals in each of the eight weeks up to `now` (ms), oldest first. */
+  async weekly(position: number, now: number): Promise<(group: Group) => number[]> {
+    const begins = Array.from({ length: WEEKS }, (_, n) => this.positionAt(now - (WEEKS - n) * WEEK, position));
+    const moments = await Promise.all([...begins, position].map((at) => this.tablesAt(at)));
+    return (group) => {
+      const totals = moments.map((tables) =>
+        group.reduce((all, party) => all + (tables?.outsider.get(party)?.refused ?? 0), 0),
+      );
+      return totals.slice(1).map((total, n) => total - (totals[n] ?? 0));
+    };
+  }
+
+  /** How many of the community's own offers were stopped from `begins` (ms) up to a position. */
+  async stoppedSince(begins: number, position: number): Promise<number> {
+    const stoppedBy = async (at: number) => (await this.tablesAt(at))?.stopped.get(ALL)?.offers ?? 0;
+    return (await stoppedBy(position)) - (await stoppedBy(this.positionAt(begins - 1, position)));
+  }
+
+  private positionAt(time: number, latest: number): number {
+    return Math.min(this.log.positionAt(time), latest);
+  }
+
+  /** undefined before the log began. */
+  private async tablesAt(position: number): Promise<SiphoningTables | undefined> {
+    if (position < 1) return undefined;
+    return (await this.views.read(siphoningView, { asOf: position, waitFor: position })).tables;
+  }
+}

@@ -1,0 +1,99 @@
+// An append as texts, checked: what both adapters send on. JSON text is made here, once.
+import { AppendTooLarge, InvalidAppend } from './errors.ts';
+import { APPEND_LIMIT, STREAM_NAME_LIMIT, type AppendRequest, type Guard } from './event-log.ts';
+import { isUuid } from '#kernel';
+
+/** Bytes that every event costs besides its texts: ids, revision, framing. */
+export const EVENT_OVERHEAD = 256;
+
+export interface EncodedAppend {
+  readonly stream: string;
+  readonly expected: number | 'none';
+  readonly commandId: string;
+  readonly attempt: number;
+  readonly guards: readonly Guard[];
+  /** Other streams that its events touch. */
+  readonly touched: readonly string[];
+  /** Type, and `JSON.stringify` of data and metadata, by index. */
+  readonly types: readonly string[];
+  readonly datas: readonly string[];
+  readonly metadatas: readonly string[];
+  /** What APPEND_LIMIT bounds. */
+  readonly bytes: number;
+}
+
+const isCount = (n: number): boolean => Number.isSafeInteger(n) && n >= 0;
+
+const isRevision = (revision: number | 'none'): boolean => revision === 'none' || isCount(revision);
+
+function assertStreamName(name: string): void {
+  const fits = name.length <= STREAM_NAME_LIMIT && Buffer.byteLength(name) <= STREAM_NAME_LIMIT;
+  if (name === '' || !fits) throw new InvalidAppend(`a stream name has 1 to ${STREAM_NAME_LIMIT} bytes`);
+  assertText(name);
+}
+
+function assertText(text: string): void {
+  if (!text.isWellFormed() || text.includes('\0'))
+    throw new InvalidAppend('names hold neither NUL nor half characters');
+}
+
+function jsonOf(value: unknown): string {
+  let text: string | undefined;
+  try {
+    text = JSON.stringify(value);
+  } catch (cause) {
+    throw new InvalidAppend('data and metadata are plain JSON', { cause });
+  }
+  if (text === undefined) throw new InvalidAppend('data and metadata are plain JSON');
+  return text;
+}
+
+/** An event may only touch what it was decided on. @throws InvalidAppend */
+function touchedBy({ stream, events, guards }: AppendRequest): string[] {
+  const touched = events.flatMap(({ touches = [] }) => touches);
+  if (touched.length === 0) return touched;
+  const guarded = new Set(guards.map((guard) => guard.stream));
+  const wrong = touched.find((other) => other === stream || !guarded.has(other));
+  if (wrong !== undefined)
+    throw new InvalidAppend(`an event can only touch other streams that its append is guarded on, not ${wrong}`);
+  return touched;
+}
+
+/**
+ * Checks and encodes a request. Its size is the sum over the events of type, data, metadata (UTF-8 bytes of the JSON) and
+ * EVENT_OVERHEAD, plus the guards' names.
+ * @throws InvalidAppend, AppendTooLarge
+ */
+export function encodeAppend(request: AppendRequest): EncodedAppend {
+  const { stream, expected, events, guards, commandId, attempt } = request;
+  assertStreamName(stream);
+  if (events.length === 0) throw new InvalidAppend('an append has at least one event');
+  if (!isUuid(commandId)) throw new InvalidAppend(`the command id is no UUID: ${commandId}`);
+  if (!isCount(attempt) || !isRevision(expected)) throw new InvalidAppend('attempts and revisions are counted from 0');
+  const common = jsonOf(request.metadata);
+  const types: string[] = [];
+  const datas: string[] = [];
+  const metadatas: string[] = [];
+  let bytes = 0;
+  for (const { type, data, touches } of events) {
+    if (type === '') throw new InvalidAppend('an event has a type');
+    assertText(type);
+    const text = jsonOf(data);
+    const metadata = touches?.length ? jsonOf({ ...request.metadata, touches }) : common;
+    types.push(type);
+    datas.push(text);
+    metadatas.push(metadata);
+    bytes += EVENT_OVERHEAD + Buffer.byteLength(metadata) + Buffer.byteLength(type) + Buffer.byteLength(text);
+  }
+  for (const guard of guards) {
+    assertStreamName(guard.stream);
+    if (!isRevision(guard.revision) || !isCount(guard.touchedAt ?? 0))
+      throw new InvalidAppend('attempts and revisions are counted from 0');
+    bytes += EVENT_OVERHEAD + Buffer.byteLength(guard.stream);
+  }
+  if (bytes > APPEND_LIMIT) throw new AppendTooLarge(bytes, APPEND_LIMIT);
+  return { stream, expected, commandId, attempt, guards, touched: touchedBy(request), types, datas, metadatas, bytes };
+}
+
+/** Whether a log would take a request by its form and size. @throws InvalidAppend, AppendTooLarge */
+export const assertFits = (request: AppendRequest): void => void encodeAppend(request);

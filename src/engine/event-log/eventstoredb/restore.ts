@@ -1,0 +1,208 @@
+// Fills a namespace from a backup, and proves the result by numbering it as a replica would.
+//
+// Appends go one at a time, in order, so the cluster always holds a beginning of the backup. That is all a restore needs to resume.
+// Replicas refuse a namespace that begins with a restored event until the stream `restored` says that it was compared.
+import type { EventStoreDBClient } from '@eventstore/db-client';
+import { randomUUID } from 'node:crypto';
+import { systemClock } from '#kernel';
+import { LogDiverged, LogUnavailable, NamespaceTaken } from '../errors.ts';
+import { restoreInto, type RestoreOptions } from '../sqlite/backup.ts';
+import type { ChainedRow } from '../sqlite/chain.ts';
+import { openChecked } from '../sqlite/file-check.ts';
+import { openLocalCopy, type FollowedEvent, type LocalCopy } from '../sqlite/local-copy.ts';
+import type { SqliteLogReader } from '../sqlite/reader.ts';
+import { verifyLog, type Verification, type VerificationProgress } from '../sqlite/verify.ts';
+import { AppendStream, type StreamedAppend } from './append-stream.ts';
+import { Appender, reasonOf, type Sent } from './appender.ts';
+import { connect, disconnect } from './connection.ts';
+import { isRestoreFinished, pagesOfAll, refuseRetention, refuseTombstone } from './history.ts';
+import { followedOf, Naming, restoredEvent } from './wire.ts';
+
+/** How long one append is tried, ms: longer than a cluster takes to replace a leader that hangs. */
+const PATIENCE = 30_000;
+/** Rows read from the backup at once. */
+const PAGE = 500;
+
+export interface ClusterRestoreOptions extends RestoreOptions {
+  /** A step begins after this position. What it returns is told how far the step is. */
+  readonly onStep?: (step: 'writing' | 'comparing', from: number) => (progress: VerificationProgress) => void;
+}
+
+export interface ClusterRestore extends Verification {
+  /** Events that this run wrote. */
+  readonly written: number;
+  /** Events in the namespace: more than the backup's where the cluster has gone on since. */
+  readonly held: number;
+}
+
+/**
+ * Brings a backup's log into its namespace, and leaves a replica's copy in a data directory that has no log. Run it again after any
+ * interruption. A namespace that has all of the backup's history already is left as it is.
+ * @throws NamespaceTaken; LogDiverged the result differs; LogUnavailable; TargetExists, LogLocked, LogFileRejected
+ */
+export function restoreToCluster(
+  from: string,
+  directory: string,
+  connectionString: string,
+  options: ClusterRestoreOptions = {},
+): Promise<ClusterRestore> {
+  return restoreInto(directory, from, options, async (draft, prepare) => {
+    const verified = await verifyLog(from, options.onProgress);
+    const client = connect(connectionString);
+    let backup: SqliteLogReader | undefined;
+    let copy: LocalCopy | undefined;
+    try {
+      backup = openChecked(from);
+      copy = await openLocalCopy({ directory: draft, namespace: backup.namespace });
+      const written = await new Restore(client, backup, copy, options.onStep).run(prepare);
+      return { ...verified, written, held: copy.reader.head().position };
+    } finally {
+      backup?.close();
+      await copy?.shutdown();
+      await disconnect(client);
+    }
+  });
+}
+
+class Restore {
+  private readonly client: EventStoreDBClient;
+  private readonly backup: SqliteLogReader;
+  private readonly copy: LocalCopy;
+  private readonly onStep: ClusterRestoreOptions['onStep'];
+  private readonly naming: Naming;
+  private readonly appender: Appender;
+  private readonly total: number;
+  /** Position in $all up to which the cluster has been read. */
+  private seen: string | undefined;
+  /** The namespace begins with a restored event. */
+  private isRestored = false;
+
+  constructor(client: EventStoreDBClient, backup: SqliteLogReader, copy: LocalCopy, onStep: Restore['onStep']) {
+    this.client = client;
+    this.backup = backup;
+    this.copy = copy;
+    this.onStep = onStep;
+    this.naming = new Naming(backup.namespace);
+    this.appender = new Appender(client, new AppendStream(client), this.naming, systemClock);
+    this.total = backup.head().position;
+  }
+
+  /** @returns how many events it wrote */
+  async run(prepare: () => Promise<void>): Promise<number> {
+    const held = await this.compare(() => this.taken('holds another history than the backup'));
+    const isFinished = await isRestoreFinished(this.client, this.naming).catch(unreadable);
+    const isOpen = !isFinished && (held === 0 || this.isRestored);
+    if (!isOpen && held < this.total)
+      throw this.taken(`is in use, and ends at event ${held} of the backup's ${this.total}`);
+    if (isOpen && held > this.total)
+      throw new NamespaceTaken(
+        `namespace ${this.naming.namespace} is partly filled from a later backup; restore that one`,
+      );
+    await prepare();
+    if (!isOpen) return 0;
+    await this.write(held);
+    await this.finish();
+    return this.total - held;
+  }
+
+  private async write(held: number): Promise<void> {
+    const onProgress = held < this.total ? this.onStep?.('writing', held) : undefined;
+    for (const rows of appendsOf(this.backup, held)) {
+      const { stream, revision, position } = rows[0]!;
+      const expected = revision === 0 ? 'none' : revision - 1;
+      const sent = await this.send({ stream: this.naming.wireOf(stream), expected, events: rows.map(restoredEvent) });
+      if (sent.kind !== 'written')
+        throw this.taken(`has a stream ${stream} that was deleted or written by somebody else`);
+      // Every log's first event has the same id, so the cluster also says "written" where a service or another restore was faster.
+      if (position === 1) await this.compare(() => this.taken('was opened by somebody else just now'));
+      onProgress?.({ position: position + rows.length - 1, of: this.total });
+    }
+  }
+
+  private async finish(): Promise<void> {
+    const differs = (): Error =>
+      new LogDiverged('what was read back from the cluster differs from the backup, so no service will start on it');
+    const held = await this.compare(differs);
+    if (held < this.total) throw interrupted(`the cluster shows only ${held} of ${this.total} events so far`);
+    const data = JSON.stringify({ position: this.total, chain: this.backup.head().chain });
+    const events = [{ id: randomUUID(), type: 'restore-finished', data, metadata: '{}' }];
+    const sent = await this.send({ stream: this.naming.restored, expected: 'none', events });
+    // A conflict means that another run of this restore has finished first.
+    if (sent.kind === 'deleted') throw this.taken(`has a deleted stream ${this.naming.restored}`);
+  }
+
+  /** Takes what is new in the namespace into the copy, whose chain must be the backup's as far as both go. @returns the copy's head */
+  private async compare(differs: () => Error): Promise<number> {
+    let { position } = this.copy.reader.head();
+    const onProgress = this.onStep?.('comparing', position);
+    for await (const events of this.newEvents()) {
+      if (events.length > 0) position = (await this.copy.follow(events)).lastPosition;
+      const common = Math.min(position, this.total);
+      if (this.copy.reader.chainAt(common) !== this.backup.chainAt(common)) throw differs();
+      onProgress?.({ position: common, of: this.total });
+    }
+    return position;
+  }
+
+  /** With the checks that a replica makes as it follows. */
+  private async *newEvents(): AsyncGenerator<FollowedEvent[]> {
+    try {
+      for await (const page of pagesOfAll(this.client, this.seen)) {
+        const events: FollowedEvent[] = [];
+        for (const { event } of page) {
+          if (!event?.position) continue;
+          this.seen = event.position.commit.toString();
+          const changed = this.naming.describedBy(event.streamId);
+          if (changed !== undefined) await refuseRetention(this.client, changed);
+          const stream = this.naming.streamOf(event.streamId);
+          if (stream === undefined) continue;
+          refuseTombstone(event);
+          events.push(followedOf(event, stream, event.position));
+        }
+        this.isRestored ||= events[0]?.wasVoid !== undefined;
+        yield events;
+      }
+    } catch (error) {
+      unreadable(error);
+    }
+  }
+
+  private send(append: StreamedAppend): Promise<Sent> {
+    return this.appender.sendEvents(append, systemClock.monotonic() + PATIENCE).catch((error: unknown) => {
+      throw error instanceof LogUnavailable ? interrupted(error.message, error) : error;
+    });
+  }
+
+  private taken(how: string): NamespaceTaken {
+    const { namespace } = this.naming;
+    return new NamespaceTaken(
+      `namespace ${namespace} ${how}; a log keeps its namespace, so restore to a cluster where ${namespace} is unused`,
+    );
+  }
+}
+
+const interrupted = (why: string, cause?: unknown): LogUnavailable =>
+  new LogUnavailable(`${why}. Run the same restore again, and it goes on where it stopped`, 'unknown', { cause });
+
+function unreadable(error: unknown): never {
+  throw error instanceof LogDiverged ? error : interrupted(`the cluster cannot be read: ${reasonOf(error)}`, error);
+}
+
+/**
+ * The rows after a position, in the appends that first wrote them. So each fits the cluster's limit on size, and one that a killed
+ * restore had under way is sent again exactly as it was, which the cluster takes for a resend.
+ */
+function* appendsOf(backup: SqliteLogReader, after: number): Generator<ChainedRow[]> {
+  let append: ChainedRow[] = [];
+  for (let page = backup.readRows(after, PAGE); page.length > 0; page = backup.readRows(page.at(-1)!.position, PAGE)) {
+    for (const row of page) {
+      const last = append.at(-1);
+      if (last && (row.index !== last.index + 1 || row.stream !== last.stream || row.commandId !== last.commandId)) {
+        yield append;
+        append = [];
+      }
+      append.push(row);
+    }
+  }
+  if (append.length > 0) yield append;
+}

@@ -1,0 +1,162 @@
+// The guard: who is calling, whether the route is open to them, and whether they call too often. Deny by default.
+import { Inject, Injectable, Optional, type CanActivate, type ExecutionContext } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { ACCESS, type Access } from './access.ts';
+import { assertSameOrigin, BrowserSessions } from './browser-sessions.ts';
+import { Caller, setCaller, type Identity } from './caller.ts';
+import { isOneOfCrowd } from './crowd.ts';
+import { OPERATOR } from '#kernel';
+import { DRY_RUN_HEADER } from '../commands/dry-run.ts';
+import { routeMetadata } from '../openapi/metadata.ts';
+import { RateLimit } from './rate-limit.ts';
+import { asksForPage } from '../requests/representation.ts';
+import { edgeRejections } from '../problems/rejections.ts';
+import { CallerStanding, Renewals } from './standing.ts';
+import { TokenVerifier } from './tokens.ts';
+
+const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
+
+/** Refused tokens are counted apart from requests without one: anybody sends those. */
+const refusedFrom = ({ ip }: FastifyRequest): string => `refused ${ip}`;
+
+/** What would be done in spite of the header must not be. @throws NoDryRun */
+function assertCanBeTried(context: ExecutionContext): void {
+  const { acting, takesFile, triesFile } = routeMetadata(context.getHandler() as never);
+  if (!acting || (takesFile && !triesFile)) throw edgeRejections.NoDryRun();
+}
+
+@Injectable()
+export class AccessGuard implements CanActivate {
+  private readonly granted = new Map<unknown, Access | undefined>();
+
+  constructor(
+    private readonly tokens: TokenVerifier,
+    private readonly standing: CallerStanding,
+    private readonly limit: RateLimit,
+    private readonly browsers: BrowserSessions,
+    @Optional() @Inject(Renewals) private readonly renewals?: Renewals,
+  ) {}
+
+  canActivate(context: ExecutionContext): boolean | Promise<boolean> {
+    const request = context.switchToHttp().getRequest<FastifyRequest>();
+    const access = this.accessOf(context);
+    if (!access) throw edgeRejections.RefusedToAll();
+    if (request.headers[DRY_RUN_HEADER] !== undefined && request.method !== 'GET') assertCanBeTried(context);
+    const { authorization } = request.headers;
+    if (authorization === undefined) {
+      const signedIn = this.browsers.identify(request);
+      return signedIn instanceof Promise
+        ? signedIn.then((known) => this.admitBrowser(context, access, known))
+        : this.admitBrowser(context, access, signedIn);
+    }
+    const token = BEARER.exec(authorization)?.[1];
+    // A remembered token needs no promise.
+    const identity =
+      token === undefined
+        ? this.refuse(request, edgeRejections.InvalidToken({ why: 'not a bearer token' }))
+        : this.identify(request, token);
+    return identity instanceof Promise
+      ? identity.then((known) => this.admit(request, access, known))
+      : this.admit(request, access, identity);
+  }
+
+  /** For the page of a refusal that came before the caller was known, such as an unknown address. */
+  async recognise(request: FastifyRequest): Promise<void> {
+    const identity = await this.browsers.identify(request);
+    if (identity) setCaller(request, new Caller(this.standing.proven(identity), this.standing, undefined));
+  }
+
+  /** Without a token: somebody whose browser is signed in, or anybody. */
+  private admitBrowser(
+    context: ExecutionContext,
+    access: Access,
+    identity: Identity | undefined,
+  ): boolean | Promise<boolean> {
+    const request = context.switchToHttp().getRequest<FastifyRequest>();
+    const isExempt = access.to === 'public' && access.crowds && isOneOfCrowd(request);
+    if (!identity && !isExempt) this.limited(request.ip);
+    if (request.method !== 'GET' && request.method !== 'HEAD' && (identity || asksForPage(request)))
+      assertSameOrigin(request);
+    if (!identity && access.to !== 'public') throw edgeRejections.TokenRequired();
+    // Only reads renew: a command may be a dry run, or may itself sign the browser in or out.
+    if (!identity?.isDue || request.method !== 'GET') return this.admit(request, access, identity);
+    const reply = context.switchToHttp().getResponse<FastifyReply>();
+    return this.renew(request, reply, identity).then(() => this.admit(request, access, identity));
+  }
+
+  /** In the log, and in the browser, which would otherwise drop the cookie in time. */
+  private async renew(request: FastifyRequest, reply: FastifyReply, { expiresAt }: Identity): Promise<void> {
+    const browser = this.browsers.proven(request);
+    if (!browser) return;
+    await this.renewals?.renew(browser.person, browser.signIn, expiresAt);
+    void reply.header('set-cookie', this.browsers.cookie(request, browser));
+  }
+
+  /** Verifying a token costs as much as a request: of an address that sends too many bad ones, only those that are remembered are taken. */
+  private identify(request: FastifyRequest, token: string): Identity | Promise<Identity> {
+    try {
+      const identity = this.tokens.identify(token, () => {
+        if (!this.limit.has(refusedFrom(request))) throw edgeRejections.TooManyRequests();
+      });
+      return identity instanceof Promise ? identity.catch((error: unknown) => this.refuse(request, error)) : identity;
+    } catch (error) {
+      return this.refuse(request, error);
+    }
+  }
+
+  private refuse(request: FastifyRequest, error: unknown): never {
+    this.limited(refusedFrom(request));
+    throw error;
+  }
+
+  private admit(request: FastifyRequest, access: Access, identity: Identity | undefined): boolean | Promise<boolean> {
+    if (identity) this.limited(identity.person);
+    try {
+      return this.judge(request, access, identity);
+    } catch (refusal) {
+      if (!identity) throw refusal;
+      return this.judgeAgain(request, access, identity, refusal);
+    }
+  }
+
+  /** What somebody is may have been acknowledged by another replica a moment ago. */
+  private async judgeAgain(
+    request: FastifyRequest,
+    access: Access,
+    identity: Identity,
+    refusal: unknown,
+  ): Promise<boolean> {
+    try {
+      await this.standing.catchUp();
+    } catch {
+      throw refusal;
+    }
+    return this.judge(request, access, identity);
+  }
+
+  private judge(request: FastifyRequest, access: Access, by: Identity | undefined): boolean {
+    const identity = by && this.standing.proven(by);
+    const caller = new Caller(identity, this.standing, request.headers['biolithic-on-behalf-of']);
+    if (access.to === 'linked' && !this.standing.isLinked((identity as Identity).person))
+      throw edgeRejections.NotLinked();
+    if (access.to === 'operator' && identity?.person !== OPERATOR) throw edgeRejections.OperatorOnly();
+    if (access.to === 'roles' && !caller.hasAnyRole(access.roles))
+      throw edgeRejections.RoleRequired({ roles: access.roles });
+    setCaller(request, caller);
+    return true;
+  }
+
+  private limited(who: string): void {
+    if (!this.limit.take(who)) throw edgeRejections.TooManyRequests();
+  }
+
+  private accessOf(context: ExecutionContext): Access | undefined {
+    const handler = context.getHandler();
+    if (this.granted.has(handler)) return this.granted.get(handler);
+    const access = (Reflect.getMetadata(ACCESS, handler) ?? Reflect.getMetadata(ACCESS, context.getClass())) as
+      | Access
+      | undefined;
+    this.granted.set(handler, access);
+    return access;
+  }
+}

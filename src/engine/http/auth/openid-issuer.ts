@@ -1,0 +1,211 @@
+// The issuer that people have their accounts with: it tells who somebody is, by OpenID Connect's authorization code with PKCE.
+import * as openid from 'openid-client';
+import { defineRejections, personIdOf, Rejection } from '#kernel';
+import type { Challenge } from './pending-sign-ins.ts';
+import type { PublicUrl } from '../ports.ts';
+import { edgeRejections } from '../problems/rejections.ts';
+
+export const issuerRejections = defineRejections({
+  SignInLapsed: [
+    400,
+    'this sign-in has expired or was started in another browser',
+    'Start again, and finish in the same browser within ten minutes.',
+  ],
+  SignInDeclined: [
+    403,
+    'you are not signed in, because permission was declined at your sign-in provider',
+    'Try again and allow access.',
+  ],
+  AccountNotTaken: [
+    403,
+    'you cannot sign in with this account',
+    'It has been replaced, or it is the operator’s. Use your current personal account.',
+  ],
+  IssuerUnfit: [
+    502,
+    'this way of signing in is not set up correctly',
+    'Tell whoever runs this service: its log shows the cause.',
+  ],
+});
+
+export interface IssuerSettings {
+  readonly issuer: string;
+  readonly clientId: string;
+  readonly clientSecret?: string | undefined;
+  readonly issuerName?: string | undefined;
+  /** Subject that is this service's operator, and no person. */
+  readonly operator?: string | undefined;
+}
+
+/** Seconds that the issuer may take for an answer. */
+const PATIENCE = 5;
+
+/** Google does not list `login` among its prompts. */
+export const promptForAnotherAccount = (issuer: string): string =>
+  new URL(issuer).host === 'accounts.google.com' ? 'select_account' : 'login';
+
+export class OpenIdIssuer {
+  /** As people know it. */
+  readonly name: string;
+  private readonly settings: IssuerSettings;
+  private readonly site: PublicUrl;
+  private known: Promise<openid.Configuration> | undefined;
+
+  constructor(settings: IssuerSettings, site: PublicUrl) {
+    this.settings = settings;
+    this.site = site;
+    this.name = settings.issuerName ?? new URL(settings.issuer).host;
+  }
+
+  /** Where the issuer leads people back to: it has to know this address. */
+  get returnUrl(): string {
+    return `${this.site.url}/sign-in/return`;
+  }
+
+  /** @param anew asks for the account even of who is signed in there: it may be the wrong one @throws Rejection IssuerUnavailable, IssuerUnfit */
+  async begin(anew: boolean): Promise<{ readonly url: string; readonly challenge: Challenge }> {
+    const client = await this.client();
+    const challenge = {
+      state: openid.randomState(),
+      nonce: openid.randomNonce(),
+      verifier: openid.randomPKCECodeVerifier(),
+    };
+    const { href } = openid.buildAuthorizationUrl(client, {
+      redirect_uri: this.returnUrl,
+      scope: 'openid',
+      state: challenge.state,
+      nonce: challenge.nonce,
+      code_challenge: await openid.calculatePKCECodeChallenge(challenge.verifier),
+      code_challenge_method: 'S256',
+      ...(anew ? { prompt: promptForAnotherAccount(this.settings.issuer) } : {}),
+    });
+    return { url: href, challenge };
+  }
+
+  /**
+   * Who has come back: the identity that a bearer token of the same issuer and subject proves.
+   * @param answer the query with which the issuer led back
+   * @throws Rejection SignInLapsed, SignInDeclined, AccountNotTaken, IssuerUnavailable, IssuerUnfit
+   */
+  async identify(answer: string, { state, nonce, verifier }: Challenge): Promise<string> {
+    const url = new URL(`${this.returnUrl}?${answer}`);
+    if (url.searchParams.get('state') !== state) throw issuerRejections.SignInLapsed();
+    const client = await this.client();
+    const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
+    const claims = (await openid.authorizationCodeGrant(client, url, checks).catch(refuse)).claims() as openid.IDToken;
+    if (claims.sub === this.settings.operator) throw issuerRejections.AccountNotTaken();
+    return personIdOf(claims.iss, claims.sub);
+  }
+
+  /** Where people end what the issuer remembers of them; undefined where it does not say. */
+  async signOutUrl(): Promise<string | undefined> {
+    const client = await this.client().catch(() => undefined);
+    return client?.serverMetadata().end_session_endpoint === undefined
+      ? undefined
+      : openid.buildEndSessionUrl(client).href;
+  }
+
+  /** Key set that tokens of the issuer are verified with. @throws Rejection IssuerUnavailable, IssuerUnfit */
+  async keySet(): Promise<URL> {
+    return new URL((await this.client()).serverMetadata().jwks_uri as string);
+  }
+
+  /** Whether people could sign in now. @throws Rejection IssuerUnavailable, IssuerUnfit */
+  async check(): Promise<void> {
+    const client = await this.client();
+    const madeUp = { code: 'made-up', redirect_uri: this.returnUrl, code_verifier: openid.randomPKCECodeVerifier() };
+    // An issuer looks at who asks before it looks at the code: that it refuses the code is all that is wanted.
+    await openid
+      .genericGrantRequest(client, 'authorization_code', madeUp)
+      .catch((error: unknown) => (isAboutClient(error) ? refuse(error) : undefined));
+  }
+
+  /** Asked until the issuer has answered once. */
+  private client(): Promise<openid.Configuration> {
+    this.known ??= this.discover().catch((error: unknown) => {
+      this.known = undefined;
+      return refuse(error);
+    });
+    return this.known;
+  }
+
+  private async discover(): Promise<openid.Configuration> {
+    const { issuer, clientId, clientSecret } = this.settings;
+    const isPlain = issuer.startsWith('http:');
+    // The signature of what the issuer tells is checked, too, though it comes from the issuer itself.
+    const execute = [openid.enableNonRepudiationChecks, ...(isPlain ? [openid.allowInsecureRequests] : [])];
+    const client = await openid.discovery(
+      new URL(issuer),
+      clientId,
+      undefined,
+      clientSecret === undefined ? openid.None() : provenBy(clientSecret),
+      { execute, timeout: PATIENCE },
+    );
+    const fault = faultOf(client.serverMetadata(), issuer);
+    if (fault !== undefined) throw issuerRejections.IssuerUnfit({ why: fault });
+    return client;
+  }
+}
+
+/** As the issuer wants it; where it does not say, the standard does. */
+const provenBy =
+  (secret: string): openid.ClientAuth =>
+  (server, ...rest) =>
+    (server.token_endpoint_auth_methods_supported?.includes('client_secret_post')
+      ? openid.ClientSecretPost(secret)
+      : openid.ClientSecretBasic(secret))(server, ...rest);
+
+function faultOf(server: openid.ServerMetadata, issuer: string): string | undefined {
+  const {
+    authorization_endpoint: authorization,
+    token_endpoint: token,
+    jwks_uri: keys,
+    response_types_supported: types,
+  } = server;
+  // Persons are known by it, letter by letter.
+  if (server.issuer !== issuer) return `it calls itself ${server.issuer}: give that as --issuer`;
+  if (authorization === undefined || token === undefined || types?.includes('code') === false)
+    return 'it does not offer the authorization code flow';
+  if (keys === undefined || (issuer.startsWith('https:') && !keys.startsWith('https:')))
+    return 'it does not publish its keys by HTTPS';
+  return undefined;
+}
+
+const isAboutClient = (error: unknown): boolean =>
+  error instanceof openid.WWWAuthenticateChallengeError ||
+  (error instanceof openid.ResponseBodyError && ['invalid_client', 'unauthorized_client'].includes(error.error));
+
+/** Everything that the issuer, or the way to it, can do wrong, as a refusal. */
+function refuse(error: unknown): never {
+  if (error instanceof Rejection) throw error;
+  if (error instanceof openid.AuthorizationResponseError && error.error === 'access_denied')
+    throw issuerRejections.SignInDeclined();
+  if (error instanceof openid.ResponseBodyError && error.error === 'invalid_grant')
+    throw issuerRejections.SignInLapsed();
+  const why = wordsOf(error);
+  throw isOutOfReach(error) ? edgeRejections.IssuerUnavailable({ why }) : issuerRejections.IssuerUnfit({ why });
+}
+
+function isOutOfReach(error: unknown): boolean {
+  if (error instanceof openid.AuthorizationResponseError)
+    return ['temporarily_unavailable', 'server_error'].includes(error.error);
+  const { message, code, cause } = error as {
+    readonly message?: string;
+    readonly code?: string;
+    readonly cause?: unknown;
+  };
+  return message === 'fetch failed' || code === 'OAUTH_TIMEOUT' || (cause instanceof Response && cause.status >= 500);
+}
+
+/** What the library says, and what it says that the issuer has said. */
+function wordsOf(error: unknown): string {
+  const { message, cause } = error as Error;
+  const { error: name, error_description: description } = error as Partial<openid.ResponseBodyError>;
+  const under =
+    cause instanceof Response
+      ? String(cause.status)
+      : cause instanceof Error
+        ? ((cause as NodeJS.ErrnoException).code ?? cause.message)
+        : undefined;
+  return [message, name, description, under].filter((part) => part !== undefined && part !== '').join(': ');
+}

@@ -1,0 +1,68 @@
+// A sign-in that is under way at the OpenID issuer. It is kept in an encrypted cookie, so any replica can finish it.
+import { hash } from 'node:crypto';
+import type { FastifyRequest } from 'fastify';
+import { EncryptJWT, errors, jwtDecrypt } from 'jose';
+import type { Secrets } from '#runtime';
+import { cookieHeader, cookieIn } from './cookies.ts';
+
+/** What the issuer's answer is held against. */
+export interface Challenge {
+  readonly state: string;
+  readonly nonce: string;
+  readonly verifier: string;
+}
+
+export interface PendingSignIn {
+  /** The page to go on with. */
+  readonly to: string;
+  /** The browser has opened the link that lets its reader found the community. */
+  readonly founds?: boolean;
+  /** Absent until the reader leaves for the issuer. */
+  readonly challenge?: Challenge;
+}
+
+/** Names the key that encrypts the cookie. Stored keys go by this name, so it cannot change. */
+const KEY_PURPOSE = 'errand';
+
+/** Seconds. Whoever founds has as long as with the link itself. */
+const HOLDS = 600;
+const HOLDS_FOR_FOUNDERS = 86_400;
+
+export class PendingSignIns {
+  private readonly secrets: Pick<Secrets, 'key'>;
+
+  constructor(secrets: Pick<Secrets, 'key'>) {
+    this.secrets = secrets;
+  }
+
+  /** The Set-Cookie header that stores a pending sign-in, replacing any earlier one. */
+  async keep(request: FastifyRequest, pending: PendingSignIn): Promise<string> {
+    const seconds = pending.founds ? HOLDS_FOR_FOUNDERS : HOLDS;
+    const sealed = await new EncryptJWT({ ...pending })
+      .setProtectedHeader({ alg: 'dir', enc: 'A256GCM' })
+      .setExpirationTime(`${seconds}s`)
+      .encrypt(this.key);
+    return cookieHeader(request, this.name, sealed, seconds);
+  }
+
+  /** The browser's pending sign-in; undefined if it has none, or it has expired. */
+  async of(request: FastifyRequest): Promise<PendingSignIn | undefined> {
+    const sealed = cookieIn(request, this.name);
+    if (sealed === undefined) return undefined;
+    try {
+      return (await jwtDecrypt<PendingSignIn>(sealed, this.key, { keyManagementAlgorithms: ['dir'] })).payload;
+    } catch (error) {
+      if (error instanceof errors.JOSEError) return undefined;
+      throw error;
+    }
+  }
+
+  private get key(): Uint8Array {
+    return this.secrets.key(KEY_PURPOSE);
+  }
+
+  /** Cookies do not tell ports apart. */
+  private get name(): string {
+    return `biolithic-errand-${hash('sha256', this.key).slice(0, 6)}`;
+  }
+}

@@ -1,0 +1,33 @@
+// What the HTTP layer needs to know about callers. The community module provides these ports.
+import type { Instant, Viewer } from '#kernel';
+import type { Identity } from './caller.ts';
+
+export interface SignedInDevice {
+  readonly signIn: string;
+  readonly identity: string;
+  readonly since: Instant;
+  readonly renewedAt?: Instant;
+  readonly expiresAt: Instant;
+}
+
+export abstract class CallerStanding {
+  abstract catchUp(): Promise<void>;
+  abstract proven(identity: Identity): Identity;
+  abstract personBehind(identity: Pick<Identity, 'id'>): string | undefined;
+  abstract devicesOf(person: string): readonly SignedInDevice[];
+  abstract isLinked(person: string): boolean;
+  abstract viewerOf(person: string | undefined): Viewer;
+  abstract represents(person: string, party: string): boolean;
+}
+
+/** Records that an officer has read confidential parts of the log, once a day. */
+export abstract class LogDisclosures {
+  abstract today(): string;
+  abstract record(viewer: Viewer, matter: 'log'): Promise<void>;
+}
+
+/** Gives a browser's sign-in its full term again. */
+export abstract class Renewals {
+  /** @param expiresAt when it would have ended, ms */
+  abstract renew(person: string, signIn: string, expiresAt: number): Promise<void>;
+}

@@ -1,0 +1,43 @@
+// Sends a controller's command to its handler, over Nest's CommandBus.
+import { randomUUID } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { CommandBus } from '@nestjs/cqrs';
+import { Rejection } from '#kernel';
+import { CommandExecutor, type Acknowledgement as Executed, type Submission } from '#runtime';
+import type { Acting } from './acting.ts';
+import { Acknowledgement } from '../responses/answer.ts';
+import { submissions } from './decider-handler.ts';
+import { DryRun, Foretold } from './dry-run.ts';
+
+@Injectable()
+export class Commands {
+  constructor(
+    private readonly bus: CommandBus,
+    private readonly executor: CommandExecutor,
+  ) {}
+
+  /**
+   * Resolves once the command's events are durable and in effect.
+   * @throws Rejection; or Foretold for a dry run, so that the controller stops there
+   */
+  async run(
+    command: object,
+    { actor, onBehalfOf, commandId, ifPosition, dryRun }: Omit<Acting, 'as'>,
+  ): Promise<Acknowledgement> {
+    const submission: Submission = {
+      command,
+      actor,
+      commandId,
+      ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
+      ...(ifPosition === undefined ? {} : { ifPosition }),
+    };
+    if (dryRun) throw new Foretold(new DryRun(await this.executor.rehearse(submission), dryRun));
+    submissions.set(command, submission);
+    return new Acknowledgement(await this.bus.execute<object, Executed>(command));
+  }
+
+  /** Why the command would be refused if this person sent it now. Writes nothing. */
+  async refusalOf(command: object, actor: string): Promise<Rejection | undefined> {
+    return (await this.executor.rehearse({ command, actor, commandId: randomUUID() })).rejection;
+  }
+}

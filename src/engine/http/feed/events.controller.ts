@@ -1,0 +1,236 @@
+// The log as its readers may see it: live as Server-Sent Events, and page by page as JSON lines.
+import { Controller, Get, Req, Res } from '@nestjs/common';
+import { Transform, Type } from 'class-transformer';
+import { ArrayMaxSize, Equals, IsInt, Matches, Max, Min } from 'class-validator';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { setImmediate as turn } from 'node:timers/promises';
+import { maySee, msOf, type Viewer } from '#kernel';
+import { runtimeRejections } from '#runtime';
+import { Public } from '../auth/access.ts';
+import { callerOf, type Caller } from '../auth/caller.ts';
+import { Answers, Describes, Rejects, Resumes } from '../openapi/describe.ts';
+import { Feed } from './feed.ts';
+import { FeedReader, type Sight } from './feed-reader.ts';
+import { FeedReaders } from './feed-readers.ts';
+import { LogReader, ServiceClock } from '../ports.ts';
+import { Listing, parsePosition, Reading } from '../requests/reading.ts';
+import { edgeRejections } from '../problems/rejections.ts';
+import { POSITION_HEADER } from '../responses/responses.ts';
+import { CallerStanding, LogDisclosures } from '../auth/standing.ts';
+import { reached } from '../requests/waiting.ts';
+import { Doc, Optional } from '#validation';
+
+const asList = ({ value }: { value: unknown }): unknown => (typeof value === 'string' ? value.split(',') : value);
+
+class FeedFilter {
+  @Doc(
+    'Start after this log position. By default `/events` starts at the beginning and `/feed` starts now. ' +
+      'On the feed, `Last-Event-ID` takes precedence.',
+  )
+  @Optional()
+  @Type(() => Number)
+  @IsInt()
+  @Min(0)
+  @Max(Number.MAX_SAFE_INTEGER)
+  readonly after?: number;
+
+  @Doc('Only these event types, separated by commas, such as `community.party-registered.v1`.')
+  @Optional()
+  @Transform(asList)
+  @ArrayMaxSize(100)
+  @Matches(/^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/, { each: true })
+  readonly types?: readonly string[];
+}
+
+class FollowFilter extends FeedFilter {
+  @Doc(
+    'Set this to receive only log positions, without the events. Without a starting point, the present one comes first.',
+  )
+  @Optional()
+  @Transform(({ value }: { value: unknown }) => (value === 'true' ? true : value))
+  @Equals(true)
+  readonly positions?: boolean;
+}
+
+class EventsFilter extends FeedFilter {
+  @Doc('The maximum number of events to return. Default: 1000.')
+  @Optional()
+  @Type(() => Number)
+  @IsInt()
+  @Min(1)
+  @Max(10_000)
+  readonly limit?: number;
+}
+
+/** Schema of one event, on the feed and in exports. */
+export const PUBLISHED_EVENT = {
+  type: 'object',
+  properties: {
+    position: { type: 'integer', minimum: 1, description: 'The event’s position in the log.' },
+    type: {
+      type: 'string',
+      description:
+        'The event’s type, such as `community.party-registered.v1`. All types are listed at `/docs#events`, and in the schema `EventType`.',
+    },
+    stream: { type: 'string', description: 'The stream the event belongs to.' },
+    revision: { type: 'integer', minimum: 0, description: 'The event’s number within its stream, counting from 0.' },
+    time: { type: 'string', format: 'date-time', description: 'When the event was recorded.' },
+    actor: { type: 'string', description: 'Who acted: a person’s id, or the service or its operator.' },
+    onBehalfOf: { type: 'string', description: 'Id of the party they acted for, if any.' },
+    commandId: { type: 'string', format: 'uuid', description: 'Id of the command that caused the event.' },
+    data: { type: 'object', description: 'The event’s contents. Personal text is encrypted.' },
+  },
+  required: ['position', 'type', 'stream', 'revision', 'time', 'actor', 'commandId', 'data'],
+};
+
+/** Positions looked at in one export, and bytes sent, at most: the rest is the next page. */
+const MOST_SCANNED = 50_000;
+const MOST_BYTES = 4 * 1024 * 1024;
+const DEFAULT_EVENTS = 1_000;
+const PAGE = 1_024;
+
+@Controller()
+export class EventsController {
+  constructor(
+    private readonly feed: Feed,
+    private readonly readers: FeedReaders,
+    private readonly log: LogReader,
+    private readonly standing: CallerStanding,
+    private readonly clock: ServiceClock,
+    private readonly disclosures: LogDisclosures,
+  ) {}
+
+  @Get('feed')
+  @Public()
+  @Resumes()
+  @Describes(
+    'Live feed',
+    'Streams the events you may see as Server-Sent Events, with log positions as ids. Reconnect with `Last-Event-ID` to resume.',
+  )
+  @Answers(PUBLISHED_EVENT, 'one', { mediaType: 'text/event-stream' })
+  @Rejects('InvalidLastEventId', 'PositionBeyondHead', 'TooManyListeners')
+  async follow(
+    @Listing(FollowFilter) { after, types, positions = false }: FollowFilter,
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    const caller = callerOf(request);
+    // Positions start with the present one, or a page that connects anew would never learn what it has missed.
+    const start = positions ? Math.max(this.feed.position - 1, 0) : this.feed.position;
+    const from = lastEventId(request) ?? after ?? start;
+    const head = this.log.head().position;
+    if (from > head) throw runtimeRejections.PositionBeyondHead({ position: from, head });
+    const recordedOn = seesMore(caller.viewer) && !positions ? this.disclosures.today() : undefined;
+    if (recordedOn !== undefined) await this.disclosures.record(caller.viewer, 'log');
+    const who = caller.identity?.person;
+    this.readers.assertRoom(who, request.ip);
+    reply.hijack();
+    reply.raw.writeHead(200, {
+      ...(reply.getHeaders() as Record<string, string>),
+      'content-type': 'text/event-stream; charset=utf-8',
+      'cache-control': 'no-store',
+      'x-accel-buffering': 'no',
+      [POSITION_HEADER]: String(head),
+    });
+    if (request.method === 'HEAD') return void reply.raw.end();
+    this.readers.add(
+      who,
+      request.ip,
+      (onEnd) =>
+        new FeedReader(this.feed, reply.raw, {
+          after: from,
+          types: types && new Set(types),
+          positions,
+          sight: () => (positions ? NOTHING : this.sightOf(caller, recordedOn)),
+          isEntitled: () => caller.identity === undefined || caller.identity.expiresAt > this.clock.now(),
+          onEnd,
+        }),
+    );
+  }
+
+  @Get('events')
+  @Public()
+  @Describes(
+    'Events in the log',
+    'The events you may see, as JSON lines in log order. A `Link` header with rel="next" points to the next page.',
+  )
+  @Answers(PUBLISHED_EVENT, 'one', { mediaType: 'application/jsonl' })
+  @Rejects('PositionBeyondHead')
+  async export(
+    @Reading() { asOf, waitFor }: Reading,
+    @Listing(EventsFilter) { after = 0, types, limit = DEFAULT_EVENTS }: EventsFilter,
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    await reached(this.log, Math.max(after, asOf ?? 0, waitFor ?? 0));
+    const end = asOf ?? this.log.head().position;
+    const caller = callerOf(request);
+    const sight = this.sightOf(caller);
+    const outOfOffice = { ...caller.viewer, roles: [] };
+    let inConfidence = false;
+    const wanted = types && new Set(types);
+    // Reading `limit` events is enough unless some are filtered out, so start with that and double it.
+    let page = Math.min(PAGE, limit);
+    let [text, lines, cursor] = ['', 0, after];
+    while (cursor < end && lines < limit && text.length < MOST_BYTES && cursor - after < MOST_SCANNED) {
+      const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
+      for (const { position, type, audience, json } of this.feed.publish(events)) {
+        if ((wanted && !wanted.has(type)) || !sight.maySee(audience)) continue;
+        inConfidence ||= !maySee(outOfOffice, audience);
+        text += `${json}\n`;
+        lines += 1;
+        if (lines === limit) {
+          cursor = position;
+          break;
+        }
+      }
+      if (lines < limit) cursor = events.at(-1)?.position ?? end;
+      page = Math.min(PAGE, page * 2);
+      await turn();
+    }
+    if (inConfidence) await this.disclosures.record(caller.viewer, 'log');
+    if (cursor < end) reply.header('link', `</events?${nextQuery(request.query, cursor, asOf)}>; rel="next"`);
+    void reply
+      .header('content-type', 'application/jsonl; charset=utf-8')
+      .header('cache-control', 'private, no-cache')
+      .header('vary', 'authorization')
+      .header('etag', `"${end}"`)
+      .header(POSITION_HEADER, String(end))
+      .send(text);
+  }
+
+  /** As the caller's standing is now. `recordedOn`: the day for which it is on record that the caller sees more than members do. */
+  private sightOf({ identity }: Caller, recordedOn?: string): Sight {
+    const viewer = this.standing.viewerOf(identity && this.standing.personBehind(identity));
+    const until = viewer.until === undefined ? Infinity : msOf(viewer.until);
+    return {
+      maySee: (audience) => maySee(viewer, audience),
+      isOnRecord: () => !seesMore(viewer) || this.disclosures.today() === recordedOn,
+      isOver: () => this.clock.now() >= until,
+    };
+  }
+}
+
+/** Of who only follows how far the log is. */
+const NOTHING: Sight = { maySee: () => false, isOnRecord: () => true, isOver: () => false };
+
+/** Who is shown by the feed what members are not, whenever it happens. */
+const seesMore = ({ roles }: Viewer): boolean =>
+  roles.some((role) => role === 'steward' || role === 'guardian' || role === 'auditor');
+
+function lastEventId(request: FastifyRequest): number | undefined {
+  const header = request.headers['last-event-id'];
+  if (header === undefined || header === '') return undefined;
+  const position = parsePosition(header);
+  if (position === undefined) throw edgeRejections.InvalidLastEventId();
+  return position;
+}
+
+function nextQuery(query: unknown, after: number, asOf: number | undefined): string {
+  const { limit, types } = query as Record<string, string | undefined>;
+  const next = new URLSearchParams({ after: String(after) });
+  if (limit !== undefined) next.set('limit', limit);
+  if (types !== undefined) next.set('types', types);
+  if (asOf !== undefined) next.set('asOf', String(asOf));
+  return next.toString();
+}

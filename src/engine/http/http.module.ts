@@ -1,0 +1,168 @@
+// The edge's own routes, and the ports that every module's controllers may ask for.
+import { Module, type DynamicModule, type Provider } from '@nestjs/common';
+import { APP_GUARD } from '@nestjs/core';
+import { CqrsModule } from '@nestjs/cqrs';
+import type { EventLog } from '#event-log';
+import { Outbound } from '#outbound';
+import {
+  CommandExecutor,
+  PublishedFiles,
+  type Blobs as BlobsPort,
+  type Secrets as SecretsPort,
+  type Views as ViewsPort,
+} from '#runtime';
+import { ApiDocument } from './openapi/api-document.ts';
+import { BrowserSessions } from './auth/browser-sessions.ts';
+import { ClockController, ClockDial } from './operations/clock.controller.ts';
+import { Commands } from './commands/commands.ts';
+import { PendingSignIns } from './auth/pending-sign-ins.ts';
+import { EventCatalogue } from '#kernel';
+import { EventsController } from './feed/events.controller.ts';
+import { Feed } from './feed/feed.ts';
+import { FeedReaders } from './feed/feed-readers.ts';
+import { AccessGuard } from './auth/guard.ts';
+import { HourlyLimits } from './auth/hourly-limits.ts';
+import { LocalIssuer } from './auth/local-issuer.ts';
+import { Metrics } from './operations/metrics.ts';
+import { OpenIdIssuer } from './auth/openid-issuer.ts';
+import {
+  Backups,
+  Blobs,
+  EvidenceLimit,
+  ExampleCast,
+  Inquiries,
+  LogReader,
+  Obligations,
+  Post,
+  PublicUrl,
+  Secrets,
+  ServiceClock,
+  Views,
+} from './ports.ts';
+import { RateLimit } from './auth/rate-limit.ts';
+import { Readiness } from './operations/readiness.ts';
+import { CallerStanding } from './auth/standing.ts';
+import { StatusController } from './operations/status.controller.ts';
+import { TokenVerifier } from './auth/tokens.ts';
+import { ViewKeeping, ViewsController } from './operations/views.controller.ts';
+
+export interface EdgeParts {
+  readonly log: EventLog;
+  readonly clock: ServiceClock;
+  readonly executor: CommandExecutor;
+  readonly views: ViewsPort;
+  readonly inquiries: Inquiries;
+  readonly obligations: Obligations;
+  readonly secrets: SecretsPort;
+  readonly blobs: BlobsPort;
+  readonly published: PublishedFiles;
+  readonly standing: CallerStanding;
+  readonly tokens: TokenVerifier;
+  readonly localIssuer: LocalIssuer;
+  /** Where people sign in to pages with the account that they have elsewhere. */
+  readonly openIdIssuer?: OpenIdIssuer | undefined;
+  readonly feed: Feed;
+  readonly readers: FeedReaders;
+  readonly metrics: Metrics;
+  readonly readiness: Readiness;
+  readonly document: ApiDocument;
+  readonly limit: RateLimit;
+  readonly evidenceLimit: EvidenceLimit;
+  readonly publicUrl: PublicUrl;
+  readonly post: Post;
+  readonly outbound: Outbound;
+  readonly backups?: Backups;
+  /** Who builds the views anew. */
+  readonly viewKeeping?: ViewKeeping;
+  /** With a simulated clock only: it can be moved. */
+  readonly dial?: ClockDial;
+  /** In the example only: whom visitors can be. */
+  readonly example?: ExampleCast;
+}
+
+@Module({})
+export class HttpModule {
+  static of(parts: EdgeParts): DynamicModule {
+    const ports: Provider[] = [
+      { provide: CommandExecutor, useValue: parts.executor },
+      { provide: Views, useValue: parts.views },
+      { provide: Inquiries, useValue: parts.inquiries },
+      { provide: Obligations, useValue: parts.obligations },
+      { provide: Secrets, useValue: parts.secrets },
+      { provide: Blobs, useValue: parts.blobs },
+      { provide: PublishedFiles, useValue: parts.published },
+      { provide: LogReader, useValue: parts.log },
+      { provide: ServiceClock, useValue: parts.clock },
+      { provide: CallerStanding, useValue: parts.standing },
+      { provide: TokenVerifier, useValue: parts.tokens },
+      { provide: BrowserSessions, useValue: new BrowserSessions(parts.secrets, parts.standing, parts.clock) },
+      { provide: PendingSignIns, useValue: new PendingSignIns(parts.secrets) },
+      { provide: LocalIssuer, useValue: parts.localIssuer },
+      { provide: EventCatalogue, useValue: parts.feed.catalogue },
+      { provide: Feed, useValue: parts.feed },
+      { provide: FeedReaders, useValue: parts.readers },
+      { provide: Metrics, useValue: parts.metrics },
+      { provide: Readiness, useValue: parts.readiness },
+      { provide: ApiDocument, useValue: parts.document },
+      { provide: RateLimit, useValue: parts.limit },
+      { provide: EvidenceLimit, useValue: parts.evidenceLimit },
+      { provide: PublicUrl, useValue: parts.publicUrl },
+      { provide: Post, useValue: parts.post },
+      { provide: Outbound, useValue: parts.outbound },
+      ...(parts.viewKeeping ? [{ provide: ViewKeeping, useValue: parts.viewKeeping }] : []),
+      ...(parts.backups ? [{ provide: Backups, useValue: parts.backups }] : []),
+      ...(parts.dial ? [{ provide: ClockDial, useValue: parts.dial }] : []),
+      ...(parts.example ? [{ provide: ExampleCast, useValue: parts.example }] : []),
+      ...(parts.openIdIssuer ? [{ provide: OpenIdIssuer, useValue: parts.openIdIssuer }] : []),
+    ];
+    return {
+      module: HttpModule,
+      global: true,
+      imports: [CqrsModule.forRoot()],
+      controllers: [
+        EventsController,
+        StatusController,
+        ...(parts.viewKeeping ? [ViewsController] : []),
+        ...(parts.dial ? [ClockController] : []),
+      ],
+      providers: [
+        ...ports,
+        Commands,
+
+        HourlyLimits,
+
+        AccessGuard,
+        { provide: APP_GUARD, useExisting: AccessGuard },
+      ],
+      exports: [
+        AccessGuard,
+        BrowserSessions,
+        CommandExecutor,
+        Commands,
+
+        PendingSignIns,
+        HourlyLimits,
+
+        EventCatalogue,
+        Views,
+        Inquiries,
+        Obligations,
+        Secrets,
+        Blobs,
+        PublishedFiles,
+        LogReader,
+        ServiceClock,
+        LocalIssuer,
+        EvidenceLimit,
+        Post,
+        Outbound,
+        PublicUrl,
+        CallerStanding,
+        ...(parts.backups ? [Backups] : []),
+        ...(parts.dial ? [ClockDial] : []),
+        ...(parts.example ? [ExampleCast] : []),
+        ...(parts.openIdIssuer ? [OpenIdIssuer] : []),
+      ],
+    };
+  }
+}

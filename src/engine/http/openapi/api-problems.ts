@@ -1,0 +1,123 @@
+// Which problems a route may answer with, for the OpenAPI document.
+import { declaredRejections } from '#kernel';
+import type { Access } from '../auth/access.ts';
+import type { ApiSchemas, Schema } from './api-schemas.ts';
+import type { ApiAnswer, Content } from './openapi.ts';
+
+export interface ProblemSources {
+  readonly access: Access | undefined;
+  readonly command: boolean;
+  readonly body: boolean;
+  readonly file: boolean;
+  readonly reading: boolean;
+  readonly paging: boolean;
+  readonly path: boolean;
+  /** What the route itself declares. */
+  readonly rejects: readonly string[];
+}
+
+const ALWAYS = [
+  'MalformedRequest',
+  'InvalidToken',
+  'NotRepresentative',
+  'TooManyRequests',
+  'TooSlow',
+  'HeadersTooLarge',
+  'Unavailable',
+  'IssuerUnavailable',
+];
+const COMMAND = [
+  'IdempotencyKeyRequired',
+  'InvalidIdempotencyKey',
+  'InvalidPrecondition',
+  'NoDryRun',
+  'IdempotencyKeyReused',
+  'NothingToDo',
+  'StreamChanged',
+  'CommandTooLarge',
+  'TooMuchContention',
+  'LogUnavailable',
+  'OutcomeUnknown',
+  'ClockUntrusted',
+  'ShuttingDown',
+];
+const BODY = ['NoDryRun', 'NotJson', 'NestedTooDeeply', 'ListTooLong', 'TooLarge', 'UnsupportedMediaType'];
+const READING = ['InvalidAsOf', 'InvalidWaitFor', 'InstantInFuture', 'PositionBeyondHead', 'ViewLagging'];
+
+const BY_ACCESS: Record<Access['to'], readonly string[]> = {
+  public: [],
+  identified: ['TokenRequired'],
+  linked: ['TokenRequired', 'NotLinked'],
+  operator: ['TokenRequired', 'OperatorOnly'],
+  roles: ['TokenRequired', 'RoleRequired'],
+};
+
+/** What no rule refuses: the service's own fault. */
+export const FAULT = { status: 500, name: 'InternalError', description: '`InternalError`: the service failed.' };
+
+/** Refusals that say nothing about a particular route. */
+export const COMMON_REFUSALS: ReadonlySet<string> = new Set([...ALWAYS, ...COMMAND, ...BODY, ...READING, FAULT.name]);
+
+const PROBLEM: Schema = {
+  type: 'object',
+  description: 'A refusal (RFC 9457).',
+  properties: {
+    type: { type: 'string', description: '`urn:biolithic:rejection:` and the name.' },
+    title: { type: 'string', description: 'A short summary of this kind of refusal.' },
+    status: { type: 'integer', description: 'The refusal’s HTTP status code.' },
+    detail: { type: 'string', description: 'An explanation for people to read.' },
+    instance: { type: 'string', description: 'Identifies the request in the service’s own log.' },
+    name: { type: 'string', description: 'The refusal’s name, for programs to match on.' },
+    rule: { type: 'string', description: 'The rule behind the refusal.' },
+    details: { type: 'object', description: 'Facts about this case. The properties depend on the refusal.' },
+    position: {
+      type: 'integer',
+      minimum: 1,
+      description: 'The refusal’s log position, if it was recorded. Pass it as `waitFor` to read the record.',
+    },
+  },
+  required: ['type', 'title', 'status', 'detail', 'instance', 'name', 'rule', 'details'],
+};
+
+/** Responses by status. @throws Error for a name that no module declares: a bug */
+export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ApiAnswer> {
+  const names = new Set([
+    ...ALWAYS,
+    ...(sources.access ? BY_ACCESS[sources.access.to] : ['RefusedToAll']),
+    ...(sources.command ? COMMAND : []),
+    ...(sources.body ? BODY : []),
+    ...(sources.file ? ['TooLarge', 'UnsupportedMediaType'] : []),
+    ...(sources.reading ? READING : []),
+    ...(sources.paging ? ['InvalidCursor'] : []),
+    ...(sources.path && !sources.command ? ['NotFound'] : []),
+    ...sources.rejects,
+  ]);
+  const declared = declaredRejections();
+  const byStatus = new Map<number, string[]>();
+  for (const name of names) {
+    const [status] = declared.get(name) ?? [];
+    if (status === undefined) throw new Error(`no rejection is named ${name}`);
+    byStatus.set(status, [...(byStatus.get(status) ?? []), name]);
+  }
+  const problem = schemas.put('Problem', PROBLEM);
+  const contentOf = (ofStatus: readonly string[]): Content => ({
+    'application/problem+json': {
+      schema: { allOf: [problem, { properties: { name: { enum: ofStatus, description: 'The refusal’s name.' } } }] },
+    },
+  });
+  const responses: Record<string, ApiAnswer> = {
+    [FAULT.status]: { description: FAULT.description, content: contentOf([FAULT.name]) },
+  };
+  for (const [status, ofStatus] of byStatus) {
+    responses[status] = {
+      description: ofStatus
+        .map((name) => `\`${name}\`: ${(declared.get(name) as readonly [number, string, string])[1]}.`)
+        .join(' '),
+      ...(status === 503 || status === 429
+        ? { headers: { 'Retry-After': { schema: { type: 'integer' }, description: 'How many seconds to wait.' } } }
+        : {}),
+      content: contentOf(ofStatus),
+    };
+  }
+  return responses;
+}

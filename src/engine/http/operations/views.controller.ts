@@ -1,0 +1,151 @@
+// The views as who runs the service sees them: where each one stands, and building them anew.
+import { Controller, Get, Header, HttpCode, Post } from '@nestjs/common';
+import { ArrayNotEmpty, ArrayUnique, IsArray, IsString } from 'class-validator';
+import type { BuildProgress } from '#runtime';
+import { LogReader } from '../ports.ts';
+import { ForOperator } from '../auth/access.ts';
+import { Command } from '../commands/command.ts';
+import { Answers, Describes, Rejects } from '../openapi/describe.ts';
+import { edgeRejections } from '../problems/rejections.ts';
+import { Doc, Optional } from '#validation';
+
+/** Where a view stands; `progress` while it is being built. */
+export interface ViewStanding {
+  readonly name: string;
+  readonly version: number;
+  readonly state: string;
+  readonly reason?: string;
+  readonly position: number;
+  /** Events behind the log's head. */
+  readonly lag: number;
+  readonly progress?: BuildProgress;
+}
+
+/** Keeps the views of the service. */
+export abstract class ViewKeeping {
+  abstract status(): readonly ViewStanding[];
+  /** Settles when they are built and swapped in. @throws Error that says which were not */
+  abstract rebuild(names: readonly string[]): Promise<void>;
+}
+
+class RebuildViews {
+  @Doc('Names of the views to rebuild. Default: all.')
+  @Optional()
+  @IsArray()
+  @ArrayNotEmpty()
+  @ArrayUnique()
+  @IsString({ each: true })
+  readonly views?: readonly string[];
+}
+
+const count = { type: 'integer', minimum: 0 };
+
+const PROGRESS: Readonly<Record<keyof BuildProgress, object>> = {
+  views: { type: 'array', items: { type: 'string' }, description: 'Views that are built in the same pass.' },
+  position: { ...count, description: 'The log position the build has reached.' },
+  head: { ...count, description: 'The latest position in the log.' },
+  eventsPerSecond: { type: 'number', minimum: 0, description: 'The speed of the build.' },
+  secondsLeft: {
+    type: 'number',
+    minimum: 0,
+    description: 'The estimated seconds remaining. Absent until the speed is known.',
+  },
+};
+
+/** Schema of where a view stands. */
+export const VIEW_STANDING = {
+  type: 'object',
+  properties: {
+    name: { type: 'string', description: 'The view’s name.' },
+    version: { type: 'integer', description: 'The version of the view’s definition.' },
+    state: { enum: ['live', 'building', 'failed'], description: 'The view’s status.' },
+    reason: { type: 'string', description: 'Why it failed.' },
+    position: { ...count, description: 'The log position the view has reached.' },
+    lag: { ...count, description: 'How many events the view is behind the log.' },
+    progress: {
+      type: 'object',
+      properties: PROGRESS,
+      required: ['views', 'position', 'head', 'eventsPerSecond'],
+      description: 'The progress of a build or rebuild, while one is running.',
+    },
+  },
+  required: ['name', 'version', 'state', 'position', 'lag'],
+};
+
+const REBUILD = {
+  type: 'object',
+  properties: {
+    running: { type: 'boolean', description: 'Whether the rebuild is still running.' },
+    views: { type: 'array', items: { type: 'string' }, description: 'Names of the views in the rebuild.' },
+    failure: { type: 'string', description: 'Why the rebuild failed, if it did.' },
+  },
+  required: ['running', 'views'],
+};
+
+const KEPT = {
+  type: 'object',
+  properties: {
+    position: { ...count, description: 'The latest position in the log.' },
+    views: { type: 'array', items: VIEW_STANDING, description: 'The status of each view.' },
+    rebuild: { ...REBUILD, description: 'The latest rebuild since the service started.' },
+  },
+  required: ['position', 'views'],
+};
+
+interface Rebuild {
+  readonly running: boolean;
+  readonly views: readonly string[];
+  readonly failure?: string;
+}
+
+interface KeptViews {
+  readonly position: number;
+  readonly views: readonly ViewStanding[];
+  readonly rebuild?: Rebuild;
+}
+
+@Controller('views')
+@ForOperator()
+export class ViewsController {
+  private last: Rebuild | undefined;
+
+  constructor(
+    private readonly keeping: ViewKeeping,
+    private readonly log: LogReader,
+  ) {}
+
+  @Get()
+  @Describes('The status of the views', 'Includes the progress or result of the latest rebuild.')
+  @Answers(KEPT)
+  @Header('cache-control', 'no-store')
+  read(): KeptViews {
+    // Not as of a position: a rebuild goes on while nothing happens.
+    return {
+      position: this.log.head().position,
+      views: this.keeping.status(),
+      ...(this.last ? { rebuild: this.last } : {}),
+    };
+  }
+
+  @Post('rebuild')
+  @HttpCode(202)
+  @Describes(
+    'Rebuild views from the log',
+    'The current views keep serving until the new ones catch up. `GET /views` shows the progress.',
+  )
+  @Answers(REBUILD, 'one', { status: 202 })
+  @Rejects('RebuildUnderWay', 'NotFound')
+  rebuild(@Command(RebuildViews) { views: chosen }: RebuildViews): Rebuild {
+    if (this.last?.running) throw edgeRejections.RebuildUnderWay({ views: this.last.views });
+    const known = this.keeping.status().map(({ name }) => name);
+    const unknown = chosen?.find((name) => !known.includes(name));
+    if (unknown !== undefined) throw edgeRejections.NotFound({ what: 'view', id: unknown });
+    const views = chosen ?? known;
+    this.last = { running: true, views };
+    void this.keeping.rebuild(views).then(
+      () => (this.last = { running: false, views }),
+      (error: Error) => (this.last = { running: false, views, failure: error.message }),
+    );
+    return this.last;
+  }
+}

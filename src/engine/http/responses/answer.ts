@@ -1,0 +1,104 @@
+// What routes answer with: views as of a position, and acknowledgements of commands.
+import { Type } from 'class-transformer';
+import { IsArray, IsInt, IsISO8601, IsObject, IsString, IsUUID, Min, ValidateNested } from 'class-validator';
+import { derivedId, type Event } from '#kernel';
+import type { Acknowledgement as Executed } from '#runtime';
+import { edgeRejections } from '../problems/rejections.ts';
+import { Doc, Optional } from '#validation';
+
+/** A body with the position that it is as of: sets ETag and Biolithic-Position. */
+export class Answer {
+  readonly position: number;
+  readonly body: unknown;
+  readonly mediaType: string | undefined;
+
+  constructor(position: number, body: unknown, mediaType?: string) {
+    this.position = position;
+    this.body = body;
+    this.mediaType = mediaType;
+  }
+}
+
+/** With a media type, the body is a text of it; without one, it becomes JSON. */
+export const answer = (position: number, body: unknown, mediaType?: string): Answer =>
+  new Answer(position, body, mediaType);
+
+/** An answer that can change with the time alone, while its position stays the same: it is never replaced by a 304. */
+export class TimedAnswer extends Answer {}
+
+export const timedAnswer = (position: number, body: unknown): Answer => new TimedAnswer(position, body);
+
+/** @throws NotFound always: for `row ?? notFound('lot', id)`. */
+export function notFound(what: string, id: string): never {
+  throw edgeRejections.NotFound({ what, id });
+}
+
+export class AcknowledgedEvent {
+  @Doc('The event’s name, such as `PartyRegistered`.')
+  @IsString()
+  readonly type!: string;
+
+  @Doc('The event’s position in the log.')
+  @IsInt()
+  @Min(1)
+  readonly position!: number;
+
+  @Doc('The event’s contents. Personal text is encrypted.')
+  @IsObject()
+  readonly data!: unknown;
+}
+
+/** What an accepted command did, as told to whoever sent it. A resent command is answered equal. */
+export class Acknowledgement {
+  @Doc('The command’s id, which stays the same if you resend it.')
+  @IsUUID()
+  readonly commandId: string;
+
+  @Doc('Id of whatever the command created, if anything.')
+  @Optional()
+  @IsUUID()
+  readonly id?: string;
+
+  @Doc('The log position of the command’s last event. Pass it as `waitFor` to read the result.')
+  @IsInt()
+  @Min(1)
+  readonly position: number;
+
+  @Doc('The stream the events were added to.')
+  @IsString()
+  readonly stream: string;
+
+  @Doc('Revision of the command’s last event in its stream.')
+  @IsInt()
+  @Min(0)
+  readonly revision: number;
+
+  @Doc('When the last event was recorded.')
+  @IsISO8601()
+  readonly time: string;
+
+  @Doc('The events that the command recorded.')
+  @IsArray()
+  @ValidateNested({ each: true })
+  @Type(() => AcknowledgedEvent)
+  readonly events: readonly AcknowledgedEvent[];
+
+  constructor(executed: Executed) {
+    const { commandId, position, stream, revision, time, events } = executed;
+    this.commandId = commandId;
+    const made = derivedId(commandId);
+    if (events.some(({ data }) => Object.values(data as object).includes(made))) this.id = made;
+    this.position = position;
+    this.stream = stream;
+    this.revision = revision;
+    this.time = time;
+    this.events = events;
+  }
+
+  /** Data of the command's event of a type, for answers that say more than where it stands. @throws Error when there is none: a bug */
+  dataOf<E extends Event>(type: E['type']): E['data'] {
+    const event = this.events.find((one) => one.type === type);
+    if (!event) throw new Error(`the command left no ${type}`);
+    return event.data as E['data'];
+  }
+}

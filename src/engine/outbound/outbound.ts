@@ -1,0 +1,112 @@
+// Reads from another community's service. It follows no redirect, and limits where it connects, how long and how much.
+import type { Agent, IncomingMessage } from 'node:http';
+import type { LookupFunction } from 'node:net';
+import { Rejection } from '#kernel';
+import { clientFor } from './http-client.ts';
+import { isPublicHttps, isRefusedAddress, publicAgent } from './public-address.ts';
+import { outboundRejections } from './rejections.ts';
+
+const MOST_BYTES = 512 * 1024;
+/** For a whole request, from looking up the name to the last byte. In ms. */
+const PATIENCE = 10_000;
+
+export interface OutboundSettings {
+  /** Private IP addresses that the operator allows. */
+  readonly permitted: readonly string[];
+  readonly isExample?: boolean;
+  readonly patience?: number;
+  readonly lookup?: LookupFunction;
+}
+
+export interface Reply {
+  readonly status: number;
+  readonly text: string;
+}
+
+/** An address as people type it: `https://` may be left out. @throws Rejection NotAWebAddress */
+export function webAddress(typed: string): URL {
+  const text = typed.trim();
+  const url = /\s/.test(text) ? null : URL.parse(text.includes('://') ? text : `https://${text}`);
+  if (!url || !/^https?:$/.test(url.protocol) || url.username !== '' || url.password !== '')
+    throw outboundRejections.NotAWebAddress();
+  return url;
+}
+
+/** Controllers and services can inject it. Its methods throw only the rejections in `OUTBOUND_REJECTIONS`. */
+export class Outbound {
+  private readonly settings: OutboundSettings;
+  private readonly closing = new AbortController();
+
+  constructor(settings: OutboundSettings) {
+    this.settings = settings;
+  }
+
+  /** The body of a 200 answer. Nothing about its shape has been checked. */
+  async json(address: string): Promise<unknown> {
+    const { status, text } = await this.get(address);
+    if (status !== 200) throw outboundRejections[status >= 500 ? 'SiteNotReached' : 'SiteNotUnderstood']({ status });
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw outboundRejections.SiteNotUnderstood();
+    }
+  }
+
+  /** Any answer but a redirect. */
+  async get(address: string): Promise<Reply> {
+    const url = webAddress(address);
+    const agent = await this.agentFor(url);
+    const signal = AbortSignal.any([this.closing.signal, AbortSignal.timeout(this.settings.patience ?? PATIENCE)]);
+    const options = { agent, signal, headers: { accept: 'application/json, text/plain', 'user-agent': 'Biolithic' } };
+    try {
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        clientFor(url)
+          .get(url, options, resolve)
+          .on('error', reject)
+          .on('close', () => reject(new Error('closed without an answer')));
+      });
+      return await replyIn(response);
+    } catch (error) {
+      if (error instanceof Rejection) throw error;
+      throw outboundRejections[isRefusedAddress(error as Error) ? 'AddressNotPublic' : 'SiteNotReached']();
+    } finally {
+      if (agent) agent.destroy();
+    }
+  }
+
+  /** Gives up on every request, so that no other site can delay a shutdown. */
+  close(): void {
+    this.closing.abort();
+  }
+
+  get isClosed(): boolean {
+    return this.closing.signal.aborted;
+  }
+
+  /** Plain HTTP can be altered on the way, so it is only for an IP address that the operator has listed. */
+  private async agentFor({ protocol, hostname, href }: URL): Promise<Agent | false> {
+    const { permitted, isExample, lookup } = this.settings;
+    if (isExample) throw outboundRejections.ExampleContactsNobody();
+    // A stray word or a local name is not even looked up, unless it could lead to an address that the operator has listed.
+    if (permitted.length === 0 && !isPublicHttps(href)) throw outboundRejections.AddressNotPublic();
+    if (protocol === 'https:') return publicAgent(lookup, permitted);
+    if (permitted.includes(hostname.replace(/^\[|\]$/g, ''))) return false;
+    throw outboundRejections.AddressNotPublic();
+  }
+}
+
+async function replyIn(response: IncomingMessage): Promise<Reply> {
+  const status = response.statusCode ?? 0;
+  if (status >= 300 && status < 400) {
+    response.destroy();
+    throw outboundRejections.SiteRedirects();
+  }
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > MOST_BYTES) throw outboundRejections.SiteSentTooMuch();
+    chunks.push(chunk);
+  }
+  return { status, text: Buffer.concat(chunks).toString() };
+}

@@ -1,0 +1,326 @@
+// One command on its way: decided on the folded past of its stream, appended, and decided again as often as what it rests on moves.
+import {
+  AppendTooLarge,
+  assertFits,
+  CommandAlreadyAppended,
+  LogDiverged,
+  LogUnavailable,
+  RevisionConflict,
+  type Appended,
+  type AppendRequest,
+  type EventLog,
+  type EventMetadata,
+} from '#event-log';
+import {
+  derivedId,
+  refuse,
+  Rejection,
+  type Act,
+  type Decision,
+  type Event,
+  type EventCatalogue,
+  type OwedCommand,
+} from '#kernel';
+import { answerFrom, rememberedIn, type Acknowledgement, type Remembered } from './acknowledgement.ts';
+import { appendSurely, pause, until } from './append-surely.ts';
+import type { ExecutorObserver } from './executor-observer.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import type { CommandBinding } from './command-binding.ts';
+import type { Inquire } from './inquiries/index.ts';
+import { instantsInRow } from './instants-in-row.ts';
+import { Moment, StreamMoved } from './moment.ts';
+import { runtimeRejections } from './rejections.ts';
+import type { Secrets } from './secrets.ts';
+import type { StreamCache } from './stream-cache.ts';
+import type { Views } from './view.ts';
+
+/** One command as it is to be executed, whatever number of times it is decided. */
+export interface Execution {
+  /** Name of the command's class. */
+  readonly name: string;
+  readonly binding: CommandBinding;
+  /** Personal texts in it are sealed. */
+  readonly command: object;
+  /** The act at the present moment: each decision is made with the time of its own. */
+  readonly act: () => Act;
+  readonly commandId: string;
+  /** Whether a recorded fingerprint is that of this command's body. */
+  readonly isBody: (recorded: unknown) => boolean;
+  /** Refuse with `StreamChanged` when the command's stream has an event after this position. */
+  readonly ifPosition: number | undefined;
+  readonly stream: string;
+  readonly metadata: EventMetadata;
+}
+
+/** What executions share. */
+export interface ExecutionMeans {
+  readonly log: EventLog;
+  readonly catalogue: EventCatalogue;
+  readonly views: Views;
+  readonly secrets: Pick<Secrets, 'key'>;
+  readonly inquire: Inquire;
+  readonly cache: StreamCache;
+  readonly observer: ExecutorObserver;
+  /** Has the service carry out a command of its own. */
+  readonly carryOut: (command: OwedCommand, commandId: string) => Promise<unknown>;
+}
+
+/** How often a command is decided again when what it rests on has moved. */
+const MAX_DECISIONS = 16;
+
+const tooLarge = ({ bytes, limit }: AppendTooLarge): Rejection => runtimeRejections.CommandTooLarge({ bytes, limit });
+
+export class DecisionLoop {
+  private readonly log: EventLog;
+  private readonly catalogue: EventCatalogue;
+  private readonly means: ExecutionMeans;
+  private readonly observer: ExecutorObserver;
+  private readonly timeText = instantsInRow();
+
+  constructor(means: ExecutionMeans) {
+    this.means = means;
+    this.log = means.log;
+    this.catalogue = means.catalogue;
+    this.observer = means.observer;
+  }
+
+  /**
+   * Settles when the events are durable, numbered and in effect. `remembered` is called when a resend is answered from the log.
+   * @throws Rejection the decider's, or one of `runtimeRejections`
+   */
+  async run(execution: Execution, remembered: () => void): Promise<Acknowledgement> {
+    const { commandId } = execution;
+    let fresh = false;
+    let attempt = 0;
+    let inVain = false;
+    for (let decisions = 0; decisions < MAX_DECISIONS; decisions += 1) {
+      const past = this.remember(execution);
+      if (past.inEffect) {
+        remembered();
+        // Another replica may have done it, and what is read here may not have been told here yet.
+        this.means.cache.changed(execution.stream);
+        return answerFrom(this.catalogue, past.events);
+      }
+      if (past.attempt > attempt) this.observer.voided?.();
+      attempt = past.attempt;
+      const moment = new Moment(this.means, execution.stream, fresh);
+      try {
+        const decided = await this.decide(execution, moment);
+        const first = decided.accepted ? decided.first : undefined;
+        if (first && !inVain) {
+          inVain = !(await this.prepare(first.command, commandId));
+          fresh = true;
+          continue;
+        }
+        const decision = first ? refuse(first.orElse) : decided;
+        if (decision.accepted && decision.events.length > 0)
+          return await this.appendAccepted(execution, moment, attempt, decision.events);
+        // A refusal is given only while all that it was decided on stands, and when no resend came before. One that is put on
+        // record is guarded on that; for one that is not, the copy must have what other replicas acknowledged.
+        if (decision.accepted || decision.record.length === 0) await this.upToDate();
+        if (moment.stands(this.log) && !this.remember(execution).inEffect) {
+          if (decision.accepted) throw runtimeRejections.NothingToDo();
+          throw decision.record.length > 0
+            ? await this.appendRecord(execution, moment, attempt, decision)
+            : decision.rejection;
+        }
+      } catch (error) {
+        if (error instanceof CommandAlreadyAppended)
+          await until(() => rememberedIn(this.log.findCommand(commandId)).inEffect);
+        else if (error instanceof RevisionConflict) await this.untilMoved(error, decisions);
+        else if (!(error instanceof StreamMoved)) throw error;
+      }
+      fresh = true;
+    }
+    throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
+  }
+
+  /**
+   * What `run` would come to now: decided in the same way, on what stands in the log, and appended nowhere.
+   * @throws Rejection one of `runtimeRejections`, where nothing can be decided
+   */
+  async rehearse(execution: Execution): Promise<Rehearsal> {
+    for (let decisions = 0; decisions < MAX_DECISIONS; decisions += 1) {
+      const past = this.remember(execution);
+      if (past.inEffect) return this.recalled(past.events);
+      const moment = new Moment(this.means, execution.stream, decisions > 0);
+      try {
+        const decision = await this.decide(execution, moment);
+        await this.upToDate();
+        if (moment.stands(this.log) && !this.remember(execution).inEffect)
+          return this.foretold(execution, moment, decision);
+      } catch (error) {
+        if (!(error instanceof StreamMoved)) throw error;
+      }
+    }
+    throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
+  }
+
+  private foretold(execution: Execution, moment: Moment, decision: Decision<Event>): Rehearsal {
+    const { position } = this.log.head();
+    const told = (events: readonly Event[]) =>
+      events.map((event) => ({ ...event, audience: this.catalogue.audienceOf(event) }));
+    if (!decision.accepted) return { position, rejection: decision.rejection, events: told(decision.record) };
+    if (decision.events.length === 0) return { position, rejection: runtimeRejections.NothingToDo(), events: [] };
+    try {
+      assertFits(this.requestOf(execution, moment, 0, decision.events));
+    } catch (error) {
+      if (!(error instanceof AppendTooLarge)) throw error;
+      return { position, rejection: tooLarge(error), events: [] };
+    }
+    return { position, events: told(decision.events) };
+  }
+
+  /** The command has been done, or refused on record, under this very id. */
+  private recalled(past: Parameters<typeof answerFrom>[1]): Rehearsal {
+    const { position } = this.log.head();
+    try {
+      const { events, position: doneAt } = answerFrom(this.catalogue, past);
+      return {
+        position,
+        doneAt,
+        events: events.map(({ type, data }) => ({ type, data, audience: this.catalogue.audienceOf({ type, data }) })),
+      };
+    } catch (error) {
+      if (!(error instanceof Rejection)) throw error;
+      return { position, rejection: error, events: [] };
+    }
+  }
+
+  /** @throws Rejection IdempotencyKeyReused when the log has another command or body under this command's id */
+  private remember({ commandId, metadata, isBody }: Execution): Remembered {
+    const past = rememberedIn(this.log.findCommand(commandId));
+    if (past.inEffect) {
+      const { body, onBehalfOf } = past.events[0].metadata;
+      if (!isBody(body) || onBehalfOf !== metadata.onBehalfOf) throw runtimeRejections.IdempotencyKeyReused();
+    }
+    return past;
+  }
+
+  private async decide(
+    { name, binding, command, act: actNow, ifPosition }: Execution,
+    moment: Moment,
+  ): Promise<Decision<Event>> {
+    const { decider, context: contextOf } = binding;
+    const act = actNow();
+    try {
+      const target = moment.target(decider);
+      if (ifPosition !== undefined && target.position > ifPosition) {
+        throw runtimeRejections.StreamChanged({ changedAt: target.position, ifPosition });
+      }
+      const loading = contextOf(command as never, moment.load, act, target.state as never);
+      const context = loading instanceof Promise ? await loading : loading;
+      const decide = decider.decide[name] as (command: object, state: unknown, context: object) => Decision<Event>;
+      return decide(command, target.state, { ...context, ...act });
+    } catch (error) {
+      if (error instanceof Rejection) return { accepted: false, rejection: error, record: [] };
+      throw error;
+    }
+  }
+
+  /**
+   * What a decision needs done on another stream. Its id follows from how far the log has got: what was done once and undone since is
+   * done anew, and nothing twice. @returns whether it was done now
+   */
+  private async prepare(first: OwedCommand, commandId: string): Promise<boolean> {
+    try {
+      await this.means.carryOut(first, derivedId(commandId, `first at ${this.log.head().position}`));
+      return true;
+    } catch (error) {
+      if (error instanceof Rejection && error.status < 500) return false;
+      throw error;
+    }
+  }
+
+  private requestOf(
+    { commandId, stream, metadata }: Execution,
+    { expected, guards }: Moment,
+    attempt: number,
+    accepted: readonly Event[],
+  ): AppendRequest {
+    const events = accepted.map((event) => {
+      const touches = this.catalogue.touchedBy(event).filter((other) => other !== stream);
+      return touches.length === 0 ? this.catalogue.encode(event) : { ...this.catalogue.encode(event), touches };
+    });
+    return { stream, expected, events, guards, commandId, attempt, metadata };
+  }
+
+  private async appendAccepted(
+    execution: Execution,
+    moment: Moment,
+    attempt: number,
+    accepted: readonly Event[],
+  ): Promise<Acknowledgement> {
+    const { commandId, stream } = execution;
+    const { firstPosition, lastPosition, revision, time } = await this.append(
+      this.requestOf(execution, moment, attempt, accepted),
+    );
+    return {
+      commandId,
+      stream,
+      revision,
+      position: lastPosition,
+      time: this.timeText(time),
+      events: accepted.map(({ type, data }, index) => ({ type, data, position: firstPosition + index })),
+    };
+  }
+
+  /**
+   * The record of a refusal goes to a stream of its own: no hot stream, none lost. It is guarded like an acceptance: nobody is put
+   * on record under rules that are not in force at the record's place.
+   */
+  private async appendRecord(
+    { commandId, metadata }: Execution,
+    moment: Moment,
+    attempt: number,
+    { rejection, record }: { readonly rejection: Rejection; readonly record: readonly Event[] },
+  ): Promise<Rejection> {
+    const stream = `attempt-${commandId}`;
+    const { lastPosition } = await this.append({
+      stream,
+      // Void attempts of this command are all that can be there.
+      expected: this.log.streamHead(stream)?.revision ?? 'none',
+      events: record.map((event) => this.catalogue.encode(event)),
+      guards: moment.guardsOfRecord,
+      commandId,
+      attempt,
+      metadata: { ...metadata, refusal: rejection.toJSON() },
+    });
+    return rejection.recorded(lastPosition);
+  }
+
+  private async append(request: AppendRequest): Promise<Appended> {
+    const began = performance.now();
+    try {
+      const appended = await appendSurely(this.log, request);
+      this.observer.appended?.(performance.now() - began);
+      return appended;
+    } catch (error) {
+      if (error instanceof AppendTooLarge) throw tooLarge(error);
+      if (error instanceof LogDiverged) throw runtimeRejections.LogUnavailable({ retryAfter: 60 });
+      throw error;
+    }
+  }
+
+  /** @throws Rejection LogUnavailable */
+  private async upToDate(): Promise<void> {
+    try {
+      await this.log.catchUp();
+    } catch (error) {
+      if (error instanceof LogUnavailable) throw runtimeRejections.LogUnavailable({ retryAfter: 5 });
+      throw error;
+    }
+  }
+
+  /** Waits until the local copy shows what an append ran into: it may be behind the log. */
+  private async untilMoved(conflict: RevisionConflict, decisions: number): Promise<void> {
+    this.observer.conflicted?.(conflict.kind);
+    const { stream, expected, kind } = conflict;
+    await until(() => {
+      if (kind === 'touch') return this.log.touchedAt(stream) !== expected;
+      const head = this.log.streamHead(stream);
+      return (kind === 'guard' ? (head?.inEffect ?? 'none') : (head?.revision ?? 'none')) !== expected;
+    });
+    if (decisions > 0) await pause(Math.random() * Math.min(2 ** decisions, 100));
+  }
+}

@@ -1,0 +1,62 @@
+// Inquiry worker: answers inquiries from the log's file, one after the other.
+import { getHeapStatistics } from 'node:v8';
+import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
+import { LogError, openLogReader } from '#event-log';
+import { Rejection, type EventCatalogue, type RejectionJson } from '#kernel';
+import { isSqliteError } from '../views/view-writer.ts';
+import { wholeLog, type Inquiry } from './inquiry.ts';
+
+export interface InquiryWorkerData {
+  readonly logFile: string;
+  /** Module that exports `InquiryRegistry`. */
+  readonly registryUrl: string;
+}
+
+export interface InquiryRegistry {
+  readonly catalogue: EventCatalogue;
+  readonly inquiries: readonly Inquiry[];
+}
+
+export interface Question {
+  readonly inquiry: string;
+  readonly asked: unknown;
+  readonly asOf: number;
+}
+
+/** 'unreadable': what the log's file has to do with it. */
+type Answer = { readonly answer: unknown } | { readonly rejection: RejectionJson } | { readonly unreadable: string };
+/** `ends`: the thread takes no further question. */
+export type FromInquiry = Answer & { readonly ends: boolean };
+
+/** Bytes of heap with which a thread is not kept: what a large count took is given back with it. */
+const HEAVY = 128 * 1024 * 1024;
+
+const port = parentPort as MessagePort;
+const { logFile, registryUrl } = workerData as InquiryWorkerData;
+const { catalogue, inquiries } = (await import(registryUrl)) as InquiryRegistry;
+
+/** @throws Error a bug, which ends the thread */
+async function answerTo({ inquiry: name, asked, asOf }: Question): Promise<Answer> {
+  const inquiry = inquiries.find((one) => one.name === name);
+  if (!inquiry) throw new Error(`there is no inquiry ${name}`);
+  try {
+    const log = openLogReader(logFile);
+    try {
+      return { answer: await inquiry.answer(wholeLog(log, catalogue, asOf), asked as never) };
+    } finally {
+      log.close();
+    }
+  } catch (error) {
+    // Errors lose their class on the way to another thread.
+    if (error instanceof Rejection) return { rejection: error.toJSON() };
+    if (error instanceof LogError || isSqliteError(error)) return { unreadable: error.message };
+    throw error;
+  }
+}
+
+port.on('message', async (question: Question) => {
+  const answer = await answerTo(question);
+  const ends = getHeapStatistics().total_heap_size > HEAVY;
+  port.postMessage({ ...answer, ends } satisfies FromInquiry);
+  if (ends) port.close();
+});

@@ -1,0 +1,75 @@
+// An inquiry: a question that is answered from the log alone, however many events that takes.
+import { pastOf, type LogReader } from '#event-log';
+import type { Event, EventCatalogue, Fold, Place, Recorded } from '#kernel';
+import { recordedOf } from '../recorded.ts';
+
+export interface Inquiry<A = never, R = unknown> {
+  /** Unique in the service. */
+  readonly name: string;
+  /** Pure: same log, same answer, at once or as a promise. What is asked and what is answered are plain data. @throws Rejection */
+  readonly answer: (log: WholeLog, asked: A) => R;
+}
+
+/** Answers an inquiry as of a position that the log has. @throws Rejection */
+export type Inquire = <A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number) => Promise<Awaited<R>>;
+
+/** The log up to a position, as inquiries read it: events in effect, of types that this version knows. */
+export interface WholeLog {
+  /** Says who may see each event. */
+  readonly catalogue: EventCatalogue;
+  fold<E extends Event, S>(fold: Fold<E, S>, stream: string): S;
+  /** Events of some types, by code name, with after < position ≤ upTo, in order. */
+  events<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Recorded<E>>;
+  /** The same without who did it by which command, at half the cost: for what is counted by the million. */
+  facts<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Fact<E>>;
+}
+
+/** What happened, and when. */
+export type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position' | 'revision' | 'time'> : never;
+
+/** Positions looked at between two statements: none stays open while events are taken in. */
+const SPAN = 4_096;
+
+export function wholeLog(
+  log: Pick<LogReader, 'readStream' | 'readOf' | 'readFacts'>,
+  catalogue: EventCatalogue,
+  asOf: number,
+): WholeLog {
+  function* pages<S>(
+    read: (types: readonly string[], after: number, upTo: number) => readonly S[],
+    types: readonly string[],
+    after: number,
+    upTo: number,
+  ): Iterable<readonly S[]> {
+    const wires = types.flatMap((type) => catalogue.wireNamesOf(type));
+    const end = Math.min(upTo, asOf);
+    for (let begin = after; begin < end; begin += SPAN) yield read(wires, begin, Math.min(begin + SPAN, end));
+  }
+  return {
+    catalogue,
+    fold<E extends Event, S>({ initial, evolve }: Fold<E, S>, stream: string): S {
+      let state = initial;
+      for (const stored of pastOf(log, stream, { upTo: asOf })) {
+        const event = recordedOf(catalogue, stored);
+        if (event) state = evolve(state, event as never);
+      }
+      return state;
+    },
+    *events<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Recorded<E>> {
+      for (const page of pages((...span) => log.readOf(...span), types, after, upTo)) {
+        for (const stored of page) {
+          const event = recordedOf(catalogue, stored);
+          if (event) yield event as unknown as Recorded<E>;
+        }
+      }
+    },
+    *facts<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Fact<E>> {
+      for (const page of pages((...span) => log.readFacts(...span), types, after, upTo)) {
+        for (const { type, data, position, revision, time } of page) {
+          const event = catalogue.decode(type, data);
+          if (event) yield { type: event.type, data: event.data, position, revision, time } as unknown as Fact<E>;
+        }
+      }
+    },
+  };
+}

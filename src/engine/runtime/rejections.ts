@@ -1,0 +1,49 @@
+// Refusals that the runtime itself gives, whatever the command is. `details.retryAfter` is in seconds.
+import { defineRejections } from '#kernel';
+
+export const runtimeRejections = defineRejections({
+  IdempotencyKeyReused: [
+    422,
+    'this form or Idempotency-Key was already used to send something different',
+    'Reload the form, or use a new key.',
+  ],
+  NothingToDo: [
+    409,
+    'this would not change anything',
+    'It may already have been done. Reload to see where things stand.',
+  ],
+  StreamChanged: [
+    412,
+    'this has changed since you last read it',
+    'Nothing was done. Read the latest version, then try again.',
+  ],
+  KeyDestroyed: [
+    410,
+    'this person was erased, and their key destroyed',
+    'Nothing more can be stored about them. To take part again, they need a new invitation and a new account.',
+  ],
+  CommandTooLarge: [413, 'this is too much to record in one step', 'The limit is 900 KiB. Shorten it or split it up.'],
+  TooMuchContention: [
+    503,
+    'the service is handling too many requests like this at once',
+    'Nothing was done. Try again in a moment.',
+  ],
+  LogUnavailable: [
+    503,
+    'the service cannot save anything right now',
+    'Nothing was recorded. Try again in a moment. If it keeps happening, tell whoever runs the service.',
+  ],
+  OutcomeUnknown: [
+    503,
+    'the service cannot tell yet whether this was saved',
+    'Send the same form again, or the same request with the same Idempotency-Key. It will not be done twice.',
+  ],
+  ClockUntrusted: [
+    503,
+    'the service has paused because its clock may be wrong',
+    'This protects deadlines. Try again in a minute. If it keeps happening, tell whoever runs the service.',
+  ],
+  PositionBeyondHead: [422, 'the log has not reached this position yet', 'Choose an earlier one, or try again later.'],
+  ViewLagging: [503, 'the service is still catching up with the latest changes', 'Try again in a moment.'],
+  ShuttingDown: [503, 'the service is shutting down', 'Try again once it is back.'],
+});

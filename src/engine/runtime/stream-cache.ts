@@ -1,0 +1,156 @@
+// Folds of streams kept in memory, bounded by bytes; brought up to date by reading only what is new.
+import { pastOf, type EventLog } from '#event-log';
+import type { Event, EventCatalogue, Fold } from '#kernel';
+import { RecentlyUsed, type Sized } from './recently-used.ts';
+import { recordedOf } from './recorded.ts';
+
+/** A stream as folded up to a revision. */
+export interface Folded<S> {
+  readonly state: S;
+  /** Of the last event, void ones included: what an append expects. */
+  readonly revision: number | 'none';
+  /** Of the last event in effect: what a guard compares with. */
+  readonly inEffect: number | 'none';
+  /** Position of the last event of another stream that touched this one; 0 when there is none. */
+  readonly touchedAt: number;
+  /** Position of the last event in effect, its own or touching; 0 when there is none. */
+  readonly position: number;
+}
+
+interface Held {
+  readonly fold: Fold<Event, unknown>;
+  folded: Folded<unknown>;
+  /** The stream may have changed since: the next load reads on. */
+  stale: boolean;
+  /** Bytes of the state when it was last measured, and of the events folded since. */
+  measured: number;
+  since: number;
+}
+
+interface Entry extends Sized {
+  readonly held: Held[];
+}
+
+/** What an entry costs besides the states: map slots, strings, objects. */
+const ENTRY_BYTES = 400;
+/** A state is measured again when the events since have as many bytes as it had, and at least this many. */
+const MEASURE_AFTER = 4096;
+
+export class StreamCache {
+  private readonly log: Pick<EventLog, 'readStream'>;
+  private readonly catalogue: EventCatalogue;
+  private readonly limit: number;
+  private entries: RecentlyUsed<Entry>;
+
+  /** `limit`: how many bytes the folds may take, by estimate. */
+  constructor(log: Pick<EventLog, 'readStream' | 'onChange'>, catalogue: EventCatalogue, limit: number) {
+    this.log = log;
+    this.catalogue = catalogue;
+    this.limit = limit;
+    this.entries = new RecentlyUsed(limit);
+    log.onChange((stream) => this.changed(stream));
+  }
+
+  /**
+   * Folds a stream: as this process's appends and what it has followed left it. With `fresh` the log is asked for what is new in any case: a
+   * followed event can be read a moment before anybody is told of it. Most empty streams are about to be begun, and not worth keeping.
+   */
+  load<E extends Event, S>(
+    fold: Fold<E, S>,
+    stream: string,
+    fresh = false,
+    ifEmpty: 'keep' | 'forget' = 'forget',
+  ): Folded<S> {
+    const entry = this.entries.get(stream);
+    const held = entry?.held.find((one) => one.fold.name === fold.name);
+    if (held && held.fold !== (fold as Fold<Event, unknown>) && held.fold.evolve !== (fold.evolve as unknown)) {
+      throw new Error(`two folds are named ${fold.name}`);
+    }
+    if (held && !fresh && !held.stale) return held.folded as Folded<S>;
+    const before = held?.folded as Folded<S> | undefined;
+    const { folded, bytes } = this.readOn(fold, stream, before);
+    if (ifEmpty === 'keep' || folded.position > 0 || folded.revision !== 'none')
+      this.keep(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
+    return folded;
+  }
+
+  /** Estimated bytes held. */
+  get size(): number {
+    return this.entries.bytes;
+  }
+
+  /** Says that a stream may have new events; without a name, that any may. */
+  changed(stream?: string): void {
+    if (stream === undefined) this.entries = new RecentlyUsed(this.limit);
+    else for (const held of this.entries.get(stream)?.held ?? []) held.stale = true;
+  }
+
+  private readOn<E extends Event, S>(
+    fold: Fold<E, S>,
+    stream: string,
+    before?: Folded<S>,
+  ): { folded: Folded<S>; bytes: number } {
+    const start: Folded<S> = before ?? {
+      state: fold.initial,
+      revision: 'none',
+      inEffect: 'none',
+      touchedAt: 0,
+      position: 0,
+    };
+    let { state, revision, inEffect, touchedAt, position } = start;
+    let bytes = 0;
+    for (const stored of pastOf(this.log, stream, {
+      from: revision === 'none' ? 0 : revision + 1,
+      touchedAfter: touchedAt,
+    })) {
+      const isOwn = stored.stream === stream;
+      if (isOwn) revision = stored.revision;
+      if (stored.void) continue;
+      const event = recordedOf(this.catalogue, stored);
+      // Deciding on half a past would be worse than not deciding.
+      if (!event)
+        throw new Error(`event type ${stored.type} at position ${stored.position} is not known to this version`);
+      state = fold.evolve(state, event as never);
+      if (isOwn) inEffect = stored.revision;
+      else touchedAt = stored.position;
+      position = stored.position;
+      bytes += bytesOf(stored.data);
+    }
+    return { folded: { state, revision, inEffect, touchedAt, position }, bytes };
+  }
+
+  private keep(stream: string, fold: Fold<Event, unknown>, folded: Folded<unknown>, bytes: number): void {
+    let entry = this.entries.get(stream);
+    if (!entry) {
+      entry = { held: [], bytes: ENTRY_BYTES };
+      this.entries.put(stream, entry);
+    }
+    let held = entry.held.find((one) => one.fold.name === fold.name);
+    if (held) {
+      held.folded = folded;
+      held.stale = false;
+    } else {
+      held = { fold, folded, stale: false, measured: 0, since: 0 };
+      entry.held.push(held);
+    }
+    const before = held.measured + held.since;
+    held.since += bytes;
+    if (held.since > Math.max(MEASURE_AFTER, held.measured)) {
+      held.measured = bytesOf(folded.state);
+      held.since = 0;
+    }
+    const grown = held.measured + held.since - before;
+    if (grown !== 0) this.entries.resize(stream, entry, entry.bytes + grown);
+  }
+}
+
+/** Bytes that plain data, maps and sets take in memory: an estimate. */
+function bytesOf(data: unknown): number {
+  if (typeof data === 'string') return 24 + data.length * 2;
+  if (typeof data !== 'object' || data === null) return 16;
+  let bytes = 64;
+  if (data instanceof Map) for (const [key, value] of data) bytes += 16 + bytesOf(key) + bytesOf(value);
+  else if (data instanceof Set) for (const value of data) bytes += 16 + bytesOf(value);
+  else for (const value of Object.values(data)) bytes += 16 + bytesOf(value);
+  return bytes;
+}

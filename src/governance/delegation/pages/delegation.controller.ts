@@ -1,0 +1,55 @@
+// Who votes for the reader: on one proposal, on a topic, or on everything.
+import { Controller } from '@nestjs/common';
+import { delegationsOf, delegationsView, proposalFor, proposalIn, protocolStatus } from '#governance';
+import { GiveDelegation, RevokeDelegation } from '../../commands/index.ts';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { areManyMembers, membersNamed } from '#web/kit/members.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { DelegationPage } from './delegation.page.tsx';
+
+@Controller('delegations')
+export class DelegationPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async own(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, query, refused } = visit;
+    const [tables, governance] = [await visit.read(delegationsView), await visit.read(protocolStatus)];
+    const titleOf = (id: string): string | undefined => proposalFor(governance, viewer, id)?.title;
+    const asked = query['proposal'] ?? proposalIn(refused?.typed.get('scope') ?? '');
+    const areMany = viewer.member && areManyMembers(visit);
+    const members = viewer.member && (!areMany || query['member']) ? await membersNamed(visit, query['member']) : [];
+    const seen = {
+      visit,
+      titleOf,
+      areMany,
+      rows: viewer.person === undefined ? [] : delegationsOf(tables, viewer.person, { limit: 100 }).rows,
+      proposal: asked !== undefined && titleOf(asked) !== undefined ? asked : undefined,
+      members: members.filter(({ id }) => id !== viewer.person),
+    };
+    return this.pages.show(visit, {
+      title: visit.words.decisions.delegating.title,
+      section: 'decisions',
+      alone: true,
+      main: DelegationPage(seen),
+    });
+  }
+
+  @Form('', 'own')
+  @ForLinkedPersons()
+  give(@Command(GiveDelegation) command: GiveDelegation, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.choose(command, acting, '/delegations');
+  }
+
+  @Form(':scope/revocation', 'own')
+  @ForLinkedPersons()
+  revoke(@Command(RevokeDelegation) command: RevokeDelegation, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, '/delegations');
+  }
+}

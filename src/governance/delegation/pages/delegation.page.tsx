@@ -1,0 +1,133 @@
+import type { DelegationShown } from '#governance';
+import { Mend, PostForm, Select } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
+import { scopeInWords } from '#web/kit/scope.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface DelegationSeen {
+  readonly visit: Visit;
+  readonly rows: readonly DelegationShown[];
+  readonly titleOf: (proposal: string) => string | undefined;
+  /** Where the reader comes from. */
+  readonly proposal: string | undefined;
+  readonly members: readonly Named[];
+  /** Too many to list: they are looked for by name. */
+  readonly areMany: boolean;
+}
+
+const aboutOf = ({ visit, titleOf }: Pick<DelegationSeen, 'visit' | 'titleOf'>, scope: string): string =>
+  scopeInWords(visit, scope, titleOf);
+
+function Given(seen: DelegationSeen) {
+  const { visit, rows } = seen;
+  const {
+    words: {
+      decisions: { delegating: words },
+    },
+    isPast,
+  } = visit;
+  return (
+    <ul class="news">
+      {rows.map(({ to, scope }) => (
+        <li>
+          <b>{visit.name(to)}</b>
+          <span>{aboutOf(seen, scope)}</span>
+          {!isPast && (
+            <PostForm action={`/delegations/${scope}/revocation`}>
+              <button class="btn line" aria-label={words.takeBackFrom(visit.name(to), aboutOf(seen, scope))}>
+                {words.takeBack}
+              </button>
+            </PostForm>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Give(seen: DelegationSeen) {
+  const { visit, proposal, members, areMany } = seen;
+  const {
+    words: {
+      decisions: { delegating: words, find },
+    },
+    community,
+    query,
+  } = visit;
+  const scopes = [
+    ...(proposal === undefined ? [] : [`proposal.${proposal}`]),
+    'all',
+    ...(community?.rules.delegation?.topics ?? []).map((topic) => `topic.${topic}`),
+  ];
+  return (
+    <section>
+      <h2>{words.give}</h2>
+      {areMany && (
+        <form class="find" action="/delegations">
+          {proposal !== undefined && <input type="hidden" name="proposal" value={proposal} />}
+          <input
+            class="f"
+            type="search"
+            name="member"
+            aria-label={words.search}
+            placeholder={words.search}
+            value={query['member'] ?? ''}
+          />
+          <button class="btn line">{find}</button>
+        </form>
+      )}
+      {members.length > 0 && (
+        <PostForm action="/delegations">
+          <Select
+            visit={visit}
+            name="to"
+            label={words.to}
+            options={[['', words.choose], ...members.map(({ id, name }) => [id, name] as const)]}
+          />
+          <Select
+            visit={visit}
+            name="scope"
+            label={words.about}
+            options={scopes.map((scope) => [scope, aboutOf(seen, scope)] as const)}
+          />
+          <div class="acts">
+            <button class="btn">{words.act}</button>
+          </div>
+          <p class="soft">{words.note}</p>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+export function DelegationPage(seen: DelegationSeen) {
+  const { visit, rows, proposal, titleOf } = seen;
+  const {
+    words: {
+      decisions: { delegating: words, back },
+    },
+    community,
+    viewer,
+    isPast,
+  } = visit;
+  const isOff = !community?.rules.delegation?.allowed;
+  return (
+    <>
+      {proposal === undefined ? (
+        <a class="back" href="/proposals">
+          {back}
+        </a>
+      ) : (
+        <a class="back" href={`/proposals/${proposal}`}>
+          {titleOf(proposal)}
+        </a>
+      )}
+      <h1>
+        {words.headline[0]} <b>{words.headline[1]}</b>
+      </h1>
+      <Mend visit={visit} labels={{ to: words.to, scope: words.about }} />
+      {rows.length > 0 ? <Given {...seen} /> : <p class="big">{viewer.member ? words.nobody : words.membersOnly}</p>}
+      {viewer.member && !isPast && (isOff ? <p>{words.off}</p> : <Give {...seen} />)}
+    </>
+  );
+}

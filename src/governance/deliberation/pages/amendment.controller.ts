@@ -1,0 +1,62 @@
+// The page of an amendment: what it would change, for everybody; its proposer takes it over or declines it, its author takes it back.
+import { Controller } from '@nestjs/common';
+import { amendmentsView, amendmentShown, proposalFor, protocolStatus, revisionFor, textsView } from '#governance';
+import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../../commands/index.ts';
+import { Acting, Command, ForLinkedPersons, notFound, Secrets, type Html, type SeeOther } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { AmendmentPage } from './amendment.page.tsx';
+
+const pageOf = ({ proposal, amendment }: AcceptAmendment): string => `/proposals/${proposal}/amendments/${amendment}`;
+
+@Controller('proposals/:proposal/amendments/:amendment')
+export class AmendmentPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly secrets: Secrets,
+  ) {}
+
+  @Page('')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer,
+      params: { proposal = '', amendment: id = '' },
+    } = visit;
+    const [tables, amendments, texts] = await Promise.all([
+      visit.read(protocolStatus),
+      visit.read(amendmentsView),
+      visit.read(textsView),
+    ]);
+    const row = proposalFor(tables, viewer, proposal);
+    const amendment = amendmentShown(amendments, tables, this.secrets, { proposal, amendment: id });
+    const before = amendment && revisionFor(texts, viewer, proposal, amendment.against);
+    if (!row || !amendment || !before) notFound('amendment', id);
+    return this.pages.show(visit, {
+      title: row.title,
+      section: 'decisions',
+      alone: true,
+      main: AmendmentPage({ visit, tables, row, amendment, before }),
+    });
+  }
+
+  @Form('acceptance', 'one')
+  @ForLinkedPersons()
+  accept(@Command(AcceptAmendment) command: AcceptAmendment, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
+  }
+
+  @Form('rejection', 'one')
+  @ForLinkedPersons()
+  reject(@Command(RejectAmendment) command: RejectAmendment, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('withdrawal', 'one')
+  @ForLinkedPersons()
+  withdraw(@Command(WithdrawAmendment) command: WithdrawAmendment, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+}

@@ -1,0 +1,158 @@
+// One comment: what it says, what stewards have done about it, and what the reader can do.
+import {
+  HIDDEN,
+  type CommentPage as CommentWithHistory,
+  type CommentShown,
+  type CommentState,
+  type ProposalRow,
+} from '#governance';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { isAboutReader } from '../../proposals/pages/state.ts';
+
+interface Props<C = CommentShown> {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly one: C;
+}
+
+const pathOf = ({ proposal, key }: CommentShown): string => `/proposals/${proposal}/comments/${key}`;
+const isHidden = ({ state }: CommentShown): boolean => HIDDEN.includes(state as CommentState);
+
+const LINKS = [
+  ['edit', '/edit'],
+  ['appeal', '/appeal'],
+  ['withdraw', '/withdrawal'],
+  ['hide', '/hiding'],
+  ['decide', ''],
+] as const;
+
+type Possible = Partial<Record<(typeof LINKS)[number][0], boolean>>;
+
+/** Which links make sense for the reader. The decider has the last word. */
+function possibleWith({ visit, row, one }: Props): Possible {
+  const { viewer, isPast } = visit;
+  if (isPast || viewer.person === undefined || one.state === 'withdrawn') return {};
+  const isOwn = one.author === viewer.person;
+  const moderates =
+    viewer.roles.includes('steward') && !isOwn && row.proposer !== viewer.person && !isAboutReader(visit, row);
+  return {
+    edit: isOwn && viewer.member && !isHidden(one),
+    withdraw: isOwn,
+    appeal: isOwn && one.state === 'hidden',
+    hide: moderates && one.state === 'shown',
+    decide: moderates && one.state === 'appealed' && one.hiddenBy !== viewer.person,
+  };
+}
+
+function Links({ possible, visit, one }: Props & { readonly possible: Possible }) {
+  const links = LINKS.filter(([act]) => possible[act]);
+  return links.length === 0 ? null : (
+    <p class="comment-links">
+      {links.map(([act, to]) => (
+        <a href={pathOf(one) + to}>{visit.words.decisions.moderation.links[act]}</a>
+      ))}
+    </p>
+  );
+}
+
+function Text({ visit, one }: Props) {
+  const { withdrawn, hidden, moderation } = visit.words.decisions;
+  const { text, hiddenBy, reason, state } = one;
+  return (
+    <>
+      {text !== null && <Written>{text}</Written>}
+      {state === 'withdrawn' && <p class="soft">{withdrawn}</p>}
+      {isHidden(one) && (
+        <p class="soft">
+          {moderation.hiddenBy(visit.nameFirst(hiddenBy ?? ''), reason ?? '')}
+          {text !== null && ` ${moderation.confidential}`}
+        </p>
+      )}
+      {text === null && state !== 'withdrawn' && !isHidden(one) && <p class="soft">{hidden}</p>}
+    </>
+  );
+}
+
+/** A comment as it stands in a list. */
+export function Said(props: Props) {
+  const { visit, one } = props;
+  return (
+    <>
+      <b>{visit.nameFirst(one.author)}</b>
+      <span>
+        <a href={visit.to(pathOf(one))}>{visit.say.dayAndTime(one.madeAt)}</a>
+        {one.editedAt !== null && `, ${visit.words.decisions.moderation.edited}`}
+      </span>
+      <Text {...props} />
+      <Links {...props} possible={possibleWith(props)} />
+    </>
+  );
+}
+
+function Appeal(props: Props) {
+  const { visit, one } = props;
+  const { moderation } = visit.words.decisions;
+  const { state, appeal, decidedBy, decisionReason } = one;
+  if (state !== 'appealed' && state !== 'upheld' && state !== 'restored') return null;
+  const mayDecide = possibleWith(props).decide;
+  return (
+    <section class={mayDecide ? 'yours' : undefined}>
+      <h2>{moderation.statement}</h2>
+      {appeal !== null && <Written>“{appeal}”</Written>}
+      <p>
+        {state === 'appealed'
+          ? moderation.appealed
+          : moderation[state](visit.nameFirst(decidedBy ?? ''), decisionReason ?? '')}
+      </p>
+      {mayDecide && (
+        <div class="acts">
+          {(['restore', 'uphold'] as const).map((decision) => (
+            <a class="btn" href={`${pathOf(one)}/appeal-decision/${decision}`}>
+              {moderation[decision].submit}
+            </a>
+          ))}
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function CommentPage(props: Props<CommentWithHistory>) {
+  const { visit, row, one } = props;
+  const { moderation } = visit.words.decisions;
+  const { rows, next } = one.history;
+  const earlier = rows.filter(({ key, text }) => text !== null && key !== `${one.key}.${one.texts}`);
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={`${visit.to(`/proposals/${row.key}`)}#c-${one.key}`}>{row.title}</a>
+      </p>
+      <h1>
+        <b>{moderation.title(visit.name(one.author))}</b>
+      </h1>
+      <section>
+        <p class="soft">{visit.say.dayAndTime(one.editedAt ?? one.madeAt)}</p>
+        <Text {...props} />
+        <Links {...props} possible={{ ...possibleWith(props), decide: false }} />
+      </section>
+      <Appeal {...props} />
+      {earlier.length > 0 && (
+        <section>
+          <h2>{moderation.earlier}</h2>
+          <ol class="news">
+            {earlier.map(({ text, writtenAt }) => (
+              <li>
+                <span>{visit.say.dayAndTime(writtenAt)}</span>
+                <Written>{text}</Written>
+              </li>
+            ))}
+          </ol>
+          {next !== undefined && (
+            <a href={visit.to(`${pathOf(one)}?after=${encodeURIComponent(next)}`)}>{moderation.more}</a>
+          )}
+        </section>
+      )}
+    </div>
+  );
+}

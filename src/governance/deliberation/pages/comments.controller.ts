@@ -1,0 +1,60 @@
+// The page of one comment, and the reading of comments for it and for the proposal's page.
+import { Controller, Injectable } from '@nestjs/common';
+import { Disclosures } from '#community/services';
+import { authorsInConfidence, commentOn, commentsOn, commentsView, type CommentsRead } from '#governance';
+import { notFound, Views, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CommentPage } from './comment.page.tsx';
+import { theProposal } from '../../proposals/pages/subjects.ts';
+
+const pageAfter = (after: string | undefined) => ({ limit: 100, ...(after === undefined ? {} : { after }) });
+
+/** Whether a comment may be read is judged as of now. Whoever reads a hidden one is put on record. */
+@Injectable()
+export class CommentReader {
+  constructor(
+    private readonly views: Views,
+    private readonly disclosures: Disclosures,
+  ) {}
+
+  async all(visit: Visit, proposal: string) {
+    const read = await this.read(visit);
+    const page = commentsOn(read, proposal, pageAfter(visit.query['comments']));
+    await this.disclosures.record(visit.viewer, 'comment', authorsInConfidence(read, page.rows));
+    return page;
+  }
+
+  async one(visit: Visit, proposal: string, id: string) {
+    const read = await this.read(visit);
+    const one = commentOn(read, proposal, id, pageAfter(visit.query['after'])) ?? notFound('comment', id);
+    await this.disclosures.record(visit.viewer, 'comment', authorsInConfidence(read, [one]));
+    return one;
+  }
+
+  private async read(visit: Visit): Promise<CommentsRead> {
+    const asked = await visit.read(commentsView);
+    const now = visit.isPast ? (await this.views.read(commentsView)).tables : asked;
+    return { asked, now, viewer: visit.viewer, secrets: visit };
+  }
+}
+
+@Controller('proposals/:proposal/comments')
+export class CommentPages {
+  constructor(
+    private readonly comments: CommentReader,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page(':comment')
+  async one(@Visiting() visit: Visit): Promise<Html> {
+    const { row } = await theProposal(visit);
+    const one = await this.comments.one(visit, row.key, visit.params['comment'] ?? '');
+    return this.pages.show(visit, {
+      title: visit.words.decisions.moderation.title(visit.name(one.author)),
+      section: 'decisions',
+      main: CommentPage({ visit, row, one }),
+    });
+  }
+}

@@ -1,0 +1,82 @@
+// What people say about a proposal, with answers below what they answer.
+import type { CommentShown } from '#governance';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import { Said } from './comment.page.tsx';
+import type { ProposalProps } from '../../proposals/pages/proposal.ts';
+
+interface CommentSeen extends CommentShown {
+  readonly answers: readonly CommentShown[];
+}
+
+/** Answers to answers stand below the first comment, in order. */
+function threaded(rows: readonly CommentShown[]): CommentSeen[] {
+  const firstOf = new Map<string, string>();
+  for (const { key, replyTo } of rows) firstOf.set(key, replyTo === null ? key : (firstOf.get(replyTo) ?? key));
+  return rows
+    .filter(({ key }) => firstOf.get(key) === key)
+    .map((row) => ({ ...row, answers: rows.filter(({ key }) => key !== row.key && firstOf.get(key) === row.key) }));
+}
+
+export function Comments({ visit, seen: { row, comments, moreComments, possible } }: ProposalProps) {
+  const {
+    words: { decisions },
+    isPast,
+  } = visit;
+  const action = `/proposals/${row.key}/comments`;
+  const mayComment = possible.comment && !isPast;
+  // An answer that comes back stays below the comment it answers.
+  const typed = visit.refused?.typed;
+  const answered = comments.find(({ key }) => key === typed?.get('replyTo'))?.key;
+  if (comments.length === 0 && !mayComment) return null;
+  return (
+    <section id="comments">
+      <h2>{decisions.comments}</h2>
+      {comments.length === 0 && <p class="soft">{decisions.noComments}</p>}
+      <ol class="talk">
+        {threaded(comments).map((one) => (
+          <li id={`c-${one.key}`}>
+            <Said visit={visit} row={row} one={one} />
+            {one.answers.length > 0 && (
+              <ol class="talk">
+                {one.answers.map((answer) => (
+                  <li id={`c-${answer.key}`}>
+                    <Said visit={visit} row={row} one={answer} />
+                  </li>
+                ))}
+              </ol>
+            )}
+            {mayComment && (
+              <details class="reply" open={one.key === answered}>
+                <summary>{decisions.answer}</summary>
+                <PostForm action={action}>
+                  <input type="hidden" name="replyTo" value={one.key} />
+                  {one.key === answered ? (
+                    <Field visit={visit} name="text" label={decisions.answer} rows={3} required />
+                  ) : (
+                    <textarea class="f" name="text" rows={3} required aria-label={decisions.answer} />
+                  )}
+                  <button class="btn line">{decisions.answer}</button>
+                </PostForm>
+              </details>
+            )}
+          </li>
+        ))}
+      </ol>
+      {moreComments !== undefined && (
+        <p>
+          <a href={`${visit.to(`/proposals/${row.key}?comments=${encodeURIComponent(moreComments)}`)}#comments`}>
+            {decisions.moreComments}
+          </a>
+        </p>
+      )}
+      {mayComment && answered === undefined && (
+        <PostForm action={action}>
+          <Field visit={visit} name="text" label={decisions.comment} rows={3} required />
+          <div class="acts">
+            <button class="btn line">{decisions.send}</button>
+          </div>
+        </PostForm>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,42 @@
+// Annulment: the remedy by which a vote that was disputed with right is none any more. What was decided is proposed anew, or not at all; whether a veto
+// stands is voted on anew at once, since the veto is there still.
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import type { AnnulVote } from './dispute.commands.ts';
+import { overrideVote } from '../enactment/contest.ts';
+import { disputeRejections, type Disputes } from './dispute.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { inPhase } from '../proposals/rejections.ts';
+import type { Frozen } from '../voting/certificate.ts';
+
+export const annulment = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  name: 'annulment',
+  decide: {
+    AnnulVote(
+      { dispute: id }: AnnulVote,
+      state,
+      { disputes, sealedFor, now }: { readonly disputes: Disputes; readonly sealedFor?: () => Frozen['sealing'] } & Act,
+    ): Decision<ProposalEvent> {
+      return inPhase(state, ['contestable', 'failed', 'veto-upheld', 'enacted'], (present) => {
+        const { proposal: of, round, rollRound } = present;
+        const dispute = disputes.find((one) => one.dispute === id);
+        if (!dispute) return refuse(disputeRejections.NoSuchDispute());
+        if (dispute.status !== 'upheld' || dispute.round !== round) return refuse(disputeRejections.DisputeSettled());
+        const annulled: ProposalEvent = {
+          type: 'ProposalAnnulled',
+          data: {
+            proposal: of,
+            dispute: id,
+            reason: dispute.remedy === 'annul' ? 'Irregularity' : 'RecountDiffers',
+            ...(present.status === 'enacted' ? { enacted: true as const } : {}),
+          },
+        };
+        return accept(
+          annulled,
+          ...(rollRound === undefined ? [] : overrideVote(present, now, present.frozen?.sealing && sealedFor?.())),
+        );
+      });
+    },
+  },
+});

@@ -1,0 +1,64 @@
+// Commands on disputes. Those without a route are owed by processes.
+import { IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
+import { Personal } from '#runtime';
+import { Doc, IsText } from '#validation';
+import { FINDINGS, IRREGULARITIES, REMEDIES, type Finding, type Irregularity, type Remedy } from './dispute.events.ts';
+import { OnProposal } from '../proposals/proposal.commands.ts';
+
+class Claiming extends OnProposal {
+  @Doc('The minimum number of voters whose ballots are said to be affected.')
+  @IsInt()
+  @Min(1)
+  @Max(100_000_000)
+  readonly affected!: number;
+
+  @Doc('Why you dispute the vote. Stored encrypted.')
+  @Personal()
+  @IsText(10_000)
+  readonly reasons!: string;
+}
+
+export class OpenDispute extends Claiming {
+  @Doc('The kind of irregularity alleged.')
+  @IsIn(IRREGULARITIES)
+  readonly irregularity!: Irregularity;
+
+  @Doc('The remedy requested.')
+  @IsIn(REMEDIES)
+  readonly remedy!: Remedy;
+}
+
+/** What is claimed and asked for stays: by that it is found who is heard together. */
+export class CorrectDispute extends Claiming {
+  @Doc('Id of your own dispute, even if it has joined another.')
+  @IsUUID()
+  readonly dispute!: string;
+}
+
+class OnDispute extends OnProposal {
+  @IsUUID()
+  readonly dispute!: string;
+}
+
+export class DrawArbiters extends OnDispute {}
+
+export class GiveOpinion extends OnDispute {
+  @Doc('The arbiter’s finding.')
+  @IsIn(FINDINGS)
+  readonly finding!: Finding;
+
+  @Doc('The arbiter’s reasons, which all members can read.')
+  @IsText(10_000)
+  readonly reasons!: string;
+}
+
+/** In the place of whose office ended before the ruling. */
+export class ReplaceArbiter extends OnDispute {
+  readonly arbiter!: string;
+}
+
+export class LapseDispute extends OnDispute {}
+
+export class RecountVote extends OnDispute {}
+
+export class AnnulVote extends OnDispute {}

@@ -1,0 +1,124 @@
+// Handlers for commands on disputes.
+import { communityView, holdsRole, membership, memberStream } from '#community';
+import { handles, type CommandBinding, type Load } from '#runtime';
+import { annulment } from './annulment.ts';
+import {
+  AnnulVote,
+  CorrectDispute,
+  DrawArbiters,
+  GiveOpinion,
+  LapseDispute,
+  OpenDispute,
+  RecountVote,
+  ReplaceArbiter,
+} from './dispute.commands.ts';
+import { disputes, disputing, type Disputes } from './dispute.ts';
+import { disputesStream, type Bench, type RecountOnRecord } from './dispute.events.ts';
+import { ruling } from './ruling.ts';
+import { sealedAgain } from '../privacy/privacy.handlers.ts';
+import { secretOf } from './draw-secrets.ts';
+import { voteKey } from '../proposals/ballots-on-record.ts';
+import { claims, claimsStream, judgesIn } from '../polling/claim.ts';
+import { objections, objectionsStream } from '../polling/objections.ts';
+import { polling, stationsIn } from '../polling/polling.ts';
+import { pollingStream } from '../polling/polling.events.ts';
+import { provisional } from '../polling/provisional.ts';
+import { ballotStream } from '../voting/ballot.ts';
+import { proposal, proposalStream } from '../proposals/proposal.ts';
+import { representativesIn } from '../proposals/representatives.ts';
+import { BALLOTS_KEY } from '../privacy/secrecy.ts';
+import { recount } from '../voting/recount.ts';
+
+const NOBODY = { arbiter: [], steward: [] };
+
+/** Members in good standing who could be drawn when a dispute was opened. */
+function candidatesFor(
+  state: Disputes,
+  id: string,
+  load: Load,
+): Promise<Readonly<Record<Bench, string[]>>> | Readonly<Record<Bench, string[]>> {
+  const dispute = state.find((one) => one.dispute === id);
+  if (!dispute) return NOBODY;
+  // By their role, as few have it: going through a whole town would hold up everybody.
+  return load.closedSet(communityView, dispute.opened.position, ({ role: held }) => {
+    const holding = (role: Bench): string[] =>
+      [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
+    return { arbiter: holding('arbiter'), steward: holding('steward') };
+  });
+}
+
+/** Who has had a hand in whose votes count, and in the papers, of a disputed vote. */
+function handsIn(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): readonly string[] {
+  const round = state.find((one) => one.dispute === id)?.round ?? 0;
+  const stations = stationsIn(load(polling, pollingStream(of)), round);
+  const onRoll = load(objections, objectionsStream(of)).made.flatMap(({ findings }) => Object.keys(findings));
+  return [
+    ...stations.flatMap(({ officers, namedBy }) => [...officers, ...namedBy]),
+    ...judgesIn(load(claims, claimsStream(of)), round),
+    ...onRoll,
+  ];
+}
+
+/** Ballots and roll of the disputed vote, once more, from the log alone. */
+async function recountFor(state: Disputes, command: RecountVote, load: Load): Promise<RecountOnRecord | undefined> {
+  const dispute = state.find((one) => one.dispute === command.dispute);
+  if (!dispute) return undefined;
+  const { recounted, agrees } = await load.inquire(
+    recount,
+    { proposal: command.proposal, under: {}, key: load.key(BALLOTS_KEY) },
+    dispute.opened.position,
+  );
+  // It is on record for everybody, and ballots are the members' to read: of a few voters their hash would tell who has said what.
+  const { ballotsHash: _, ...told } = recounted;
+  return { recounted: told, agrees };
+}
+
+/** The service's secret for a dispute: by its number among those on the same vote. */
+function secretFor(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): string {
+  const round = state.find((one) => one.dispute === id)?.round ?? 0;
+  return secretOf(
+    load.key('lot'),
+    voteKey(of, round),
+    state.filter((one) => one.round === round).findIndex((one) => one.dispute === id) + 1,
+  );
+}
+
+export const disputeBindings: readonly CommandBinding[] = [
+  handles(disputing, [OpenDispute, CorrectDispute, RecountVote], {
+    stream: (command) => disputesStream(command.proposal),
+    context: async (command, load, { actor, now }, state) => {
+      const of = load(proposal, proposalStream(command.proposal));
+      const isOpening = command instanceof OpenDispute;
+      return {
+        proposal: of,
+        representatives: isOpening ? representativesIn(of, load, now) : [],
+        membership: isOpening ? load(membership, memberStream(actor)) : membership.initial,
+        provisional: isOpening ? load(provisional, ballotStream(command.proposal, actor)) : undefined,
+        recount: command instanceof RecountVote ? await recountFor(state, command, load) : undefined,
+      };
+    },
+  }),
+  handles(ruling, [DrawArbiters, ReplaceArbiter, GiveOpinion, LapseDispute], {
+    stream: (command) => disputesStream(command.proposal),
+    context: async (command, load, { actor, now }, state) => {
+      const of = load(proposal, proposalStream(command.proposal));
+      const isDraw = command instanceof DrawArbiters;
+      return {
+        proposal: of,
+        representatives: isDraw ? representativesIn(of, load, now) : [],
+        membership: command instanceof GiveOpinion ? load(membership, memberStream(actor)) : membership.initial,
+        candidates: isDraw ? await candidatesFor(state, command.dispute, load) : NOBODY,
+        hands: isDraw ? handsIn(state, command, load) : [],
+        secret: isDraw ? secretFor(state, command, load) : '',
+        holds: (office, person) => holdsRole(load(membership, memberStream(person)), office),
+      };
+    },
+  }),
+  handles(annulment, [AnnulVote], {
+    stream: (command) => proposalStream(command.proposal),
+    context: (command, load, _, state) => ({
+      disputes: load(disputes, disputesStream(command.proposal)),
+      sealedFor: () => sealedAgain(state, load),
+    }),
+  }),
+];

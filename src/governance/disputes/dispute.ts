@@ -1,0 +1,353 @@
+// Disputes on a vote: who may open one, on what, and its recount. How they are ruled on is in ruling.ts. One stream per proposal, so that the end of its contest
+// can be guarded on whether any is open.
+import {
+  accept,
+  after,
+  decider,
+  defineRejections,
+  refuse,
+  type Act,
+  type Decision,
+  type Instant,
+  type Recorded,
+  type Rejection,
+} from '#kernel';
+import type { Membership } from '#community';
+import { hasVote } from '../voting/on-roll.ts';
+import type { CorrectDispute, OpenDispute, RecountVote } from './dispute.commands.ts';
+import { doneBy } from '../voting/election.ts';
+import type { Bench, DisputeEvent, Finding, Irregularity, RecountOnRecord, Remedy } from './dispute.events.ts';
+import { MOST_ON_A_VOTE } from './draw-secrets.ts';
+import { couldChange, leastAffected } from './margin.ts';
+import type { Provisional } from '../polling/provisional.ts';
+import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
+import { certifiedVote, isConcerned, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import type { Certificate } from '../voting/certificate.ts';
+
+export const disputeRejections = defineRejections({
+  NotContestable: [
+    409,
+    'this vote cannot be disputed now',
+    'Where the charter allows disputes, they are open for a limited time after the result is certified. Check the proposal’s deadlines.',
+  ],
+  NoStanding: [
+    403,
+    'only people affected by this vote can dispute it',
+    'That means its proposer, anyone it is about, and anyone who was on its roll, was struck off it or claimed a place on it. ' +
+      'Raise your concern with one of them.',
+  ],
+  DisputedAlready: [
+    409,
+    'you have already disputed this vote',
+    'You can correct your claim until an arbiter gives an opinion.',
+  ],
+  TooManyDisputes: [
+    409,
+    'this vote has reached the limit of 100 disputes',
+    'You can join an open dispute by making the same claim.',
+  ],
+  RecountedAlready: [
+    409,
+    'a recount has already been held or ordered',
+    'A second would count the same ballots. See the vote’s disputes for the result.',
+  ],
+  CouldNotChangeOutcome: [
+    422,
+    'too few ballots are affected to change the outcome',
+    'The vote cannot be annulled for that. Check the number, or ask for a recount.',
+  ],
+  NoSuchDispute: [
+    404,
+    'this dispute could not be found',
+    'It may have been joined to another one. Check the vote’s list of disputes.',
+  ],
+  NotTheDisputant: [403, 'only the person who made this claim can correct it', 'Get in touch with them.'],
+  HeardAlready: [
+    409,
+    'an arbiter has already given an opinion, so the claim can no longer be corrected',
+    'Wait for the ruling.',
+  ],
+  NotAnArbiter: [403, 'only serving arbiters who were drawn for this dispute can do this', 'Leave the ruling to them.'],
+  OpinionGivenAlready: [409, 'you have already given this opinion', 'You can change it until there is a ruling.'],
+  DisputeSettled: [
+    409,
+    'this dispute is not open for this step',
+    'It may have been decided, or its deadline may have passed. Reload to see where things stand.',
+  ],
+});
+
+type Persons = PersonBuckets<readonly string[]>;
+const NOBODY: Persons = emptyBuckets([]);
+const withPerson = (persons: Persons, person: string): Persons =>
+  withBucket(persons, person, [...bucketOf(persons, person), person]);
+
+/** PersonIds of who claims it, by claim. */
+type Claims = PersonBuckets<Readonly<Record<string, string>>>;
+const withClaim = (claims: Claims, claim: string, by: string): Claims =>
+  withBucket(claims, claim, { ...bucketOf(claims, claim), [claim]: by });
+
+export interface Dispute {
+  readonly dispute: string;
+  readonly round: number;
+  readonly irregularity: Irregularity;
+  /** Who opened it, and who joined. */
+  readonly by: Persons;
+  /** Its own, and those that have joined it. */
+  readonly claims: Claims;
+  readonly remedy: Remedy;
+  readonly until: Instant;
+  /** That is the end of the second time that the arbiters have. */
+  readonly again?: boolean;
+  /** How many were to be drawn; and who are to rule. */
+  readonly panel: number;
+  readonly arbiters?: readonly string[];
+  /** What they were drawn by: whoever takes the place of one comes next in it. */
+  readonly lot?: { readonly seed: string; readonly candidates: readonly string[]; readonly office: Bench };
+  /** `earlier`: given before the last one joined. */
+  readonly opinions: readonly { readonly arbiter: string; readonly finding: Finding; readonly earlier?: true }[];
+  /** upheld: its remedy is owed. */
+  readonly status: 'open' | 'upheld' | 'settled';
+  readonly recounted?: true;
+  /** Where it was opened: who is an arbiter there can be drawn. */
+  readonly opened: { readonly position: number };
+}
+
+/** A proposal's disputes, in order. */
+export type Disputes = readonly Dispute[];
+
+/** Whether somebody opened the dispute, or joined it. */
+export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boolean =>
+  bucketOf(by, person).includes(person);
+
+/** Whether arbiters can still find on a dispute: not on a vote that was annulled, or held anew since. */
+export const isHeard = ({ status, until, round }: Dispute, vote: PresentProposal, now: Instant): boolean =>
+  status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
+
+/** Who has claimed something in a dispute; undefined where that is no claim of it. */
+export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
+  bucketOf(claims, claim)[claim];
+
+/** Each arbiter's last one. */
+export const withOpinion = (opinions: Dispute['opinions'], given: Dispute['opinions'][number]): Dispute['opinions'] => [
+  ...opinions.filter(({ arbiter }) => arbiter !== given.arbiter),
+  given,
+];
+
+function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
+  const change = (patch: (one: Dispute) => Partial<Dispute>): Disputes =>
+    state.map((one) => (one.dispute === event.data.dispute ? { ...one, ...patch(one) } : one));
+  switch (event.type) {
+    case 'DisputeOpened': {
+      const { dispute, round, by, irregularity, remedy, until, arbiters } = event.data;
+      return [
+        ...state,
+        {
+          dispute,
+          round,
+          by: withPerson(NOBODY, by),
+          claims: withClaim(emptyBuckets({}), dispute, by),
+          irregularity,
+          remedy,
+          until,
+          panel: arbiters,
+          opinions: [],
+          status: 'open',
+          opened: { position: event.position },
+        },
+      ];
+    }
+    case 'DisputeJoined': {
+      const { claim, by, until } = event.data;
+      return change((one) => ({
+        by: withPerson(one.by, by),
+        claims: withClaim(one.claims, claim, by),
+        until,
+        again: false,
+        opinions: one.opinions.map((given) => ({ ...given, earlier: true })),
+      }));
+    }
+    case 'ArbitersDrawn': {
+      const { arbiters, seed, candidates, office = 'arbiter' } = event.data;
+      return change(() => ({ arbiters, lot: { seed, candidates, office } }));
+    }
+    case 'ArbiterReplaced': {
+      const { before, arbiter } = event.data;
+      return change(({ arbiters = [] }) => ({ arbiters: arbiters.map((one) => (one === before ? arbiter : one)) }));
+    }
+    case 'OpinionGiven': {
+      const { arbiter, finding } = event.data;
+      return change(({ opinions }) => ({ opinions: withOpinion(opinions, { arbiter, finding }) }));
+    }
+    case 'DisputeRuled':
+      return change(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
+    case 'RulingExtended':
+      return change(() => ({ until: event.data.until, again: true }));
+    case 'DisputeLapsed':
+      return change(() => ({ status: 'settled' }));
+    case 'VoteRecounted':
+      return change(() => ({ status: event.data.annuls ? 'upheld' : 'settled', recounted: true }));
+    default:
+      return state;
+  }
+}
+
+export const disputes = { name: 'disputes', initial: [] as Disputes, evolve };
+
+/** Disputes that stay what passed in a round: without a ruling yet, or with a remedy that is owed. Those on a vote that was held anew since stay nothing. */
+export const staying = (state: Disputes, present: number): readonly Dispute[] =>
+  state.filter(({ round, status }) => round === present && status !== 'settled');
+
+/** Whether a proposal's vote can be disputed at an instant. */
+const isContestable = ({ status, contestableUntil }: PresentProposal, now: Instant): boolean =>
+  ['contestable', 'failed', 'veto-upheld', 'enacted'].includes(status) &&
+  contestableUntil !== undefined &&
+  now < contestableUntil;
+
+interface Context {
+  readonly proposal: Proposal;
+  /** Who acts for the parties that its measure is about. */
+  readonly representatives: readonly string[];
+  readonly membership: Membership;
+  /** The last provisional ballot of who acts. */
+  readonly provisional?: Provisional;
+  readonly recount: RecountOnRecord | undefined;
+}
+
+/** When the contest goes on to its end, once a dispute is settled; nothing where another one is open, or nothing waits. */
+export function resuming(
+  { status, round, contestableUntil }: PresentProposal,
+  state: Disputes,
+  settled: string,
+): { readonly resumes?: Instant } {
+  const isLast =
+    staying(state, round).every(({ dispute }) => dispute === settled) &&
+    state.some((one) => one.dispute === settled && one.round === round);
+  return status === 'contestable' && isLast && contestableUntil !== undefined ? { resumes: contestableUntil } : {};
+}
+
+/** Why a remedy is not to be had for so few ballots; undefined where it is. */
+const faultOf = (remedy: Remedy, affected: number, certificate: Certificate | undefined): Rejection | undefined =>
+  remedy === 'annul' && certificate && !couldChange(certificate, affected)
+    ? disputeRejections.CouldNotChangeOutcome({ least: leastAffected(certificate) ?? null })
+    : undefined;
+
+export const disputing = decider<DisputeEvent, Disputes>()({
+  ...disputes,
+  name: 'disputing',
+  decide: {
+    OpenDispute(
+      command: OpenDispute,
+      state,
+      { proposal, representatives, membership, provisional, actor, now, newId }: Context & Act,
+    ): Decision<DisputeEvent> {
+      if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      const { frozen, round, certificate, contestableUntil } = proposal;
+      const rule = frozen?.aftermath?.disputes;
+      if (!frozen || !rule || !certificate || !isContestable(proposal, now)) {
+        return refuse(
+          disputeRejections.NotContestable({
+            phase: proposal.status,
+            until: contestableUntil ?? null,
+            arbiters: rule?.arbiters ?? 0,
+          }),
+        );
+      }
+      const onRoll = hasVote(frozen, actor, membership);
+      const hasClaimed = provisional?.round === round;
+      const wasStruck = frozen.corrections?.struck.includes(actor) === true;
+      if (!onRoll && !hasClaimed && !wasStruck && !isConcerned(proposal, actor, representatives))
+        return refuse(disputeRejections.NoStanding());
+      const onVote = state.filter((one) => one.round === round);
+      if (onVote.some((one) => isDisputedBy(one, actor))) return refuse(disputeRejections.DisputedAlready());
+      const { irregularity, affected, remedy, reasons } = command;
+      if (
+        remedy === 'recount' &&
+        onVote.some((one) => one.remedy === 'recount' && (one.recounted || one.status === 'upheld'))
+      )
+        return refuse(disputeRejections.RecountedAlready());
+      const fault = faultOf(remedy, affected, certificate);
+      if (fault) return refuse(fault);
+      const until = after(now, rule.ruling);
+      // However many say so, they take nobody's place: who says something else, or comes after the ruling, is heard by arbiters of the own.
+      const same = onVote.find(
+        (one) =>
+          one.status === 'open' &&
+          now < one.until &&
+          one.irregularity === irregularity &&
+          one.remedy === remedy &&
+          !one.arbiters?.includes(actor),
+      );
+      if (same)
+        return accept({
+          type: 'DisputeJoined',
+          data: {
+            proposal: proposal.proposal,
+            dispute: same.dispute,
+            claim: newId(),
+            by: actor,
+            affected,
+            reasons,
+            until,
+          },
+        });
+      if (onVote.length >= MOST_ON_A_VOTE) return refuse(disputeRejections.TooManyDisputes());
+      return accept({
+        type: 'DisputeOpened',
+        data: {
+          proposal: proposal.proposal,
+          dispute: newId(),
+          round,
+          by: actor,
+          irregularity,
+          affected,
+          remedy,
+          reasons,
+          arbiters: rule.arbiters,
+          until,
+        },
+      });
+    },
+
+    CorrectDispute(
+      { dispute: claim, affected, reasons }: CorrectDispute,
+      state,
+      { proposal, actor, now }: Context & Act,
+    ): Decision<DisputeEvent> {
+      const dispute = state.find((one) => claimantOf(one, claim) !== undefined);
+      if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
+      if (claimantOf(dispute, claim) !== actor) return refuse(disputeRejections.NotTheDisputant());
+      if (!isHeard(dispute, proposal, now)) return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
+      // Opinions from before others joined count, too: nobody changes what they were given on.
+      if (dispute.opinions.length > 0) return refuse(disputeRejections.HeardAlready());
+      const fault = faultOf(dispute.remedy, affected, proposal.certificate);
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'DisputeCorrected',
+        data: { proposal: proposal.proposal, dispute: dispute.dispute, claim, by: actor, affected, reasons },
+      });
+    },
+
+    RecountVote({ dispute: id }: RecountVote, state, { proposal, recount }: Context & Act): Decision<DisputeEvent> {
+      const dispute = state.find((one) => one.dispute === id);
+      const vote = proposal.status === 'absent' ? undefined : certifiedVote(proposal);
+      if (!dispute || proposal.status === 'absent' || !vote || !recount)
+        return refuse(disputeRejections.NoSuchDispute());
+      if (dispute.status !== 'upheld' || dispute.remedy !== 'recount')
+        return refuse(disputeRejections.DisputeSettled());
+      const stands = proposal.status !== 'annulled' && proposal.round === dispute.round;
+      const annuls = stands && doneBy(vote.certificate) !== doneBy(recount.recounted);
+      return accept({
+        type: 'VoteRecounted',
+        data: {
+          proposal: proposal.proposal,
+          dispute: id,
+          recounted: recount.recounted,
+          agrees: recount.agrees,
+          annuls,
+          ...(annuls ? {} : resuming(proposal, state, id)),
+        },
+      });
+    },
+  },
+});

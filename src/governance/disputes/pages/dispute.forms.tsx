@@ -1,0 +1,84 @@
+// Opening or joining a dispute, and correcting one's complaint.
+import { CorrectDispute, OpenDispute } from '../../commands/index.ts';
+import {
+  disputesView,
+  leastAffected,
+  REMEDIES,
+  type Certificate,
+  type DisputeRow,
+  type Irregularity,
+  type Remedy,
+} from '#governance';
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { theProposal } from '../../proposals/pages/subjects.ts';
+import type { Visit } from '#web/visit.ts';
+import { disputesAbout, pathOf } from './dispute.ts';
+import { WhoWouldRule } from './on-proposal.page.tsx';
+
+/** A vote is recounted only once. */
+const remediesLeft = (disputes: readonly DisputeRow[]): readonly Remedy[] =>
+  disputes.some(({ remedy, state }) => remedy === 'recount' && state === 'upheld') ? ['annul'] : REMEDIES;
+
+async function theVote(visit: Visit) {
+  const subject = await theProposal(visit);
+  const { row } = subject;
+  const { disputes: words } = visit.words;
+  const disputes = disputesAbout(await visit.read(disputesView), row.key).filter(({ round }) => round === row.round);
+  const joined = visit.viewer.member ? disputes.find(({ key }) => key === visit.query['join']) : undefined;
+  const least = row.certificate === null ? undefined : leastAffected(row.certificate as Certificate);
+  const details = (
+    <>
+      {joined ? <p>{words.joining(visit.name(joined.by))}</p> : <WhoWouldRule visit={visit} vote={row} />}
+      {least !== undefined && <p>{words.margin(least, visit.say.number(least))}</p>}
+    </>
+  );
+  return { ...subject, details, joined, least: least ?? 1, remedies: remediesLeft(disputes) };
+}
+
+export const disputeForm = commandForm(OpenDispute, {
+  path: 'proposals/:proposal/dispute',
+  section: 'decisions',
+  subject: theVote,
+  text: (words) => words.disputes.open,
+  pickers: {
+    remedy: ({ words }, _, { remedies }) =>
+      remedies.map((id) => ({ id, name: words.disputes.open.fields.remedy.options[id] })),
+  },
+  initial: ({ joined }) =>
+    joined
+      ? {
+          irregularity: joined.irregularity as Irregularity,
+          remedy: joined.remedy as Remedy,
+          affected: joined.affected,
+        }
+      : { affected: 1 },
+  sample: ({ remedies: [remedy = 'annul'], least }) => ({
+    irregularity: 'procedure' as const,
+    remedy,
+    affected: least,
+    reasons: '-',
+  }),
+  next: ({ proposal }, { id }) => `/proposals/${proposal}/disputes/${id}`,
+});
+
+async function theClaim(visit: Visit) {
+  const { title, row } = await theProposal(visit);
+  const id = visit.params['dispute'] ?? '';
+  const claim = (await visit.read(disputesView)).dispute.get(id);
+  if (claim?.proposal !== row.key || !(visit.viewer.member || claim.by === visit.viewer.person))
+    return notFound('dispute', id);
+  return { title, href: pathOf(claim), claim };
+}
+
+export const correctionForm = commandForm(CorrectDispute, {
+  path: 'proposals/:proposal/disputes/:dispute/correction',
+  section: 'decisions',
+  subject: theClaim,
+  text: ({ disputes: { correct, open } }) => ({
+    ...correct,
+    fields: { reasons: open.fields.reasons, affected: open.fields.affected },
+  }),
+  initial: ({ claim }, visit) => ({ affected: claim.affected, reasons: visit.open(claim.reasons) ?? '' }),
+  sample: ({ claim }) => ({ affected: claim.affected, reasons: '-' }),
+});

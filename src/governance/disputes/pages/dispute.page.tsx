@@ -1,0 +1,258 @@
+// One dispute: the complaint, the count in question, the arbiters and their ruling.
+import {
+  FINDINGS,
+  leastAffected,
+  type Certificate,
+  type DisputeRow,
+  type DisputeShown,
+  type Irregularity,
+  type Opinion,
+  type Panel,
+  type ProposalRow,
+  type Recount,
+  type Remedy,
+} from '#governance';
+import type { Page } from '#runtime';
+import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { Figures } from '../../voting/pages/count.page.tsx';
+import { disputableUntil } from '../../proposals/pages/state.ts';
+import { Field, Mend, PostForm, Radios } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Told } from '#history/record/pages/histories.ts';
+import { History } from '#history/record/pages/history.tsx';
+import type { Visit } from '#web/visit.ts';
+import { pathOf, remedyOf, type Stage } from './dispute.ts';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly vote: ProposalRow;
+  readonly dispute: DisputeShown;
+  readonly stage: Stage;
+  /** The position at which the dispute was opened, and the proposal as it was then. */
+  readonly opened: number;
+  readonly disputed: ProposalRow;
+  readonly recount: Recount | undefined;
+  /** The reader's claim on the same vote, which may belong to another dispute. */
+  readonly own: DisputeRow | undefined;
+  readonly joined: Page<DisputeRow>;
+  readonly history: Told;
+}
+
+const panelOf = ({ lot }: DisputeShown) => lot as Panel | null;
+const opinionsOf = ({ opinions }: DisputeShown) => opinions as readonly Opinion[];
+const isBeingHeard = ({ visit, stage, dispute }: Seen): boolean =>
+  !visit.isPast && stage === 'open' && visit.now < dispute.until;
+const isDrawn = ({ visit: { viewer }, dispute }: Seen): boolean =>
+  panelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
+
+function mayRule(seen: Seen): boolean {
+  const office = panelOf(seen.dispute)?.office ?? 'arbiter';
+  return isBeingHeard(seen) && isDrawn(seen) && seen.visit.viewer.roles.includes(office);
+}
+
+function Standing({ visit, vote, dispute, disputed, stage }: Seen) {
+  const { disputes: words } = visit.words;
+  const next =
+    stage === 'upheld'
+      ? words.remedied[remedyOf(dispute, disputed.certificate as Certificate)]
+      : words.stage[stage].next;
+  return (
+    <>
+      <h1>
+        <b>{words.stage[stage].heading}</b>
+      </h1>
+      <p class="big">
+        {stage === 'open' && `${words.deadline(visit.deadline(dispute.until))} `}
+        {next}
+      </p>
+      {stage === 'open' && vote.state === 'contestable' && <p>{words.waits}</p>}
+      {vote.state === 'annulled' && visit.viewer.member && !visit.isPast && (
+        <p>
+          {words.again} <a href="/proposals/new">{words.propose}</a>
+        </p>
+      )}
+    </>
+  );
+}
+
+type Said = Pick<DisputeShown, 'by' | 'openedAt' | 'affected' | 'reasons'>;
+
+function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: Said }) {
+  const { words, say } = visit;
+  return (
+    <div class="dispute-voice">
+      <p>
+        <b>{visit.nameFirst(claim.by)}</b> <span class="soft">{say.dayAndTime(claim.openedAt)}</span>
+      </p>
+      <Written>{claim.reasons ?? words.disputes.erased}</Written>
+      <p class="soft">{words.disputes.affected(claim.affected, say.number(claim.affected))}</p>
+    </div>
+  );
+}
+
+function Complaint(seen: Seen) {
+  const { visit, vote, dispute, joined, own } = seen;
+  const { disputes: words } = visit.words;
+  const { member } = visit.viewer;
+  const mine = own && pathOf(own) === pathOf(dispute) ? own : undefined;
+  if (!member && !mine) return null;
+  const opened = (claim: DisputeRow): Said => ({ ...claim, reasons: visit.open(claim.reasons) ?? null });
+  const claims = member ? [dispute, ...joined.rows.map(opened)] : mine ? [opened(mine)] : [];
+  const mayJoin = isBeingHeard(seen) && !own && !isDrawn(seen) && disputableUntil(visit, vote) !== null;
+  return (
+    <section>
+      <h2>{words.complaint}</h2>
+      <p class="big">
+        {words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}.{' '}
+        {words.asks[dispute.remedy as Remedy]}
+      </p>
+      {claims.map((claim) => (
+        <Claim visit={visit} claim={claim} />
+      ))}
+      <p class="foot">
+        {member && joined.next !== undefined && (
+          <a href={visit.to(`${pathOf(dispute)}?after=${encodeURIComponent(joined.next)}`)}>{words.moreClaims}</a>
+        )}
+        {mine && isBeingHeard(seen) && opinionsOf(dispute).length === 0 && (
+          <a class="btn line" href={`/proposals/${vote.key}/disputes/${mine.key}/correction`}>
+            {words.correct.title}
+          </a>
+        )}
+        {mayJoin && (
+          <a class="btn line" href={`/proposals/${vote.key}/dispute?join=${dispute.key}`}>
+            {words.join}
+          </a>
+        )}
+        {member && (
+          <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>
+            {isBeingHeard(seen) && !mine && !isDrawn(seen) ? words.reply : words.replies}
+          </a>
+        )}
+      </p>
+    </section>
+  );
+}
+
+function Count({ visit, vote, dispute, disputed, recount, opened }: Seen) {
+  const { disputes: words, decisions } = visit.words;
+  const certificate = disputed.certificate as Certificate;
+  const least = leastAffected(certificate);
+  const isLatest = vote.round === dispute.round;
+  const steps = `/proposals/${vote.key}/recount`;
+  return (
+    <section>
+      <h2>{words.count}</h2>
+      {!isLatest && <p>{words.earlierVote(dispute.round)}</p>}
+      <p>
+        {isLatest && vote.state === 'annulled' ? words.voided : decisions.outcome[certificate.outcome]}{' '}
+        {least !== undefined && words.margin(least, visit.say.number(least))}
+      </p>
+      <Figures visit={visit} row={disputed} certificate={certificate} recount={recount} />
+      {recount && (
+        <p>
+          <b>{recount.agrees ? words.agrees : words.differs}</b>
+        </p>
+      )}
+      <p class="foot">
+        <a href={isLatest ? visit.to(steps) : `${steps}?asOf=${opened}`}>{decisions.count.title}</a>
+      </p>
+    </section>
+  );
+}
+
+function Arbiters({ visit, dispute, stage }: Seen) {
+  const { disputes: words } = visit.words;
+  const panel = panelOf(dispute);
+  if (panel?.arbiters.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.arbiters}</h2>
+      <p>{panel ? words.drawn[panel.office](panel.arbiters.length, panel.candidates.length) : words.drawing}</p>
+      {panel?.arbiters.map((arbiter) => {
+        const opinion = opinionsOf(dispute).find((one) => one.arbiter === arbiter);
+        const silent = stage === 'open' ? words.noOpinionYet : words.noOpinion;
+        return (
+          <div class="dispute-voice">
+            <p>
+              <b>{visit.nameFirst(arbiter)}</b> {opinion ? words.finds[opinion.finding] : silent}
+            </p>
+            {opinion && <Written>{opinion.reasons}</Written>}
+            {opinion && <p class="soft">{visit.say.dayAndTime(opinion.at)}</p>}
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+function OpinionForm({ visit, dispute }: Seen) {
+  const { opinion: words } = visit.words.disputes;
+  const given = opinionsOf(dispute).find(({ arbiter }) => arbiter === visit.viewer.person);
+  const isOutdated = given && dispute.joinedAt !== null && given.at < dispute.joinedAt;
+  return (
+    <section id="opinion">
+      <h2>{given ? words.change : words.title}</h2>
+      {isOutdated && <p class="wait">{words.joinedSince}</p>}
+      <PostForm action={`${pathOf(dispute)}/opinions`}>
+        <Radios
+          visit={visit}
+          name="finding"
+          label={words.finding}
+          value={given?.finding}
+          options={FINDINGS.map((one) => [
+            one,
+            one === 'upheld' ? words.uphold[dispute.remedy as Remedy] : words.reject,
+          ])}
+          required
+        />
+        <Field
+          visit={visit}
+          name="reasons"
+          label={words.reasons}
+          hint={words.hint}
+          value={given?.reasons}
+          rows={5}
+          required
+        />
+        <p class="consequence">{words.consequence}</p>
+        <div class="acts">
+          <button class="btn">{words.submit}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+export function DisputePage(seen: Seen) {
+  const { visit, vote } = seen;
+  const { disputes: words } = visit.words;
+  const { member } = visit.viewer;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
+      </p>
+      <Standing {...seen} />
+      {!member && <p class="soft">{words.membersOnly}</p>}
+      <Mend visit={visit} labels={{ finding: words.opinion.finding, reasons: words.opinion.reasons }} />
+      {mayRule(seen) && (
+        <p class="wait">
+          <a href="#opinion">{words.opinion.drawn}</a>
+        </p>
+      )}
+      <div class="two">
+        <div>
+          <Complaint {...seen} />
+          <Count {...seen} />
+        </div>
+        <div>
+          {member && <Arbiters {...seen} />}
+          {/* A refused form comes back even after the ruling, so that nothing typed is lost. */}
+          {(mayRule(seen) || (member && visit.refused)) && <OpinionForm {...seen} />}
+          <CaseFileLink visit={visit} kind="vote" id={vote.key} />
+        </div>
+      </div>
+      <History visit={visit} history={seen.history} />
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+// What the pages need to know about a dispute: whose it is, where it stands and who could rule on it. Pure.
+import {
+  BENCHES,
+  concerns,
+  doneBy,
+  partiesConcernedBy,
+  type Aftermath,
+  type Bench,
+  type Certificate,
+  type DisputeRow,
+  type DisputeTables,
+  type Measure,
+  type Panel,
+  type ProposalRow,
+  type RecountOnRecord,
+} from '#governance';
+import { disputableUntil } from '../../proposals/pages/state.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Words } from '#web/words';
+
+type Claim = Pick<DisputeRow, 'key' | 'proposal' | 'heardIn'>;
+
+/** A claim that joined a dispute is shown on that dispute's page. */
+export const pathOf = ({ proposal, key, heardIn }: Claim): string =>
+  `/proposals/${proposal}/disputes/${heardIn ?? key}`;
+
+/** Oldest first, without the claims that joined them. */
+export const disputesAbout = ({ opening, dispute }: DisputeTables, proposal: string): DisputeRow[] =>
+  [...opening.scan({ proposal })].flatMap(({ key }) => dispute.get(key) ?? []);
+
+/** Everybody has at most one claim on each vote. */
+export function ownClaim(
+  { viewer: { person } }: Visit,
+  { dispute }: DisputeTables,
+  proposal: string,
+  round: number,
+): DisputeRow | undefined {
+  if (person === undefined) return undefined;
+  return [...dispute.scan({ proposal, by: person })].find((one) => one.round === round);
+}
+
+export type Stage = keyof Words['disputes']['stage'];
+
+export function stageOf({ state, round, lot }: Omit<DisputeRow, 'reasons'>, vote: ProposalRow): Stage {
+  if (state === 'upheld' || state === 'rejected') return state;
+  if (state === 'lapsed') return (lot as Panel | null)?.arbiters.length === 0 ? 'unheard' : 'lapsed';
+  return vote.state === 'annulled' || vote.round !== round ? 'overtaken' : 'open';
+}
+
+/** Why a decided vote cannot be disputed. Undefined while it can, and if there is no result to dispute. */
+export function whyClosed(visit: Visit, vote: ProposalRow): 'noTime' | 'notClose' | 'over' | undefined {
+  if (vote.certificate === null || vote.state === 'annulled' || disputableUntil(visit, vote) !== null) return undefined;
+  if (!(vote.aftermath as Aftermath | null)?.disputes) return 'noTime';
+  return vote.contestableUntil === null ? 'notClose' : 'over';
+}
+
+/** What came of a dispute that was upheld. */
+export function remedyOf(
+  { remedy, recount }: Pick<DisputeRow, 'remedy' | 'recount'>,
+  certificate: Certificate,
+): keyof Words['disputes']['remedied'] {
+  if (remedy === 'annul') return 'annulled';
+  if (recount === null) return 'recounting';
+  const { agrees, recounted } = recount as RecountOnRecord;
+  if (doneBy(recounted) !== doneBy(certificate)) return 'overturned';
+  return agrees ? 'confirmed' : 'sameOutcome';
+}
+
+/** Who could be drawn if the reader disputed the vote now. Undefined if nobody could. */
+export function benchFor(
+  { people, viewer, now }: Visit,
+  vote: ProposalRow,
+): { readonly office: Bench; readonly candidates: readonly string[] } | undefined {
+  const measure = vote.measure as Measure;
+  const representatives = partiesConcernedBy(measure).flatMap((party) =>
+    [...people.representative.scan({ party })].flatMap(({ person, until }) => (until > now ? person : [])),
+  );
+  const isImpartial = (person: string): boolean =>
+    person !== viewer.person && person !== vote.proposer && !concerns(measure, person, representatives);
+  return BENCHES.map((office) => ({
+    office,
+    candidates: [...people.role.scan({ role: office })].flatMap(({ person, resting }) =>
+      !resting && isImpartial(person) ? person : [],
+    ),
+  })).find(({ candidates }) => candidates.length > 0);
+}

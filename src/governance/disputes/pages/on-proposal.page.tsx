@@ -1,0 +1,103 @@
+// On a proposal's page: its disputes, who would rule on another one, and the way to open it.
+import { disputesView, isOpen, type DisputeRow, type Irregularity, type ProposalRow } from '#governance';
+import { disputableUntil, isAboutReader } from '../../proposals/pages/state.ts';
+import type { Visit } from '#web/visit.ts';
+import { benchFor, disputesAbout, ownClaim, pathOf, stageOf, whyClosed } from './dispute.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly vote: ProposalRow;
+}
+
+/** Nobody should spend their one dispute without knowing who would hear it. */
+export function WhoWouldRule({ visit, vote }: Props) {
+  const { bench: words } = visit.words.disputes;
+  const bench = benchFor(visit, vote);
+  if (!bench)
+    return (
+      <>
+        <p>
+          <b>{words.nobody}</b> {words.instead}
+        </p>
+        {visit.viewer.member && (
+          <p>
+            <a href="/proposals/new?kind=grant-role&role=arbiter">{words.elect}</a>
+          </p>
+        )}
+      </>
+    );
+  const names = bench.candidates.flatMap((person) => visit.nameOf(person) ?? []);
+  return (
+    <p>
+      {words[bench.office]} {names.length > 0 && words.among(visit.say.list(names))}
+    </p>
+  );
+}
+
+function Offer({ visit, vote }: Props) {
+  const { words, viewer } = visit;
+  if (!viewer.member && !isAboutReader(visit, vote) && viewer.person !== vote.proposer)
+    return <p>{words.disputes.whoCan}</p>;
+  return (
+    <>
+      <WhoWouldRule visit={visit} vote={vote} />
+      {benchFor(visit, vote) && (
+        <div class="acts">
+          <a class="btn" href={`/proposals/${vote.key}/dispute`}>
+            {words.disputes.open.title}
+          </a>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Listed({ visit, vote, dispute }: Props & { readonly dispute: DisputeRow }) {
+  const { disputes: words } = visit.words;
+  return (
+    <li>
+      <a href={visit.to(pathOf(dispute))}>
+        {words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}
+      </a>
+      <span>
+        {visit.name(dispute.by)}, {visit.say.day(dispute.openedAt)} · {words.stage[stageOf(dispute, vote)].name}
+      </span>
+    </li>
+  );
+}
+
+export async function disputesOnProposal(visit: Visit, vote: ProposalRow) {
+  if (vote.round === 0 || (vote.round === 1 && isOpen(vote))) return null;
+  const { disputes: words } = visit.words;
+  const tables = await visit.read(disputesView);
+  const own = ownClaim(visit, tables, vote.key, vote.round);
+  const listed = visit.viewer.member ? disputesAbout(tables, vote.key) : [];
+  const isOffered = !visit.isPast && !own && disputableUntil(visit, vote) !== null;
+  const closed = own ? undefined : whyClosed(visit, vote);
+  if (listed.length === 0 && !own && !isOffered && !closed) return null;
+  return (
+    <section id="disputes">
+      <h2>{listed.length > 0 || !isOffered ? words.title : words.question}</h2>
+      {listed.length > 0 && (
+        <ul class="news">
+          {listed.map((dispute) => (
+            <Listed visit={visit} vote={vote} dispute={dispute} />
+          ))}
+        </ul>
+      )}
+      {own && (
+        <div class="acts">
+          <a class="btn line" href={visit.to(pathOf(own))}>
+            {words.yours}
+          </a>
+        </div>
+      )}
+      {isOffered && <Offer visit={visit} vote={vote} />}
+      {closed && (
+        <p>
+          {words.closed[closed]} <a href={`${visit.to('/charter')}#contest`}>{words.closed.rule}</a>
+        </p>
+      )}
+    </section>
+  );
+}

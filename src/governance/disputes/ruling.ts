@@ -1,0 +1,201 @@
+// How a dispute is ruled on: arbiters drawn by lot, what a majority of them finds, and what holds where they find nothing in time.
+import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
+import { holdsRole, lotOf, type Membership } from '#community';
+import { isConcerned, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { undertakingSettled } from '../proposals/undertaking.events.ts';
+import type { DrawArbiters, GiveOpinion, LapseDispute, ReplaceArbiter } from './dispute.commands.ts';
+import {
+  claimantOf,
+  disputeRejections,
+  disputes,
+  isDisputedBy,
+  isHeard,
+  resuming,
+  withOpinion,
+  type Dispute,
+  type Disputes,
+} from './dispute.ts';
+import { BENCHES, type Bench, type DisputeEvent, type Finding } from './dispute.events.ts';
+import { seedOf } from './draw-secrets.ts';
+import { comesAnew } from '../voting/vote.ts';
+
+interface Context {
+  readonly proposal: Proposal;
+  /** Who acts for the parties that its measure is about. */
+  readonly representatives: readonly string[];
+  readonly membership: Membership;
+  /** Who held an office when the dispute was opened. */
+  readonly candidates: Readonly<Record<Bench, readonly string[]>>;
+  /** Officers of the disputed vote's polling stations; and the stewards who named them, or have decided whose votes count. */
+  readonly hands: readonly string[];
+  /** The service's part in the lot: of this dispute, and of no other. */
+  readonly secret: string;
+  /** Whether somebody holds an office now. */
+  readonly holds: (office: Bench, person: string) => boolean;
+}
+
+/** What is owed to a dispute when the office of one of its arbiters ends. */
+export const replacementOf = ({ dispute, arbiter }: Pick<ReplaceArbiter, 'dispute' | 'arbiter'>): string =>
+  `${dispute} ${arbiter}`;
+
+/** Who takes the place of an arbiter whose office ended before the own opinion; undefined where nobody has to, or can. */
+function successorOf(arbiter: string, dispute: Dispute, holds: Context['holds'], now: Instant): string | undefined {
+  const { status, arbiters = [], lot, opinions, until } = dispute;
+  const isArbiter = (person: string): boolean => lot !== undefined && holds(lot.office, person);
+  const isMissing =
+    status === 'open' &&
+    now < until &&
+    arbiters.includes(arbiter) &&
+    opinions.every((one) => one.arbiter !== arbiter) &&
+    !isArbiter(arbiter);
+  return isMissing && lot
+    ? lotOf(lot.seed, lot.candidates, lot.candidates.length).find(
+        (one) => !arbiters.includes(one) && !isDisputedBy(dispute, one) && isArbiter(one),
+      )
+    : undefined;
+}
+
+/** Decides on a dispute that has no ruling yet. */
+function onOpen(
+  state: Disputes,
+  of: Proposal,
+  id: string,
+  decide: (dispute: Dispute, present: PresentProposal) => Decision<DisputeEvent>,
+): Decision<DisputeEvent> {
+  const dispute = state.find((one) => one.dispute === id);
+  if (!dispute || of.status === 'absent') {
+    const heardIn = state.find((one) => claimantOf(one, id) !== undefined)?.dispute;
+    return refuse(disputeRejections.NoSuchDispute(heardIn === undefined ? {} : { heardIn }));
+  }
+  if (dispute.status !== 'open') return refuse(disputeRejections.DisputeSettled());
+  return decide(dispute, of);
+}
+
+/** The finding that a majority of the panel has come to, or that no majority can be against any more. */
+function findingOf({ arbiters = [], opinions }: Dispute): {
+  readonly finding?: Finding;
+  readonly for: number;
+  readonly against: number;
+} {
+  const upheld = opinions.filter(({ finding }) => finding === 'upheld').length;
+  const [needed, counts] = [Math.floor(arbiters.length / 2) + 1, { for: upheld, against: opinions.length - upheld }];
+  if (upheld >= needed) return { finding: 'upheld', ...counts };
+  return counts.against > arbiters.length - needed ? { finding: 'rejected', ...counts } : counts;
+}
+
+/** How many are drawn: where there are too few, an odd number all the same, so that to reject takes as many as to uphold. */
+export const placesFor = (panel: number, candidates: number): number =>
+  candidates < panel && candidates % 2 === 0 ? Math.max(0, candidates - 1) : panel;
+
+export const ruling = decider<DisputeEvent, Disputes>()({
+  ...disputes,
+  name: 'ruling',
+  decide: {
+    DrawArbiters(
+      { dispute: id }: DrawArbiters,
+      state,
+      { proposal, representatives, candidates, hands, secret }: Context & Act,
+    ): Decision<DisputeEvent> {
+      return onOpen(state, proposal, id, (dispute, present) => {
+        if (dispute.arbiters) return refuse(disputeRejections.DisputeSettled());
+        const seed = seedOf((present.roll as NonNullable<typeof present.roll>).root, secret, id);
+        const isImpartial = (person: string): boolean =>
+          !isDisputedBy(dispute, person) && !isConcerned(present, person, representatives);
+        const benchWithout = (others: readonly string[]) =>
+          BENCHES.map((office) => ({
+            office,
+            impartial: candidates[office].filter((one) => isImpartial(one) && !others.includes(one)).toSorted(),
+          })).find((bench) => bench.impartial.length > 0);
+        // In a small community all may have had a hand in the vote: then they rule together. Else two stewards who name all others officers would be their own judges.
+        const { office, impartial } = benchWithout(hands) ?? benchWithout([]) ?? { office: 'arbiter', impartial: [] };
+        const arbiters = lotOf(seed, impartial, placesFor(dispute.panel, impartial.length));
+        const drawn: DisputeEvent = {
+          type: 'ArbitersDrawn',
+          data: {
+            proposal: present.proposal,
+            dispute: id,
+            secret,
+            seed,
+            candidates: impartial,
+            arbiters,
+            ...(office === 'steward' ? { office } : {}),
+          },
+        };
+        if (arbiters.length > 0) return accept(drawn);
+        return accept<DisputeEvent>(drawn, {
+          type: 'DisputeLapsed',
+          data: { proposal: present.proposal, dispute: id, reason: 'NoArbiters', ...resuming(present, state, id) },
+        });
+      });
+    },
+
+    /** Where nobody can take the place it stays empty, and the ruling needs the majority that it needed before. */
+    ReplaceArbiter(
+      { proposal: of, dispute: id, arbiter }: ReplaceArbiter,
+      state,
+      { holds, now }: Context & Act,
+    ): Decision<DisputeEvent> {
+      const dispute = state.find((one) => one.dispute === id);
+      const successor = dispute && successorOf(arbiter, dispute, holds, now);
+      if (successor === undefined)
+        return refuse(disputeRejections.DisputeSettled(), undertakingSettled(replacementOf({ dispute: id, arbiter })));
+      return accept({
+        type: 'ArbiterReplaced',
+        data: { proposal: of, dispute: id, before: arbiter, arbiter: successor },
+      });
+    },
+
+    GiveOpinion(
+      { dispute: id, finding, reasons }: GiveOpinion,
+      state,
+      { proposal, membership, actor, now }: Context & Act,
+    ): Decision<DisputeEvent> {
+      return onOpen(state, proposal, id, (dispute, present) => {
+        if (!dispute.arbiters?.includes(actor) || !holdsRole(membership, dispute.lot?.office ?? 'arbiter'))
+          return refuse(disputeRejections.NotAnArbiter());
+        if (!isHeard(dispute, present, now)) return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
+        if (dispute.opinions.some((one) => one.arbiter === actor && one.finding === finding && !one.earlier))
+          return refuse(disputeRejections.OpinionGivenAlready());
+        const given: DisputeEvent = {
+          type: 'OpinionGiven',
+          data: { proposal: present.proposal, dispute: id, arbiter: actor, finding, reasons },
+        };
+        const { finding: ruling, ...voices } = findingOf({
+          ...dispute,
+          opinions: withOpinion(dispute.opinions, { arbiter: actor, finding }),
+        });
+        if (!ruling) return accept(given);
+        const resumes = ruling === 'rejected' ? resuming(present, state, id) : {};
+        return accept<DisputeEvent>(given, {
+          type: 'DisputeRuled',
+          data: {
+            proposal: present.proposal,
+            dispute: id,
+            finding: ruling,
+            remedy: dispute.remedy,
+            ...voices,
+            ...resumes,
+          },
+        });
+      });
+    },
+
+    LapseDispute({ dispute: id }: LapseDispute, state, { proposal, now }: Context & Act): Decision<DisputeEvent> {
+      return onOpen(state, proposal, id, ({ until, again = false }, present) => {
+        if (now < until) return refuse(proposalRejections.NotYetDue({ due: until }));
+        const { ruling } = present.frozen?.aftermath?.disputes ?? {};
+        if (ruling && comesAnew({ ...present, again }, until, now)) {
+          return accept({
+            type: 'RulingExtended',
+            data: { proposal: present.proposal, dispute: id, reason: 'Outage', until: after(now, ruling) },
+          });
+        }
+        return accept({
+          type: 'DisputeLapsed',
+          data: { proposal: present.proposal, dispute: id, reason: 'NoRuling', ...resuming(present, state, id) },
+        });
+      });
+    },
+  },
+});

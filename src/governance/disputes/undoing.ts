@@ -1,0 +1,66 @@
+// Undoing: what an emergency session has decided ends with the annulment of its vote, from that position on. What an ordinary vote has ratified since rests on that
+// vote, and stays.
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import {
+  charter,
+  inForceAs,
+  isInForce,
+  standing,
+  type Charter,
+  type CharterEvent,
+  type CharterInForce,
+} from '#community';
+import { owes, process } from '#runtime';
+import { proposalIdOf } from '../proposals/proposal-id.ts';
+import type { UndoDecision } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { enactmentRejections } from '../enactment/enactment.ts';
+
+/** The end of what still holds of a decision, as if its time were over. */
+function endedBy(state: CharterInForce, proposal: string, { now }: Act): CharterEvent[] {
+  const charterRevision = state.revision + 1;
+  const lifted = state.barriers.find((one) => one.lifted?.by === proposal && now < one.lifted.until);
+  if (lifted) return [{ type: 'BarrierRestored', data: { barrier: lifted.barrier, charterRevision } }];
+  const decision = state.emergencies.find((one) => one.proposal === proposal);
+  const stands = decision && standing(state, decision, now);
+  switch (stands?.kind) {
+    case 'protocol':
+      return [{ type: 'ProtocolEnded', data: { proposal, protocol: stands.protocol, charterRevision } }];
+    case 'barrier':
+      return [{ type: 'BarrierEnded', data: { barrier: stands.barrier, charterRevision } }];
+    default:
+      return [];
+  }
+}
+
+export const undoing = decider<CharterEvent, Charter>()({
+  ...charter,
+  name: 'undoing',
+  decide: {
+    UndoDecision({ proposal }: UndoDecision, state, act: Act): Decision<CharterEvent> {
+      if (!isInForce(state)) return refuse(enactmentRejections.NotPassed());
+      const annulled: CharterEvent = { type: 'EmergencyAnnulled', data: { proposal } };
+      const suspension = state.suspensions.find(({ ratified, over }) => ratified?.by === proposal && !over);
+      const text = suspension && inForceAs(state, suspension.protocol);
+      if (!suspension?.ratified || !text) return accept<CharterEvent>(...endedBy(state, proposal, act), annulled);
+      const {
+        protocol,
+        clause,
+        ratified: { before: until },
+      } = suspension;
+      const suspended = { protocol, clause, charterRevision: text.charterRevision };
+      // What a guardian had suspended stays so for as long as it was.
+      if (act.now < until)
+        return accept({ type: 'EmergencyAnnulled', data: { proposal, suspended: { ...suspended, until } } });
+      return accept<CharterEvent>({ type: 'SuspensionEnded', data: suspended }, annulled);
+    },
+  },
+});
+
+export const annulledUndoing = process<ProposalEvent | CharterEvent>()({
+  name: 'annulled-undoing',
+  version: 1,
+  opens: { ProposalAnnulled: (event) => (event.data.enacted ? { key: proposalIdOf(event) } : undefined) },
+  discharges: { EmergencyAnnulled: proposalIdOf },
+  run: ({ key }) => owes<UndoDecision>('UndoDecision', { proposal: key }),
+});

@@ -1,0 +1,20 @@
+// Commands between a certificate and its enactment. Those without a route are owed by processes.
+import { IsIn } from 'class-validator';
+import { VETO_GROUNDS, type VetoGround } from '#community';
+import { Doc, IsText } from '#validation';
+import { OnProposal } from '../proposals/proposal.commands.ts';
+
+export class EndContest extends OnProposal {}
+
+export class EndTimelock extends OnProposal {}
+
+/** One guardian's act, on record under the guardian's name. */
+export class VetoProposal extends OnProposal {
+  @Doc('The ground for the veto.')
+  @IsIn(VETO_GROUNDS)
+  readonly ground!: VetoGround;
+
+  @Doc('The guardian’s reasons, which are public.')
+  @IsText(10_000)
+  readonly reasons!: string;
+}

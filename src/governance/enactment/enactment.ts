@@ -1,0 +1,267 @@
+// Enactment: a passed proposal changes the charter, or is refused there because the text it was written against has moved. The charter
+// is where exactly one of two rivals wins.
+import {
+  accept,
+  after,
+  decider,
+  defineRejections,
+  refuse,
+  Rejection,
+  type Act,
+  type Decision,
+  type Duration,
+} from '#kernel';
+import {
+  changed,
+  charter,
+  endOf,
+  holdToRepeat,
+  inForceAs,
+  isInForce,
+  isLiftable,
+  LONGEST_HOLD_HOURS,
+  standing,
+  suspensionOf,
+  type Charter,
+  type CharterEvent,
+  type CharterInForce,
+  type Order,
+  type ProtocolInForce,
+  type Touched,
+} from '#community';
+import type { CameOf } from './carrying-out.ts';
+import { endsBy } from '../proposals/text-faults.ts';
+import { decidedIn, type ProposedText, type SingleMeasure } from '../proposals/measure.ts';
+import { overtakenBy } from '../proposals/overtaken.ts';
+import type { ConcludeEnactment, EnactMeasure } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { electedIn, proposal as proposalFold, type Proposal } from '../proposals/proposal.ts';
+import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { requirementsOf, type Required } from '../proposals/requirements.ts';
+import { faultInEmergency } from '../sessions/limits.ts';
+
+export const enactmentRejections = defineRejections({
+  NotPassed: [
+    409,
+    'this proposal is not ready to be enacted',
+    'It must first be certified as passed. Reload to see where things stand.',
+  ],
+  AwaitsAnother: [
+    409,
+    'this proposal depends on another that has not been enacted yet',
+    'Wait for the outcome of that one.',
+  ],
+  AlreadyConcluded: [409, 'this proposal has already been dealt with', 'Reload to see where things stand.'],
+});
+
+const NOT_IN_TIME = 'NotEnactedInTime';
+
+/** How the charter dealt with a proposal, and what came of its order: or nothing yet. */
+export interface EnactmentFound {
+  readonly enacted?: { readonly charterRevision: number };
+  readonly refused?: { readonly touched: Touched; readonly movedTo: number; readonly clauses?: readonly string[] };
+  /** Nothing is left of it to be done. */
+  readonly superseded?: { readonly touched: Touched; readonly movedTo: number; readonly by?: string };
+  /** What was ordered cannot be carried out. */
+  readonly failed?: { readonly cause: string };
+}
+
+/** What the charter says of a proposal's enactment, and `cameOf` of what it ordered. */
+export function foundIn(state: Charter, proposal: string, cameOf: (order: Order) => CameOf): EnactmentFound {
+  const settled = state.status === 'absent' ? undefined : state.settled[proposal];
+  if (!settled) return {};
+  if (settled.cause !== undefined) return { failed: { cause: settled.cause } };
+  if (settled.ordered) {
+    const outcome = cameOf(settled.ordered);
+    if (outcome === 'carried-out') return { enacted: { charterRevision: settled.charterRevision } };
+    return outcome === 'pending' ? {} : { failed: { cause: outcome.name } };
+  }
+  const { refused: touched, charterRevision, superseded, clauses, by } = settled;
+  if (touched === undefined) return { enacted: { charterRevision } };
+  const moved = { touched, movedTo: charterRevision };
+  return superseded
+    ? { superseded: { ...moved, ...(by === undefined ? {} : { by }) } }
+    : { refused: { ...moved, ...(clauses ? { clauses } : {}) } };
+}
+
+function emergencyRatified(id: string, proposal: string, state: CharterInForce, now: string): CharterEvent {
+  const decision = state.emergencies.find((one) => one.proposal === id);
+  if (!decision) return { type: 'MeasureRefused', data: { proposal, cause: 'NothingToRatify' } };
+  const stands = standing(state, decision, now);
+  return { type: 'EmergencyRatified', data: { proposal, decision: id, ...(stands ? { stands } : {}) } };
+}
+
+function holdRepeated(id: string, proposal: string, state: CharterInForce, now: string): CharterEvent {
+  const found = holdToRepeat(state, id);
+  if (found instanceof Rejection) return { type: 'MeasureRefused', data: { proposal, cause: found.name } };
+  const { hold, incident, location } = found;
+  const until = after(now, { hours: LONGEST_HOLD_HOURS });
+  return { type: 'HoldRepeated', data: { proposal, hold, incident, location, until } };
+}
+
+/** What a measure does to the charter; `effect`: how long it holds at the most without ratification, where an emergency session decided it. */
+function done(
+  { title, prose, measure }: ProposedText<SingleMeasure>,
+  proposal: string,
+  state: CharterInForce,
+  { newId, now }: Act,
+  effect: Duration | undefined,
+): CharterEvent {
+  const charterRevision = state.revision + 1;
+  switch (measure.kind) {
+    case 'adopt-protocol':
+      return {
+        type: 'ProtocolEnacted',
+        data: {
+          proposal,
+          protocol: measure.protocol,
+          title,
+          prose,
+          clauses: measure.clauses,
+          ...(measure.origin ? { origin: measure.origin } : {}),
+          ...(measure.until === undefined ? {} : endOf(measure.until, now, effect)),
+          charterRevision,
+        },
+      };
+    case 'repeal-protocol':
+      return { type: 'ProtocolRepealed', data: { proposal, protocol: measure.protocol, charterRevision } };
+    case 'change-rules':
+      return { type: 'RulesChanged', data: { proposal, rules: changed(state.rules, measure.rules), charterRevision } };
+    case 'raise-barrier': {
+      const { kind: _, until, ...barrier } = measure;
+      return {
+        type: 'BarrierRaised',
+        data: { proposal, title, ...barrier, ...endOf(until, now, effect), charterRevision },
+      };
+    }
+    case 'lift-barrier': {
+      const { barrier } = measure;
+      // What only an emergency has raised, an emergency lifts until its end.
+      const unratified = state.barriers.find((one) => one.barrier === barrier && one.ifRatified !== undefined);
+      return {
+        type: 'BarrierLifted',
+        data: {
+          proposal,
+          barrier,
+          ...(effect ? { until: unratified?.until ?? after(now, effect) } : {}),
+          charterRevision,
+        },
+      };
+    }
+    case 'mandate-rally': {
+      const { purpose, place, until } = measure;
+      return { type: 'RallyMandated', data: { proposal, title, purpose, place, ...endOf(until, now, effect) } };
+    }
+    case 'ratify-emergency':
+      return emergencyRatified(measure.decision, proposal, state, now);
+    case 'ratify-suspension': {
+      const { kind: _, until, ...suspended } = measure;
+      // What is suspended is a clause of a text in force.
+      const { charterRevision: textFrom } = inForceAs(state, measure.protocol) as ProtocolInForce;
+      return {
+        type: 'SuspensionRatified',
+        data: { proposal, ...suspended, charterRevision: textFrom, until: endOf(until, now, effect).until },
+      };
+    }
+    case 'repeat-hold':
+      return holdRepeated(measure.hold, proposal, state, now);
+    case 'register-party':
+      return { type: 'MeasureOrdered', data: { proposal, order: { ...measure, party: newId('party') } } };
+    case 'grant-role':
+    case 'recall-role':
+    case 'expel-member':
+    case 'ally-party':
+    case 'expel-party':
+      return { type: 'MeasureOrdered', data: { proposal, order: measure } };
+    case 'resolution':
+      return { type: 'ResolutionAdopted', data: { proposal, title, prose } };
+  }
+}
+
+/** How long what has passed waits for others, before it is given up. */
+const LONGEST_WAIT = { days: 365 };
+
+export const enactment = decider<CharterEvent, Charter>()({
+  ...charter,
+  name: 'enactment',
+  decide: {
+    EnactMeasure(
+      _: EnactMeasure,
+      state,
+      { proposal, required = {}, ...act }: { readonly proposal: Proposal; readonly required?: Required } & Act,
+    ): Decision<CharterEvent> {
+      if (!isInForce(state) || proposal.status !== 'passed' || !proposal.frozen)
+        return refuse(enactmentRejections.NotPassed());
+      const { proposal: id, frozen } = proposal;
+      const before = state.settled[id];
+      // A proposal that was refused, rebased and passed again is judged anew.
+      if (before && (before.refused === undefined || before.frozenAt === frozen.charterRevision))
+        return refuse(enactmentRejections.AlreadyConcluded());
+      const { now } = act;
+      const givenUp = (cause: string) =>
+        accept<CharterEvent>({ type: 'MeasureRefused', data: { proposal: id, cause } });
+      const others = requirementsOf(proposal.text, required, now);
+      if (others === 'failed') return givenUp('CannotBeRequired');
+      if (others === 'pending') {
+        if (proposal.passedAt !== undefined && now >= after(proposal.passedAt, LONGEST_WAIT))
+          return givenUp(NOT_IN_TIME);
+        return refuse(enactmentRejections.AwaitsAnother({ requires: proposal.text.requires }));
+      }
+      const decided = decidedIn(proposal.text, electedIn(proposal));
+      const { measure } = decided;
+      const overtaken = overtakenBy(state, decided, frozen, now);
+      if (overtaken) {
+        const { superseded, ...moved } = overtaken;
+        return accept({
+          type: 'EnactmentRefused',
+          data: {
+            proposal: id,
+            ...moved,
+            frozenAt: frozen.charterRevision,
+            reason: superseded ? 'Superseded' : 'NeedsRebase',
+          },
+        });
+      }
+      if (endsBy(measure, now)) return givenUp('SunsetTooEarly');
+      // What an emergency had adopted ends without moving the charter: nothing else tells that it is gone.
+      if (measure.kind === 'repeal-protocol' && !inForceAs(state, measure.protocol))
+        return givenUp('ProtocolNotInForce');
+      if (measure.kind === 'lift-barrier' && !isLiftable(state, measure.barrier, now))
+        return givenUp('BarrierNotRaised');
+      if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
+        return givenUp('ClauseNotSuspended');
+      // Two sessions can have voted on the same: the charter is where one of them comes first.
+      const fault = frozen.emergency && faultInEmergency(measure, state);
+      if (fault) return givenUp(fault.name);
+      return accept(done(decided, id, state, act, frozen.emergency?.effect));
+    },
+  },
+});
+
+/** The proposal learns what became of it. */
+export const conclusion = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
+  decide: {
+    ConcludeEnactment(
+      _: ConcludeEnactment,
+      state,
+      { found }: { readonly found: EnactmentFound } & Act,
+    ): Decision<ProposalEvent> {
+      return inPhase(state, 'passed', ({ proposal: id }) => {
+        if (found.enacted) {
+          return accept({
+            type: 'ProposalEnacted',
+            data: { proposal: id, charterRevision: found.enacted.charterRevision },
+          });
+        }
+        if (found.failed?.cause === NOT_IN_TIME)
+          return accept({ type: 'ProposalExpired', data: { proposal: id, reason: NOT_IN_TIME, admitted: true } });
+        if (found.failed) return accept({ type: 'EnactmentFailed', data: { proposal: id, ...found.failed } });
+        if (found.superseded)
+          return accept({ type: 'ProposalSuperseded', data: { proposal: id, ...found.superseded } });
+        if (found.refused) return accept({ type: 'ProposalNeedsRebase', data: { proposal: id, ...found.refused } });
+        return refuse(proposalRejections.NotYetDue({ due: 'its enactment' }));
+      });
+    },
+  },
+});

@@ -1,0 +1,28 @@
+// Who is offered the guardians' powers.
+import type { Visit } from '#web/visit.ts';
+
+export const actsAsGuardian = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('guardian');
+
+export const mayPropose = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.member;
+
+/** The address of the proposal form, with its kind and subject chosen. */
+export const proposing = (chosen: Readonly<Record<string, string>>): string =>
+  `/proposals/new?${new URLSearchParams(chosen).toString()}`;
+
+/** What a barrier's form starts with. */
+export interface BarrierDraft {
+  readonly materials?: readonly string[];
+  readonly parties?: readonly string[];
+  readonly title?: string;
+}
+
+export function draftAsQuery({ materials = [], parties = [], title = '' }: BarrierDraft): Record<string, string> {
+  const fields = { materials: materials.join(), parties: parties.join(), title };
+  return Object.fromEntries(Object.entries(fields).filter(([, text]) => text !== ''));
+}
+
+export const orderingBarrier = (draft: BarrierDraft): string =>
+  `/barriers/new?${new URLSearchParams(draftAsQuery(draft)).toString()}`;
+
+/** A list in an address, such as `materials=glass,copper`. */
+export const listIn = (text = ''): string[] => [...new Set(text.split(',').filter(Boolean))];

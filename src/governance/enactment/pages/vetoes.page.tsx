@@ -1,0 +1,43 @@
+// On a proposal's page: the vetoes so far, and a guardian's link to the form.
+import type { ProposalRow, VetoShown } from '#governance';
+import { Written } from '#web/kit/written.tsx';
+import { Visit } from '#web/visit.ts';
+
+export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
+  const {
+    viewer,
+    words: { guardians },
+  } = visit;
+  const vetoes = (row.vetoes ?? []) as readonly VetoShown[];
+  const until = row.state === 'timelocked' && !visit.isPast ? row.vetoUntil : null;
+  const mayVeto =
+    until !== null &&
+    visit.now < until &&
+    viewer.roles.includes('guardian') &&
+    !vetoes.some(({ guardian }) => guardian === viewer.person);
+  if (vetoes.length === 0 && !mayVeto) return null;
+  return (
+    <section>
+      <h2>{guardians.vetoes}</h2>
+      {vetoes.map(({ guardian, ground, reasons, at }) => (
+        <>
+          <p>
+            <b>{guardians.veto.fields.ground.options[ground]}</b>
+          </p>
+          <Written>{reasons}</Written>
+          <p class="soft">{guardians.vetoedBy(visit.name(guardian), visit.when(at))}</p>
+        </>
+      ))}
+      {mayVeto && (
+        <>
+          <p>{guardians.vetoUntil(visit.deadline(until))}</p>
+          <div class="acts">
+            <a class="btn line" href={`/proposals/${row.key}/veto`}>
+              {guardians.veto.title}
+            </a>
+          </div>
+        </>
+      )}
+    </section>
+  );
+}

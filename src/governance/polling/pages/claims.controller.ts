@@ -1,0 +1,71 @@
+// Claims to a place on the roll of a vote, for stewards to decide on.
+import { Controller } from '@nestjs/common';
+import { communityRejections, type Somebody } from '#community';
+import {
+  claimStateIn,
+  mayFindOn,
+  pollingView,
+  presentVote,
+  proposalFor,
+  protocolStatus,
+  type FindingShown,
+} from '#governance';
+import { FindOnClaim } from '../../commands/index.ts';
+import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { Disclosures } from '#community/services';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { ClaimsPage } from './claims.page.tsx';
+
+const MOST = 200;
+
+@Controller('proposals/:proposal/claims')
+export class ClaimPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly disclosures: Disclosures,
+  ) {}
+
+  /** @throws Rejection StewardRequired */
+  @Page('')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, params, open, words } = visit;
+    if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+    const [votes, polling] = [await visit.read(protocolStatus), await visit.read(pollingView)];
+    const id = params['proposal'] ?? '';
+    const row = proposalFor(votes, viewer, id) ?? notFound('proposal', id);
+    const { rows } = polling.claim.list({ where: { vote: presentVote(row) }, limit: MOST });
+    // As the API does: whoever reads what is told in confidence is on record with it.
+    await this.disclosures.record(
+      viewer,
+      'claim',
+      rows.map(({ voter }) => voter),
+    );
+    const claims = rows.map((claim) => ({
+      voter: claim.voter,
+      castAt: claim.castAt,
+      state: claimStateIn(row, claim),
+      mayFind: mayFindOn(votes, row, claim, viewer as Somebody),
+      grounds: open(claim.grounds),
+      findings: (claim.findings as readonly FindingShown[]).map(({ steward, finding, reason }) => ({
+        steward,
+        isUpheld: finding === 'upheld',
+        reason: open(reason) ?? '',
+      })),
+    }));
+    return this.pages.show(visit, {
+      title: words.standing.claims.title,
+      section: 'decisions',
+      main: ClaimsPage({ visit, row, claims }),
+    });
+  }
+
+  @Form(':voter/findings', 'all')
+  @ForLinkedPersons()
+  find(@Command(FindOnClaim) command: FindOnClaim, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}/claims`);
+  }
+}

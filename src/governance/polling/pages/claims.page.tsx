@@ -1,0 +1,102 @@
+// Who has voted without being on the roll, and says why they belong there.
+import type { ClaimState, ProposalRow } from '#governance';
+import type { Instant } from '#kernel';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export interface ClaimSeen {
+  readonly voter: string;
+  readonly castAt: Instant;
+  readonly state: ClaimState;
+  /** undefined where it was erased. */
+  readonly grounds: string | undefined;
+  readonly findings: readonly { readonly steward: string; readonly isUpheld: boolean; readonly reason: string }[];
+  readonly mayFind: boolean;
+}
+
+function Claim({
+  visit,
+  proposal,
+  claim,
+}: {
+  readonly visit: Visit;
+  readonly proposal: string;
+  readonly claim: ClaimSeen;
+}) {
+  const {
+    words: {
+      standing: { claims: words },
+      people,
+    },
+    isPast,
+    refused,
+    params,
+  } = visit;
+  const { voter, castAt, state, grounds, findings, mayFind } = claim;
+  const isAsked = mayFind && !isPast;
+  const isReturned = refused !== undefined && params['voter'] === voter;
+  return (
+    <section class={isAsked ? 'yours' : undefined}>
+      <h2>{visit.name(voter)}</h2>
+      <Written>{grounds === undefined ? words.lost : people.said(grounds)}</Written>
+      <p class="soft">
+        {words.voted(visit.when(castAt))}. {words.state[state]}
+      </p>
+      {findings.length > 0 && (
+        <ul class="news">
+          {findings.map(({ steward, isUpheld, reason }) => (
+            <li>{words.found(visit.name(steward), isUpheld, reason)}</li>
+          ))}
+        </ul>
+      )}
+      {isReturned && <Mend visit={visit} labels={{ reason: words.why }} />}
+      {isAsked && (
+        <PostForm action={`/proposals/${proposal}/claims/${voter}/findings`}>
+          <Field visit={visit} name="reason" label={words.why} hint={words.whyHint} rows={2} required />
+          <div class="acts">
+            <button class="btn" name="finding" value="upheld">
+              {words.uphold}
+            </button>
+            <button class="btn line" name="finding" value="rejected">
+              {words.reject}
+            </button>
+          </div>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+export function ClaimsPage({
+  visit,
+  row: { key, title, canvassUntil },
+  claims,
+}: {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly claims: readonly ClaimSeen[];
+}) {
+  const { claims: words } = visit.words.standing;
+  const [who, what] = words.headline(claims.length);
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to(`/proposals/${key}`)}>{title}</a>
+      </p>
+      <h1>
+        <b>{who}</b> {what}
+      </h1>
+      {claims.length > 0 && (
+        <p class="big">
+          {words.how} {canvassUntil !== null && words.until(visit.deadline(canvassUntil))}
+        </p>
+      )}
+      <div class="lead slim">
+        {claims.map((claim) => (
+          <Claim visit={visit} proposal={key} claim={claim} />
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,28 @@
+// The search box above a list of people.
+import { searchIn } from '#web/kit/find.tsx';
+import { Field } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly label: string;
+  readonly found: number;
+  /** Where the list is cut off. */
+  readonly most: number;
+}
+
+export function FindForm({ visit, label, found, most }: Props) {
+  const words = visit.words.polling.search;
+  const search = searchIn(visit);
+  return (
+    <>
+      <form action={visit.path} role="search" class="lookup">
+        {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+        <Field visit={visit} name="search" type="search" label={label} value={search} autocomplete="off" />
+        <button class="btn">{words.find}</button>
+      </form>
+      {search !== '' && found === 0 && <p role="status">{words.nobody(search)}</p>}
+      {found >= most && <p role="status">{words.tooMany}</p>}
+    </>
+  );
+}

@@ -1,0 +1,22 @@
+// The top of a page that belongs to something else, with the way back to it.
+import type { Subject } from '#web/command-form/form.page.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export const Heading = ({
+  visit,
+  of,
+  title,
+}: {
+  readonly visit: Visit;
+  readonly of: Subject;
+  readonly title: string;
+}) => (
+  <>
+    <p class="when">
+      <a href={visit.to(of.href)}>{of.title}</a>
+    </p>
+    <h1>
+      <b>{title}</b>
+    </h1>
+  </>
+);

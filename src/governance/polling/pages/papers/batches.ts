@@ -1,0 +1,55 @@
+// The batches of papers at a station: those that two officers have agreed on, and those still being counted.
+import { defenceLog, evidenceOnFile, type EvidenceRow } from '#defence/defence-log';
+import { pollingView, presentVote, type CorrectionShown, type PapersSaying } from '#governance';
+import type { Visit } from '#web/visit.ts';
+import type { AtStation } from './station.ts';
+
+export interface BatchSeen {
+  readonly code: string;
+  readonly agreed?: {
+    readonly officers: readonly string[];
+    readonly papers: number;
+    /** null in a secret vote. */
+    readonly counted: readonly PapersSaying[] | null;
+    readonly invalid: number;
+    readonly drawn: number;
+    readonly corrections: readonly CorrectionShown[];
+  };
+  /** The scan of the agreed count, if it is on file and the reader may see it. */
+  readonly scanFile?: EvidenceRow | undefined;
+  /** Officers whose counts wait for a matching one. Their figures are never shown. */
+  readonly enteredBy: readonly string[];
+  readonly scan?: string;
+}
+
+export async function batchesOf(visit: Visit, { row, station }: AtStation): Promise<BatchSeen[]> {
+  const { batch, counting } = await visit.read(pollingView);
+  const defence = await visit.read(defenceLog);
+  const vote = presentVote(row);
+  const batches = new Map<string, BatchSeen>();
+  for (const one of batch.scan({ vote }))
+    if (one.station === station.code)
+      batches.set(one.batch, {
+        code: one.batch,
+        agreed: one as NonNullable<BatchSeen['agreed']>,
+        enteredBy: [],
+        scan: one.scan,
+        scanFile: evidenceOnFile(defence, visit.viewer, one.scan),
+      });
+  for (const { station: at, batch: code, officers, scan } of station.isMine ? counting.scan({ vote }) : [])
+    if (at === station.code)
+      batches.set(code, { ...batches.get(code), code, enteredBy: officers as readonly string[], scan });
+  return [...batches.values()].toSorted((a, b) => a.code.localeCompare(b.code, 'en', { numeric: true }));
+}
+
+/** Batches are numbered, so that two officers who start on the same bundle give it the same code. */
+export function nextBatch(batches: readonly BatchSeen[]): string {
+  const taken = new Set(batches.map(({ code }) => code));
+  let number = 1;
+  while (taken.has(String(number))) number += 1;
+  return String(number);
+}
+
+/** Two counts match only if they name the same scan, so the second officer takes over the first one's. */
+export const isScanSettled = ({ viewer }: Visit, { enteredBy }: BatchSeen): boolean =>
+  enteredBy.some((officer) => officer !== viewer.person);

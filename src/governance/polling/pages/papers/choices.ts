@@ -1,0 +1,41 @@
+// The answers that a ballot paper can give, in words.
+import {
+  ABSTAIN,
+  approvedIn,
+  CHOICES,
+  groupsOf,
+  isBetweenOptions,
+  NONE,
+  STATUS_QUO,
+  type Choice,
+  type ChooseOne,
+  type ProposalRow,
+} from '#governance';
+import type { Visit } from '#web/visit.ts';
+
+export const electionOf = (row: ProposalRow): ChooseOne | undefined =>
+  isBetweenOptions(row) ? (row.measure as ChooseOne) : undefined;
+
+/** Answers that name no option, and so have a field of their own. */
+export function plainChoices(election: ChooseOne | undefined): readonly string[] {
+  if (!election) return CHOICES;
+  return election.method === 'approval' ? [NONE, ABSTAIN] : [ABSTAIN];
+}
+
+/** What can be ticked or ranked. */
+export const optionsOf = ({ method, options }: ChooseOne): string[] => [
+  ...options.map(({ option }) => option),
+  ...(method === 'ranked' ? [STATUS_QUO] : []),
+];
+
+export function choiceInWords({ words, say }: Visit, election: ChooseOne | undefined, choice: string): string {
+  if (!election || choice === ABSTAIN) return words.decisions.choice[choice as Choice];
+  if (choice === NONE) return words.polling.count.noneTicked;
+  const titleOf = (code: string): string =>
+    election.options.find(({ option }) => option === code)?.title ?? words.decisions.statusQuo;
+  return election.method === 'approval'
+    ? say.list(approvedIn(choice).map(titleOf))
+    : groupsOf(choice)
+        .map((group) => group.map(titleOf).join(' = '))
+        .join(' › ');
+}

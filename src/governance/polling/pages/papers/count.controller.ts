@@ -1,0 +1,135 @@
+// Officers enter and correct their counts, each with a scan of the papers.
+import { createHash } from 'node:crypto';
+import { Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { EvidenceFiles } from '#defence/defence-log/services';
+import { CorrectBatch, EnterBatch } from '#governance/commands';
+import { pollingRejections } from '#governance';
+import {
+  Acting,
+  checked,
+  ForLinkedPersons,
+  SeeOther,
+  SentFile,
+  takeForm,
+  typedIn,
+  type FileContent,
+  type Html,
+} from '#http';
+import { derivedId, Rejection } from '#kernel';
+import type { Typed } from '#web/command-form/fields.tsx';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { FileForm, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { batchesOf, isScanSettled, type BatchSeen } from './batches.ts';
+import { electionOf } from './choices.ts';
+import { countIn, pilesIn } from './count.form.ts';
+import { CountPage, MORE_PILES } from './count.page.tsx';
+import { phaseOf, theStation } from './station.ts';
+
+const PILES_AT_A_TIME = 3;
+const [asCount, asCorrection] = [checked(EnterBatch), checked(CorrectBatch)];
+
+/** The batch in the path, which may be a new one. @throws Rejection unless the reader is an officer there */
+async function theBatch(visit: Visit) {
+  const at = await theStation(visit);
+  if (!at.station.isMine) throw pollingRejections.NotAnOfficer();
+  const { batch: code = '' } = visit.params;
+  const batch: BatchSeen = (await batchesOf(visit, at)).find((one) => one.code === code) ?? { code, enteredBy: [] };
+  return { at, batch, isCorrection: visit.path.endsWith(`/batches/${code}/correction`) };
+}
+
+/** undefined for the empty file that a browser sends when none was chosen. */
+async function hashOf({ content }: FileContent): Promise<string | undefined> {
+  const hash = createHash('sha256');
+  let size = 0;
+  for await (const chunk of content as AsyncIterable<Buffer>) {
+    hash.update(chunk);
+    size += chunk.length;
+  }
+  return size === 0 ? undefined : hash.digest('hex');
+}
+
+@Controller('proposals/:proposal/stations/:station/batches/:batch')
+export class BatchPages {
+  constructor(
+    private readonly evidence: EvidenceFiles,
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  count(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.show(visit);
+  }
+
+  @Page('correction')
+  correction(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.show(visit);
+  }
+
+  @FileForm('', 'count')
+  @ForLinkedPersons()
+  enter(
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+    @SentFile() file: FileContent | undefined,
+    @Acting() acting: Acting,
+  ) {
+    return this.submit(visit, request, file, acting);
+  }
+
+  @FileForm('correction', 'correction')
+  @ForLinkedPersons()
+  correct(
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+    @SentFile() file: FileContent | undefined,
+    @Acting() acting: Acting,
+  ) {
+    return this.submit(visit, request, file, acting);
+  }
+
+  private async show(visit: Visit, sent: Typed | undefined = visit.refused?.typed): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    if (visit.isPast) return new SeeOther(visit.to((await theStation(visit)).href));
+    const { at, batch, isCorrection } = await theBatch(visit);
+    // A form that was sent always comes back, so that nothing typed is lost.
+    if (!sent && (phaseOf(at.row) !== 'counting' || isCorrection !== (batch.agreed !== undefined)))
+      return new SeeOther(at.href);
+    const typed = sent ?? new Map<string, string>();
+    const piles = pilesIn(typed) + (!sent || typed.has(MORE_PILES) ? PILES_AT_A_TIME : 0);
+    return this.pages.show(visit, {
+      title: visit.words.polling.count.title(batch.code),
+      section: 'decisions',
+      alone: true,
+      main: CountPage({ visit, typed, at, batch, isCorrection, piles }),
+    });
+  }
+
+  private async submit(visit: Visit, request: FastifyRequest, file: FileContent | undefined, acting: Acting) {
+    const { at, batch, isCorrection } = await theBatch(visit);
+    const uploaded = file && (at.row.privacy === 'secret' ? await hashOf(file) : await this.filed(file, acting, visit));
+    // If the form comes back, it keeps the scan by its hash.
+    if (uploaded) takeForm(request, [...typedIn(request), ['scan', uploaded]]);
+    const typed = new Map(typedIn(request).filter(([name, value]) => name !== 'scan' || value !== ''));
+    if (typed.has(MORE_PILES)) return this.show(visit, typed);
+    const scan = isScanSettled(visit, batch) ? batch.scan : (typed.get('scan') ?? batch.scan);
+    const body = { ...visit.params, ...countIn(visit, typed, electionOf(at.row)), scan };
+    const command = isCorrection
+      ? await asCorrection.transform({ ...body, reason: typed.get('reason') || undefined }, { type: 'custom' })
+      : await asCount.transform(body, { type: 'custom' });
+    return this.forms.carryOut(command as EnterBatch, acting, at.href);
+  }
+
+  private async filed(file: FileContent, acting: Acting, { viewer }: Visit): Promise<string | undefined> {
+    try {
+      return (await this.evidence.file(file, { ...acting, commandId: derivedId(acting.commandId, 'scan') }, viewer))
+        .hash;
+    } catch (error) {
+      if (error instanceof Rejection && error.name === 'EvidenceEmpty') return undefined;
+      throw error;
+    }
+  }
+}

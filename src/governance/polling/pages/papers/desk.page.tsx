@@ -1,0 +1,111 @@
+// An officer's screen while the polls are open: find the next voter, and confirm what the other officer has marked.
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { FindForm } from '../find.tsx';
+import { MOST_FOUND, type Desk, type Voter } from './desk.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** The station's address. */
+  readonly href: string;
+}
+
+function stateInWords(visit: Visit, { state }: Voter): string | undefined {
+  const { desk } = visit.words.polling;
+  switch (state.is) {
+    case 'expected':
+      return undefined;
+    case 'marked':
+      return desk.markedAt(visit.when(state.at));
+    case 'elsewhere':
+      return desk.elsewhere(state.station);
+    case 'stated':
+      return state.officer === visit.viewer.person
+        ? desk.statedByYou[state.says]
+        : desk.statedBy[state.says](visit.name(state.officer));
+    default:
+      return desk[state.is];
+  }
+}
+
+function VoterActs({ visit, href, voter: { id, state } }: Props & { readonly voter: Voter }) {
+  const { desk } = visit.words.polling;
+  const [mark, removal] = [`${href}/voters/${id}`, `${href}/voters/${id}/removal`];
+  // A screen reader's list of buttons has to say whom each one is for.
+  const whom = `voter-${id}`;
+  if (state.is === 'expected')
+    return (
+      <PostForm action={mark} class="acts">
+        <button class="btn" aria-describedby={whom}>
+          {desk.mark}
+        </button>
+        <button class="btn line" name="assisted:boolean" value="true" aria-describedby={whom}>
+          {desk.markAssisted}
+        </button>
+      </PostForm>
+    );
+  if (state.is === 'marked')
+    return (
+      <PostForm action={removal} class="acts">
+        <button class="btn line" aria-describedby={whom}>
+          {desk.strike}
+        </button>
+      </PostForm>
+    );
+  if (state.is !== 'stated' || state.officer === visit.viewer.person) return null;
+  return (
+    <PostForm action={state.says === 'marked' ? mark : removal} class="acts">
+      <button class="btn" aria-describedby={whom}>
+        {desk.confirm[state.says]}
+      </button>
+    </PostForm>
+  );
+}
+
+const Voters = ({ visit, href, voters }: Props & { readonly voters: readonly Voter[] }) => (
+  <ul class="news roster">
+    {voters.map((voter) => (
+      <li>
+        <div>
+          <b id={`voter-${voter.id}`}>{visit.name(voter.id)}</b>
+          <span>{stateInWords(visit, voter)}</span>
+        </div>
+        <VoterActs visit={visit} href={href} voter={voter} />
+      </li>
+    ))}
+  </ul>
+);
+
+export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }) {
+  const words = visit.words.polling.desk;
+  const { search, found, toConfirm, latest } = desk;
+  const hasNamesakes = new Set(found.map(({ id }) => visit.name(id))).size < found.length;
+  return (
+    <>
+      {toConfirm.length > 0 && (
+        <section class="yours">
+          <h2>{words.toConfirm}</h2>
+          <p>{words.confirmHint}</p>
+          <Voters visit={visit} href={href} voters={toConfirm} />
+        </section>
+      )}
+      <section>
+        <FindForm
+          visit={visit}
+          label={words.search}
+          found={found.length}
+          most={search === '' ? Infinity : MOST_FOUND}
+        />
+        {hasNamesakes && <p>{words.namesakes}</p>}
+        <Voters visit={visit} href={href} voters={found} />
+        <p class="soft small">{words.replaces}</p>
+      </section>
+      {search === '' && latest.length > 0 && (
+        <section>
+          <h2>{words.latest}</h2>
+          <Voters visit={visit} href={href} voters={latest} />
+        </section>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,83 @@
+// What an officer sees at the table while the polls are open: the voters they looked for, and marks that wait.
+import { admissionsOf, memberNumbered, personNumbered, storedForms, type CommunityTables } from '#community';
+import {
+  ballotKey,
+  isOnItsRoll,
+  pollingView,
+  presentVote,
+  protocolStatus,
+  stationKey,
+  type MarkSays,
+} from '#governance';
+import { searchIn } from '#web/kit/find.tsx';
+import { findPeople } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+import type { AtStation } from './station.ts';
+
+/** More matches than this are no help at a table. A smaller community is listed without a search. */
+export const MOST_FOUND = 20;
+const LATEST = 5;
+
+export type VoterState =
+  | { readonly is: 'expected' | 'not-on-roll' | 'officer' }
+  | { readonly is: 'marked'; readonly at: string }
+  | { readonly is: 'elsewhere'; readonly station: string }
+  /** One officer has marked the voter, or asked to remove the mark. */
+  | { readonly is: 'stated'; readonly officer: string; readonly says: MarkSays };
+
+export interface Voter {
+  readonly id: string;
+  readonly state: VoterState;
+}
+
+export interface Desk {
+  readonly search: string;
+  /** Without a search, the marks that the reader has just stated come first. */
+  readonly found: readonly Voter[];
+  /** Stated by another officer, for the reader to confirm. */
+  readonly toConfirm: readonly Voter[];
+  readonly latest: readonly Voter[];
+}
+
+const numbered = (people: CommunityTables, registerKey: Uint8Array, number: string): string[] =>
+  storedForms(number)
+    .flatMap((form) => memberNumbered(people, personNumbered(registerKey, form)) ?? [])
+    .slice(0, 1);
+
+export async function deskOf(visit: Visit, { row, station }: AtStation, registerKey: Uint8Array): Promise<Desk> {
+  const { people, viewer } = visit;
+  const [{ onPaper }, polling] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
+  const vote = presentVote(row);
+  const here = { vote, station: station.code };
+
+  function stateOf(id: string): VoterState {
+    const [mark, stated] = [onPaper.get(ballotKey(vote, id)), polling.statedMark.get(ballotKey(vote, id))];
+    if (mark && mark.station !== station.code)
+      return { is: 'elsewhere', station: polling.station.get(stationKey(vote, mark.station))?.name ?? mark.station };
+    const hasNoTwoOthers = station.officers.includes(id) && station.officers.length < 3;
+    if (!mark && (id === viewer.person || hasNoTwoOthers)) return { is: 'officer' };
+    if (stated?.station === station.code)
+      return { is: 'stated', officer: stated.officer, says: stated.says as MarkSays };
+    if (mark) return { is: 'marked', at: mark.markedAt };
+    return { is: isOnItsRoll(row, id, admissionsOf(people, id)) ? 'expected' : 'not-on-roll' };
+  }
+  const voters = (ids: readonly string[]): Voter[] => [...new Set(ids)].map((id) => ({ id, state: stateOf(id) }));
+
+  const search = searchIn(visit);
+  const byNumber = search === '' ? [] : numbered(people, registerKey, search);
+  const byName =
+    search !== '' || people.member.count() < MOST_FOUND ? await findPeople(visit, search, undefined, MOST_FOUND) : [];
+  const stated = [...polling.statedMark.scan(here)].filter(({ voter }) => voter !== viewer.person).toReversed();
+  const own = stated.filter(({ officer }) => officer === viewer.person).map(({ voter }) => voter);
+  const toConfirm = stated.filter(({ officer }) => officer !== viewer.person).map(({ voter }) => voter);
+  const marked = onPaper.list({ where: here, order: 'newest', limit: LATEST }).rows.map(({ voter }) => voter);
+  const latest = marked.filter((id) => !stated.some(({ voter }) => voter === id));
+  const found = [...byNumber, ...byName.map(({ id }) => id)];
+  const others = found.filter((id) => !toConfirm.includes(id) && !latest.includes(id));
+  return {
+    search,
+    found: voters(search === '' ? [...own, ...others] : found),
+    toConfirm: voters(toConfirm),
+    latest: voters(latest),
+  };
+}

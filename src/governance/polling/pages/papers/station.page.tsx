@@ -1,0 +1,156 @@
+// One polling station: its officers' desk while the polls are open, and its batches of papers afterwards.
+import { maySee } from '#kernel';
+import { EvidenceLink } from '#web/kit/evidence.tsx';
+import { Mend } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Heading } from '../heading.tsx';
+import { nextBatch, type BatchSeen } from './batches.ts';
+import { choiceInWords, electionOf } from './choices.ts';
+import { DeskPanel } from './desk.page.tsx';
+import type { Desk } from './desk.ts';
+import { batchPath, phaseOf, type AtStation, type StationSeen } from './station.ts';
+import { namesOf, phaseInWords, progressOf, StationActs } from './stations.page.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly at: AtStation;
+}
+
+type BatchProps = Props & { readonly batch: BatchSeen };
+
+const isCounting = ({ row, station }: AtStation): boolean => station.isMine && phaseOf(row) === 'counting';
+
+function Figures({ visit, at, batch: { agreed, scanFile, enteredBy } }: BatchProps) {
+  if (!agreed) return null;
+  const { words, say, viewer } = visit;
+  const { batches, count } = words.polling;
+  const { officers, papers, counted, invalid, drawn, corrections } = agreed;
+  const lines = [
+    ...(counted ?? []).map((one) => [choiceInWords(visit, electionOf(at.row), one.choice), one.papers] as const),
+    [count.invalid, invalid] as const,
+    [count.drawn, drawn] as const,
+  ].filter(([, number]) => number > 0);
+  const hasScan = counted !== null && enteredBy.length === 0 && scanFile !== undefined;
+  return (
+    <>
+      <table>
+        <tbody>
+          {[...lines, [batches.total, papers] as const].map(([label, number]) => (
+            <tr>
+              <th scope="row">{label}</th>
+              <td class="n">{say.number(number)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p class="soft">
+        {maySee(viewer, ['community']) && batches.agreedBy(namesOf(visit, officers))}{' '}
+        {counted === null && batches.secret}{' '}
+        {hasScan && <EvidenceLink visit={visit} file={scanFile} text={batches.scan} />}
+      </p>
+      {corrections.map(({ at: when, reasons }) => (
+        <Written class="soft">
+          {batches.corrected(visit.when(when))} {[...new Set(reasons)].map(words.people.said).join(' ')}
+        </Written>
+      ))}
+    </>
+  );
+}
+
+function Batch({ visit, at, batch }: BatchProps) {
+  const { batches: words, count } = visit.words.polling;
+  const { code, agreed, enteredBy } = batch;
+  const href = batchPath(at.row.key, at.station.code, code);
+  const hasEntered = enteredBy.includes(visit.viewer.person ?? '');
+  const isWaiting = isCounting(at) && enteredBy.length > 0;
+  const isMyTurn = isWaiting && (enteredBy.length > 1 || !hasEntered);
+  const names = namesOf(visit, enteredBy);
+  const byOne = hasEntered ? words.enteredByYou : (agreed ? words.correctedBy : words.enteredBy)(names);
+  const enter = hasEntered ? words.countAgain : words.count;
+  return (
+    <section class={isMyTurn ? 'yours' : undefined}>
+      <h2>{count.title(code)}</h2>
+      {isWaiting && <p>{enteredBy.length > 1 ? <b>{words.differ(names)}</b> : byOne}</p>}
+      <Figures visit={visit} at={at} batch={batch} />
+      {isCounting(at) && (
+        <div class="acts">
+          <a class={isMyTurn ? 'btn' : 'btn line'} href={agreed ? `${href}/correction` : href}>
+            {isWaiting ? enter : words.correct}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Batches({ visit, at, batches }: Props & { readonly batches: readonly BatchSeen[] }) {
+  const words = visit.words.polling.batches;
+  const { row, station } = at;
+  const left = station.marked - station.papers;
+  const isUnderWay = batches.some(({ agreed }) => !agreed);
+  return (
+    <>
+      {batches
+        .filter(({ agreed }) => agreed || isCounting(at))
+        .map((batch) => (
+          <Batch visit={visit} at={at} batch={batch} />
+        ))}
+      {isCounting(at) && left > 0 && (
+        <section>
+          <p>{words.left(visit.say.number(left))}</p>
+          <div class="acts">
+            <a class={isUnderWay ? 'btn line' : 'btn'} href={batchPath(row.key, station.code, nextBatch(batches))}>
+              {batches.length === 0 ? words.first : words.another}
+            </a>
+          </div>
+        </section>
+      )}
+      {isCounting(at) && left === 0 && <p>{station.drawn > 0 ? words.surplus : words.complete}</p>}
+    </>
+  );
+}
+
+interface Seen {
+  readonly desk: Desk | undefined;
+  readonly batches: readonly BatchSeen[];
+  readonly stations: readonly StationSeen[];
+}
+
+export function StationPage({ visit, at, desk, batches, stations }: Props & Seen) {
+  const { viewer, isPast } = visit;
+  const words = visit.words.polling.stations;
+  const { proposal, row, station } = at;
+  const phase = phaseOf(row);
+  const remaining = station.officers.filter((one) =>
+    ['member', 'suspended'].includes(visit.people.member.get(one)?.status ?? ''),
+  );
+  const mayChange =
+    viewer.roles.includes('steward') && (phase === 'ahead' || (phase !== 'over' && remaining.length < 2));
+  const isCounted = phase === 'counting' && stations.every(({ marked, papers }) => marked === papers);
+  return (
+    <div class="slim procedure">
+      <Heading visit={visit} of={proposal} title={station.name} />
+      <p>
+        {phaseInWords(visit, row)} {phase !== 'ahead' && <b class="progress">{progressOf(visit, row, station)}</b>}
+      </p>
+      <Mend visit={visit} />
+      {desk && <DeskPanel visit={visit} href={station.href} desk={desk} />}
+      <Batches visit={visit} at={at} batches={batches} />
+      {isCounted && <StationActs visit={visit} row={row} stations={stations} />}
+      {maySee(viewer, ['community']) && (
+        <p class="soft rest">
+          {words.officers(namesOf(visit, station.officers))}.{' '}
+          {!station.isMine && phase !== 'over' && words.onlyOfficers}
+        </p>
+      )}
+      {mayChange && !isPast && (
+        <div class="acts">
+          <a class="btn line" href={`${station.href}/officers`}>
+            {words.change}
+          </a>
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+// A vote's polling stations as pages need them: where each stands, and what the reader can do there.
+import {
+  isOpen,
+  pollingRejections,
+  pollingView,
+  presentVote,
+  protocolStatus,
+  stationKey,
+  type ProposalRow,
+  type StationProposal,
+  type StationRow,
+} from '#governance';
+import { maySee } from '#kernel';
+import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import type { Visit } from '#web/visit.ts';
+
+export type Phase = 'ahead' | 'voting' | 'counting' | 'over';
+
+export function phaseOf(row: ProposalRow): Phase {
+  if (row.state === 'frozen') return 'ahead';
+  if (isOpen(row)) return 'voting';
+  return row.state === 'canvass' ? 'counting' : 'over';
+}
+
+export const takesNewStations = (row: ProposalRow): boolean =>
+  row.canvass !== null && ['ahead', 'voting'].includes(phaseOf(row));
+
+export const stationsPath = (proposal: string): string => `/proposals/${proposal}/stations`;
+export const stationPath = (proposal: string, station: string): string => `${stationsPath(proposal)}/${station}`;
+export const batchPath = (proposal: string, station: string, batch: string): string =>
+  `${stationPath(proposal, station)}/batches/${batch}`;
+
+export interface StationSeen {
+  readonly code: string;
+  readonly name: string;
+  readonly href: string;
+  readonly officers: readonly string[];
+  /** The reader is one of its officers, and is not reading the past. */
+  readonly isMine: boolean;
+  readonly marked: number;
+  readonly papers: number;
+  readonly drawn: number;
+}
+
+async function seen(visit: Visit, proposal: string, row: StationRow): Promise<StationSeen> {
+  const { vote, station, name, papers, drawn } = row;
+  const officers = row.officers as readonly string[];
+  return {
+    code: station,
+    name,
+    href: stationPath(proposal, station),
+    officers,
+    isMine: !visit.isPast && officers.includes(visit.viewer.person ?? ''),
+    marked: (await visit.read(protocolStatus)).onPaper.count({ vote, station }),
+    papers,
+    drawn,
+  };
+}
+
+/** A meeting's tellers are on record as a station too, but the meeting's page shows them. */
+export async function stationsOf(visit: Visit, row: ProposalRow): Promise<StationSeen[]> {
+  if (row.meeting !== null) return [];
+  const { station } = await visit.read(pollingView);
+  return Promise.all([...station.scan({ vote: presentVote(row) })].map((one) => seen(visit, row.key, one)));
+}
+
+export type ProposedStation = StationProposal & { readonly station: string };
+
+/** What waits for a second steward. Once the polls have closed, only an open station can still get officers. */
+export async function proposedStationsOf(visit: Visit, row: ProposalRow): Promise<ProposedStation[]> {
+  const phase = phaseOf(row);
+  if (phase === 'over' || row.meeting !== null || !maySee(visit.viewer, ['community'])) return [];
+  const { proposedStation, station: opened } = await visit.read(pollingView);
+  return [...proposedStation.scan({ vote: presentVote(row) })]
+    .filter(({ key }) => phase !== 'counting' || opened.get(key))
+    .flatMap(({ station, proposals }) => (proposals as readonly StationProposal[]).map((one) => ({ ...one, station })));
+}
+
+/** The station in the path. @throws Rejection */
+export async function theStation(visit: Visit) {
+  const proposal = await theProposal(visit);
+  const { row } = proposal;
+  const found = (await visit.read(pollingView)).station.get(
+    stationKey(presentVote(row), visit.params['station'] ?? ''),
+  );
+  if (!found || row.meeting !== null) throw pollingRejections.NoSuchStation();
+  const station = await seen(visit, row.key, found);
+  return { title: station.name, href: station.href, proposal, row, station };
+}
+
+export type AtStation = Awaited<ReturnType<typeof theStation>>;

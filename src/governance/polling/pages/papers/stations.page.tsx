@@ -1,0 +1,130 @@
+// A vote's polling stations, and those that wait for a second steward.
+import type { ProposalRow } from '#governance';
+import { maySee } from '#kernel';
+import type { Subject } from '#web/command-form/form.page.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Heading } from '../heading.tsx';
+import { phaseOf, stationPath, takesNewStations, type ProposedStation, type StationSeen } from './station.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly stations: readonly StationSeen[];
+}
+
+export const namesOf = (visit: Visit, people: readonly string[]): string =>
+  visit.say.list(people.map((one) => visit.name(one)));
+
+const isSteward = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('steward');
+
+/** What is happening at the stations, and until when. */
+export function phaseInWords(visit: Visit, row: ProposalRow): string {
+  const { phase } = visit.words.polling.stations;
+  const { opensAt, closesAt, canvassUntil } = row;
+  const now = phaseOf(row);
+  if (now === 'ahead' && opensAt !== null) return phase.ahead(visit.when(opensAt));
+  if (now === 'voting' && closesAt !== null) return phase.voting(visit.deadline(closesAt));
+  if (now === 'counting' && canvassUntil !== null) return phase.counting(visit.deadline(canvassUntil));
+  return row.frozenAt === null ? phase.notCalled : phase.over;
+}
+
+export function progressOf({ words, say }: Visit, row: ProposalRow, { marked, papers }: StationSeen): string {
+  const { stations } = words.polling;
+  const voters = stations.marked(say.number(marked));
+  return ['ahead', 'voting'].includes(phaseOf(row)) ? voters : `${voters} · ${stations.counted(say.number(papers))}`;
+}
+
+export function StationList({ visit, row, stations }: Props) {
+  const words = visit.words.polling.stations;
+  return (
+    <ul class="news">
+      {stations.map((one) => (
+        <li>
+          <a href={visit.to(one.href)}>{one.name}</a>
+          {maySee(visit.viewer, ['community']) && <span>{words.officers(namesOf(visit, one.officers))}</span>}
+          {phaseOf(row) !== 'ahead' && <span>{progressOf(visit, row, one)}</span>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The reader's next step, if there is one: go to their station, add one, or end the count. */
+export function StationActs({ visit, row, stations }: Props) {
+  const words = visit.words.polling.stations;
+  const phase = phaseOf(row);
+  const mine = phase === 'voting' || phase === 'counting' ? stations.filter(({ isMine }) => isMine) : [];
+  const isCounted = phase === 'counting' && stations.every(({ marked, papers, drawn }) => marked === papers && !drawn);
+  const mayClose = isCounted && (mine.length > 0 || isSteward(visit));
+  const mayAdd = takesNewStations(row) && isSteward(visit);
+  if (mine.length === 0 && !mayClose && !mayAdd) return null;
+  return (
+    <div class="acts">
+      {mayClose && (
+        <a class="btn" href={`/proposals/${row.key}/canvass/closure`}>
+          {words.close.title}
+        </a>
+      )}
+      {!isCounted &&
+        mine.map(({ href, name }) => (
+          <a class="btn" href={href}>
+            {phase === 'voting' ? words.markAt(name) : words.countAt(name)}
+          </a>
+        ))}
+      {mayAdd && (
+        <a class="btn line" href={`/proposals/${row.key}/new-station`}>
+          {words.add.title}
+        </a>
+      )}
+    </div>
+  );
+}
+
+function Proposed({ visit, row, proposed }: Omit<Props, 'stations'> & { readonly proposed: ProposedStation }) {
+  const words = visit.words.polling.stations;
+  const { station, steward, name, officers } = proposed;
+  const mayAgree = isSteward(visit) && ![steward, ...officers].includes(visit.viewer.person ?? '');
+  return (
+    <section class={mayAgree ? 'yours' : undefined}>
+      <h2>{name}</h2>
+      <p>{words.proposed(visit.name(steward), namesOf(visit, officers))}</p>
+      {mayAgree ? (
+        <PostForm action={stationPath(row.key, station)}>
+          <input type="hidden" name="name" value={name} />
+          {officers.map((officer) => (
+            <input type="hidden" name="officers[]" value={officer} />
+          ))}
+          <div class="acts">
+            <button class="btn">{words.agree}</button>
+          </div>
+        </PostForm>
+      ) : (
+        <p class="soft">{words.needsSecond}</p>
+      )}
+    </section>
+  );
+}
+
+export function StationsPage(props: Props & { readonly of: Subject; readonly proposed: readonly ProposedStation[] }) {
+  const { visit, row, stations, of, proposed } = props;
+  const words = visit.words.polling.stations;
+  return (
+    <div class="slim procedure">
+      <Heading visit={visit} of={of} title={words.title} />
+      <p class="big">{phaseInWords(visit, row)}</p>
+      <Mend visit={visit} labels={{ name: words.add.fields.name.label, officers: words.add.fields.officers.label }} />
+      {proposed.map((one) => (
+        <Proposed visit={visit} row={row} proposed={one} />
+      ))}
+      {stations.length > 0 && (
+        <section>
+          <StationList {...props} />
+        </section>
+      )}
+      {stations.length + proposed.length === 0 && <p>{words.none}</p>}
+      {takesNewStations(row) && !isSteward(visit) && <p class="soft">{words.whoAdds}</p>}
+      <StationActs {...props} />
+    </div>
+  );
+}

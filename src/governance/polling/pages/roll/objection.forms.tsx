@@ -1,0 +1,61 @@
+// Opening the roll for inspection, objecting to it, and ruling on an objection.
+import { FindOnObjection, LayOpenRoll, ObjectToRoll } from '#governance/commands';
+import { membersOnly, objectionRejections, type Objects } from '#governance';
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import type { Visit } from '#web/visit.ts';
+import { ObjectionText } from './objections.page.tsx';
+import { objectionsPath, openRollOf } from './open-roll.ts';
+
+/** The person in the path. What can be objected follows from whether they are on the roll. */
+async function theEntry(visit: Visit) {
+  const { title, href, row } = await theProposal(visit);
+  const { person = '' } = visit.params;
+  const name = visit.nameOf(person) ?? notFound('person', person);
+  const says: Objects = (await openRollOf(visit, row)).includes(person) ? 'not-entitled' : 'missing';
+  const details = <p class="big">{visit.words.polling.roll.says[says](name)}</p>;
+  return { title, href: visit.viewer.member ? objectionsPath(row.key) : href, says, details };
+}
+
+async function theObjection(visit: Visit) {
+  membersOnly(visit.viewer);
+  const { title, row } = await theProposal(visit);
+  const objection = (await openRollOf(visit, row)).objections.find(({ id }) => id === visit.params['objection']);
+  if (!objection) throw objectionRejections.NoSuchObjection();
+  const details = (
+    <section class="procedure lead">
+      <ObjectionText visit={visit} objection={objection} />
+    </section>
+  );
+  return { title, href: objectionsPath(row.key), objection, details };
+}
+
+export const openRollForm = commandForm(LayOpenRoll, {
+  path: 'proposals/:proposal/provisional-roll/opening',
+  section: 'decisions',
+  subject: theProposal,
+  text: (words) => words.polling.roll.open,
+  next: ({ proposal }) => objectionsPath(proposal),
+});
+
+export const objectionForm = commandForm(ObjectToRoll, {
+  path: 'proposals/:proposal/provisional-roll/:person/objection',
+  section: 'decisions',
+  subject: theEntry,
+  hidden: ({ says }: Awaited<ReturnType<typeof theEntry>>) => ({ says }),
+  text: (words) => words.polling.roll.object,
+  sample: () => ({ grounds: '-' }),
+});
+
+export const findingForm = commandForm(FindOnObjection, {
+  path: 'proposals/:proposal/objections/:objection/findings',
+  section: 'decisions',
+  subject: theObjection,
+  text: (words) => words.polling.roll.find,
+  // A steward can change their mind, but cannot give the same finding twice.
+  sample: ({ objection: { findings } }, { viewer }) => {
+    const own = findings.findLast(({ steward }) => steward === viewer.person);
+    return { finding: own?.finding === 'upheld' ? 'rejected' : 'upheld', reason: '-' } as const;
+  },
+});

@@ -1,0 +1,106 @@
+// The roll while it is open for inspection: look somebody up, object, and read what stewards have found.
+import type { ProposalRow } from '#governance';
+import type { Subject } from '#web/command-form/form.page.tsx';
+import { MOST_LISTED, type Named } from '#web/kit/members.ts';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { FindForm } from '../find.tsx';
+import { Heading } from '../heading.tsx';
+import { objectionsPath, objectPath, type ObjectionSeen, type OpenRoll, type Stage } from './open-roll.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly of: Subject & { readonly row: ProposalRow };
+  readonly roll: OpenRoll;
+  readonly people: readonly Named[];
+}
+
+export function stageInWords(visit: Visit, stage: Stage): string {
+  const words = visit.words.polling.roll.stage;
+  return 'until' in stage ? words[stage.is](visit.deadline(stage.until)) : words[stage.is];
+}
+
+export function ObjectionText({ visit, objection }: { readonly visit: Visit; readonly objection: ObjectionSeen }) {
+  const { words, open } = visit;
+  const { roll } = words.polling;
+  const { by, person, says, grounds, findings } = objection;
+  const quoted = (text: string | undefined): string => (text === undefined ? roll.erased : words.people.said(text));
+  return (
+    <>
+      <h2>{roll.says[says](visit.name(person))}</h2>
+      <Written>
+        {visit.name(by)}: {quoted(open(grounds))}
+      </Written>
+      {findings.map(({ steward, finding, reasons, reason }) => (
+        <Written>
+          {roll.found[finding](visit.name(steward))} {quoted(reasons === undefined ? reason : open(reasons))}
+        </Written>
+      ))}
+    </>
+  );
+}
+
+function Objection({ visit, of, objection }: Pick<Props, 'visit' | 'of'> & { readonly objection: ObjectionSeen }) {
+  const { roll } = visit.words.polling;
+  const { id, state, findings, mayFind } = objection;
+  const isMyTurn = mayFind && !findings.some(({ steward }) => steward === visit.viewer.person);
+  return (
+    <section class={isMyTurn ? 'yours' : undefined}>
+      <ObjectionText visit={visit} objection={objection} />
+      <p>
+        <b>{roll.state[state]}</b>
+      </p>
+      {mayFind && (
+        <div class="acts">
+          <a class={isMyTurn ? 'btn' : 'btn line'} href={`${objectionsPath(of.row.key)}/${id}/findings`}>
+            {isMyTurn ? roll.find.title : roll.findAgain}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function People({ visit, of, roll, people }: Props) {
+  const words = visit.words.polling.roll;
+  const contested = new Set(roll.objections.filter(({ state }) => state !== 'rejected').map(({ person }) => person));
+  const mayObject = roll.stage.is === 'open' && visit.viewer.member && !visit.isPast;
+  return (
+    <section>
+      <FindForm visit={visit} label={words.search} found={people.length} most={MOST_LISTED} />
+      <ul class="news roster">
+        {people.map(({ id, name }) => (
+          <li>
+            <div>
+              <b id={`voter-${id}`}>{name}</b>
+              <span>{roll.includes(id) ? words.onRoll : words.notOnRoll}</span>
+            </div>
+            {mayObject && !contested.has(id) && (
+              <a class="btn line" href={objectPath(of.row.key, id)} aria-describedby={`voter-${id}`}>
+                {words.objectShort}
+              </a>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function ObjectionsPage(props: Props) {
+  const { visit, of, roll } = props;
+  const words = visit.words.polling.roll;
+  const { stage, objections } = roll;
+  return (
+    <div class="slim procedure">
+      <Heading visit={visit} of={of} title={words.title} />
+      <p>
+        {stageInWords(visit, stage)} {objections.length === 0 && words.noObjections}
+      </p>
+      {objections.map((objection) => (
+        <Objection visit={visit} of={of} objection={objection} />
+      ))}
+      {'until' in stage && <People {...props} />}
+    </div>
+  );
+}

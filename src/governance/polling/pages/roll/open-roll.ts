@@ -1,0 +1,103 @@
+// A roll that is open for inspection before the freeze, and the objections to it.
+import { admissionsOf } from '#community';
+import {
+  hasVote,
+  isPartyTo,
+  objectionStateIn,
+  pollingView,
+  protocolStatus,
+  type ClaimState,
+  type ObjectionFinding,
+  type ObjectionFound,
+  type Objects,
+  type ProposalRow,
+} from '#governance';
+import { msOf, msOfDuration } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+
+export interface ObjectionSeen {
+  readonly id: string;
+  readonly by: string;
+  readonly person: string;
+  readonly says: Objects;
+  readonly state: ClaimState;
+  /** Encrypted. */
+  readonly grounds: string;
+  readonly findings: readonly (ObjectionFound & { readonly finding: ObjectionFinding })[];
+  readonly mayFind: boolean;
+}
+
+/** What has to happen before the freeze: open the roll, wait for objections, decide them, or nothing more. */
+export type Stage =
+  | { readonly is: 'unopened' | 'fixed' }
+  | { readonly is: 'open' | 'deciding' | 'checked'; readonly until: string };
+
+export interface OpenRoll {
+  readonly stage: Stage;
+  readonly objections: readonly ObjectionSeen[];
+  /** With the objections that have been upheld. */
+  readonly includes: (person: string) => boolean;
+}
+
+export const objectionsPath = (proposal: string): string => `/proposals/${proposal}/objections`;
+export const objectPath = (proposal: string, person: string): string =>
+  `/proposals/${proposal}/provisional-roll/${person}/objection`;
+
+/** Whether its roll has to be open for inspection before it can be frozen. */
+export const isInspected = ({ community }: Visit, { state }: ProposalRow): boolean =>
+  state === 'deliberation' && msOfDuration(community?.rules.objections ?? {}) > 0;
+
+export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRoll> {
+  const { viewer, now } = visit;
+  const { person: reader = '', parties } = viewer;
+  const [votes, tables] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
+  const laid = tables.openRoll.get(row.key);
+  const isJudge =
+    !visit.isPast && viewer.roles.includes('steward') && !isPartyTo(votes, row.key, { person: reader, parties });
+  const objections = [...tables.objection.scan({ proposal: row.key })]
+    // Opening the roll again starts afresh.
+    .filter(({ madeAt }) => madeAt >= (laid?.laidAt ?? ''))
+    .map((made): ObjectionSeen => {
+      const { key: id, by, person, grounds } = made;
+      const state = objectionStateIn(tables, row, made) as ClaimState;
+      const mayFind = isJudge && state === 'open' && ![by, person].includes(reader);
+      return {
+        id,
+        by,
+        person,
+        grounds,
+        state,
+        mayFind,
+        says: made.says as Objects,
+        findings: made.findings as ObjectionSeen['findings'],
+      };
+    });
+
+  function stage(): Stage {
+    if (row.frozenAt !== null) return { is: 'fixed' };
+    if (!laid || now >= laid.holds) return { is: 'unopened' };
+    if (now < laid.until) return { is: 'open', until: laid.until };
+    return now < laid.decideBy && objections.some(({ state }) => state === 'open')
+      ? { is: 'deciding', until: laid.decideBy }
+      : { is: 'checked', until: laid.holds };
+  }
+
+  const upheld = (kind: Objects) =>
+    objections.filter(({ state, says }) => state === 'upheld' && says === kind).map(({ person }) => person);
+  // As of the first moment at which it can be frozen.
+  const roll = laid && {
+    at: { position: laid.since, time: msOf(laid.until) },
+    membershipBeforeFreeze: visit.community?.rules.membershipBeforeFreeze ?? {},
+    corrections: { added: upheld('missing'), struck: upheld('not-entitled') },
+  };
+  return {
+    stage: stage(),
+    objections,
+    includes: (person) =>
+      roll !== undefined && hasVote(roll, person, { admissions: admissionsOf(visit.people, person) }),
+  };
+}
+
+/** Whether a freeze would be refused now, because the roll has not been checked yet. */
+export const awaitsInspection = async (visit: Visit, row: ProposalRow): Promise<boolean> =>
+  isInspected(visit, row) && (await openRollOf(visit, row)).stage.is !== 'checked';

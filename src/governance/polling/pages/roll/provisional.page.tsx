@@ -1,0 +1,63 @@
+// A ballot for somebody who is not on the roll and thinks they should be.
+import type { ProposalRow } from '#governance';
+import type { Subject } from '#web/command-form/form.page.tsx';
+import { BallotFields } from '#governance/voting/pages/ballot.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Heading } from '../heading.tsx';
+import type { OwnClaim } from './provisional.ts';
+
+interface Props extends OwnClaim {
+  readonly visit: Visit;
+  readonly of: Subject & { readonly row: ProposalRow };
+}
+
+export function ClaimText({ visit, claim }: Pick<Props, 'visit'> & { readonly claim: NonNullable<Props['claim']> }) {
+  const { provisional, roll } = visit.words.polling;
+  return (
+    <>
+      <p>{provisional.state[claim.state]}</p>
+      {claim.findings.map(({ steward, finding, reason }) => (
+        <Written class="soft">
+          {visit.words.standing.claims.found(
+            visit.name(steward),
+            finding === 'upheld',
+            visit.open(reason) ?? roll.erased,
+          )}
+        </Written>
+      ))}
+    </>
+  );
+}
+
+export function ProvisionalPage({ visit, of, mayCast, claim }: Props) {
+  const { words, refused } = visit;
+  const { provisional } = words.polling;
+  const { yourVote } = words.decisions;
+  return (
+    <div class="slim procedure">
+      <Heading visit={visit} of={of} title={provisional.title} />
+      {claim ? <ClaimText visit={visit} claim={claim} /> : <p>{mayCast ? provisional.how : provisional.notForYou}</p>}
+      <Mend visit={visit} labels={{ choice: yourVote, rank: yourVote, grounds: provisional.grounds }} />
+      {(mayCast || refused) && (
+        <PostForm action={visit.path} class="ballot yours">
+          <fieldset id="choice">
+            <legend>{yourVote}</legend>
+            <BallotFields visit={visit} row={of.row} chosen={refused?.typed.get('choice')} />
+          </fieldset>
+          <Field
+            visit={visit}
+            name="grounds"
+            label={provisional.grounds}
+            hint={provisional.groundsHint}
+            value={claim && visit.open(claim.grounds)}
+            rows={3}
+            required
+          />
+          <button class="btn wide tall">{provisional.submit}</button>
+        </PostForm>
+      )}
+    </div>
+  );
+}

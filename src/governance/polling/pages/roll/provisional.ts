@@ -1,0 +1,39 @@
+// Whether the reader can cast a provisional ballot, and what became of the one they cast.
+import { admissionsOf } from '#community';
+import {
+  ballotKey,
+  claimStateIn,
+  isOpen,
+  ownBallot,
+  pollingView,
+  presentVote,
+  protocolStatus,
+  type ClaimState,
+  type FindingShown,
+  type ProposalRow,
+} from '#governance';
+import type { Visit } from '#web/visit.ts';
+
+export interface OwnClaim {
+  readonly mayCast: boolean;
+  /** Its grounds and reasons are encrypted. */
+  readonly claim?: { readonly state: ClaimState; readonly grounds: string; readonly findings: readonly FindingShown[] };
+}
+
+export const provisionalPath = (proposal: string): string => `/proposals/${proposal}/provisional-ballot`;
+
+export async function ownClaimIn(visit: Visit, row: ProposalRow): Promise<OwnClaim> {
+  const { person } = visit.viewer;
+  if (person === undefined) return { mayCast: false };
+  const [votes, polling] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
+  const found = polling.claim.get(ballotKey(presentVote(row), person));
+  const claim = found && {
+    state: claimStateIn(row, found),
+    grounds: found.grounds,
+    findings: found.findings as readonly FindingShown[],
+  };
+  const { standing } = ownBallot(votes, row, person, admissionsOf(visit.people, person));
+  const isOffRoll = ['no-member', 'too-late-a-member', 'struck-off'].includes(standing);
+  const isTaken = isOpen(row) && row.canvass !== null && row.sealing === null;
+  return { mayCast: !visit.isPast && isTaken && isOffRoll && claim?.state !== 'rejected', ...(claim && { claim }) };
+}

@@ -1,0 +1,76 @@
+// Pages for mistakes in the roll: objections before the freeze, and provisional ballots after it.
+import { Controller, Req } from '@nestjs/common';
+import { IsString } from 'class-validator';
+import type { FastifyRequest } from 'fastify';
+import { CastProvisionalBallot } from '#governance/commands';
+import { membersOnly } from '#governance';
+import { Acting, checked, Command, ForLinkedPersons, SeeOther, takeForm, typedIn, type Html } from '#http';
+import { Optional } from '#validation';
+import { FilledBallot } from '#governance/voting/pages/ballot.form.ts';
+import { choiceIn } from '#governance/voting/pages/choice.ts';
+import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import { searchIn } from '#web/kit/find.tsx';
+import { findPeople } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+import { ObjectionsPage } from './objections.page.tsx';
+import { isInspected, openRollOf } from './open-roll.ts';
+import { ProvisionalPage } from './provisional.page.tsx';
+import { ownClaimIn } from './provisional.ts';
+
+class FilledProvisionalBallot extends FilledBallot {
+  @Optional()
+  @IsString()
+  readonly grounds?: string;
+}
+
+const asProvisionalBallot = checked(CastProvisionalBallot);
+
+@Controller('proposals/:proposal')
+export class RollPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('objections')
+  async objections(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    membersOnly(visit.viewer);
+    const of = await theProposal(visit);
+    const [roll, people] = await Promise.all([openRollOf(visit, of.row), findPeople(visit, searchIn(visit))]);
+    if (!isInspected(visit, of.row) && roll.objections.length === 0) return new SeeOther(visit.to(of.href));
+    return this.pages.show(visit, {
+      title: visit.words.polling.roll.title,
+      section: 'decisions',
+      main: ObjectionsPage({ visit, of, roll, people }),
+    });
+  }
+
+  @Page('provisional-ballot')
+  async ballot(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const of = await theProposal(visit);
+    return this.pages.show(visit, {
+      title: visit.words.polling.provisional.title,
+      section: 'decisions',
+      main: ProvisionalPage({ visit, of, ...(await ownClaimIn(visit, of.row)) }),
+    });
+  }
+
+  @Form('provisional-ballot', 'ballot')
+  @ForLinkedPersons()
+  async cast(
+    @Command(FilledProvisionalBallot) filled: FilledProvisionalBallot,
+    @Req() request: FastifyRequest,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const { proposal, grounds } = filled;
+    const choice = choiceIn(filled) || undefined;
+    // If the form comes back, it ticks or ranks the same options again.
+    if (choice) takeForm(request, [...typedIn(request), ['choice', choice]]);
+    const command = await asProvisionalBallot.transform({ proposal, choice, grounds }, { type: 'custom' });
+    return this.forms.carryOut(command as CastProvisionalBallot, acting, `/proposals/${proposal}`);
+  }
+}

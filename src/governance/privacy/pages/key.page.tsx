@@ -1,0 +1,92 @@
+// A trustee makes a key, and releases it after the close. Both happen in the browser: see `trustee.island.ts`.
+import type { ComponentChildren } from 'preact';
+import type { Subject } from '#web/command-form/form.page.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Heading } from '../../polling/pages/heading.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly of: Subject;
+}
+
+const KeyPage = ({
+  visit,
+  of,
+  title,
+  children,
+}: Props & { readonly title: string; readonly children: ComponentChildren }) => (
+  <div class="slim procedure">
+    <Heading visit={visit} of={of} title={title} />
+    {children}
+  </div>
+);
+
+/** The script hides this once it knows that the browser can handle keys. */
+const NeedsScript = ({ visit }: Pick<Props, 'visit'>) => (
+  <p data-cannot>
+    <b>{visit.words.polling.trustees.needsScript}</b>
+  </p>
+);
+
+export function MakeKeyPage({ visit, of, hasKey }: Props & { readonly hasKey: boolean }) {
+  const { make } = visit.words.polling.trustees;
+  return (
+    <KeyPage visit={visit} of={of} title={make.title}>
+      <p>
+        {make.how} {hasKey && make.replaces}
+      </p>
+      <Mend visit={visit} labels={{ key: make.save }} />
+      <NeedsScript visit={visit} />
+      <PostForm action={visit.path} data-make-key hidden>
+        <input type="hidden" name="key" />
+        <section>
+          <h2>{make.first}</h2>
+          <p>{make.keep}</p>
+          <div class="acts">
+            <a class="btn" id="key" download>
+              {make.save}
+            </a>
+          </div>
+        </section>
+        <section>
+          <h2>{make.second}</h2>
+          <label class="tick-box option">
+            <input type="checkbox" required disabled />
+            {make.saved}
+          </label>
+          <div class="acts">
+            <button class="btn" disabled>
+              {make.submit}
+            </button>
+          </div>
+        </section>
+      </PostForm>
+    </KeyPage>
+  );
+}
+
+export function ReleaseKeyPage({ visit, of, publicKey }: Props & { readonly publicKey: string }) {
+  const { release } = visit.words.polling.trustees;
+  return (
+    <KeyPage visit={visit} of={of} title={release.title}>
+      <p>{release.how}</p>
+      <Mend visit={visit} labels={{ privateKey: release.file }} />
+      <NeedsScript visit={visit} />
+      <PostForm action={visit.path} data-release-key={publicKey} hidden>
+        <input type="hidden" name="privateKey" />
+        <div class="field">
+          <label for="privateKey">{release.file}</label>
+          <span class="hint key-name">{release.fileHint(`${publicKey}.key`)}</span>
+          <span class="err" role="alert" data-wrong={release.wrong} />
+          {/* Without a name, the file itself is never sent. */}
+          <input class="f" id="privateKey" type="file" required />
+        </div>
+        <p class="consequence">{release.consequence}</p>
+        <div class="acts">
+          <button class="btn">{release.submit}</button>
+        </div>
+      </PostForm>
+    </KeyPage>
+  );
+}

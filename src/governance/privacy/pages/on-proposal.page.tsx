@@ -1,0 +1,69 @@
+// On a sealed proposal's page: who has offered a key, and after the close, who has released theirs.
+import { USUAL_PRIVACY } from '#community';
+import type { ProposalRow, Sealing } from '#governance';
+import { maySee } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+import { keysOffered, makeKeyPath, releaseKeyPath, trusteesIn, willBeSealed } from './keys.ts';
+
+async function offers(visit: Visit, row: ProposalRow) {
+  const { viewer, community, say } = visit;
+  if (!community || !maySee(viewer, ['community']) || !willBeSealed(visit, row)) return null;
+  const words = visit.words.polling.trustees;
+  const offered = (await keysOffered(visit, row)).map(({ trustee }) => trustee);
+  const hasKey = offered.includes(viewer.person ?? '');
+  const required = row.kind === 'change-rules' ? 0 : (community.rules.privacy ?? USUAL_PRIVACY).trustees;
+  return (
+    <section class="procedure">
+      <h2>{words.title}</h2>
+      <p>{required === 0 ? words.optional : words.required(say.number(required + 1))}</p>
+      <p class="soft">
+        {offered.length === 0 ? words.noOffers : words.offered(say.list(offered.map((one) => visit.name(one))))}
+      </p>
+      {viewer.member && !visit.isPast && (
+        <div class="acts">
+          <a class="btn line" href={makeKeyPath(row.key)}>
+            {hasKey ? words.makeAnother : words.make.title}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+}
+
+export async function trusteesOn(visit: Visit, row: ProposalRow) {
+  if (row.state === 'deliberation') return offers(visit, row);
+  if (row.sealing === null) return null;
+  const { viewer, say } = visit;
+  const words = visit.words.polling.trustees;
+  const trustees = await trusteesIn(visit, row);
+  if (trustees.length === 0) return null;
+  const until = row.state === 'unsealing' ? row.unsealingUntil : null;
+  const own = trustees.find(({ trustee }) => trustee === viewer.person);
+  const isMyTurn = until !== null && own?.hasReleased === false && !visit.isPast;
+  return (
+    <section class={isMyTurn ? 'procedure yours' : 'procedure'}>
+      <h2>{words.title}</h2>
+      <p>
+        {words.threshold(say.number((row.sealing as Sealing).threshold), say.number(trustees.length))}{' '}
+        {until === null ? own && row.outcome === null && words.keepYours : words.until(visit.deadline(until))}
+      </p>
+      {maySee(viewer, ['community']) && (
+        <ul class="news">
+          {trustees.map(({ trustee, hasReleased }) => (
+            <li>
+              {visit.name(trustee)}
+              {hasReleased && <span>{words.released}</span>}
+            </li>
+          ))}
+        </ul>
+      )}
+      {isMyTurn && (
+        <div class="acts">
+          <a class="btn" href={releaseKeyPath(row.key)}>
+            {words.release.title}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,56 @@
+// Admissibility: what a steward finds of a submitted proposal, and how sponsors have the last word on it.
+import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
+import { communityRejections, holdsRole, type Membership } from '#community';
+import type { AdmitSponsored, FindInadmissible } from './proposal.commands.ts';
+import { concerns } from './measure.ts';
+import type { ProposalEvent } from './proposal.events.ts';
+import { proposal, type Proposal } from './proposal.ts';
+import { inPhase, proposalRejections } from './rejections.ts';
+import { SPONSORABLE, sponsorsOf, type Sponsors } from '../deliberation/sponsoring.ts';
+
+interface Context {
+  readonly membership: Membership;
+  /** Who acts for the parties that its measure is about. */
+  readonly representatives: readonly string[];
+}
+
+export const admissibility = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    FindInadmissible(
+      { reason, textRevision: read }: FindInadmissible,
+      state,
+      { membership, representatives, actor }: Context & Act,
+    ): Decision<ProposalEvent> {
+      return inPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
+        if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+        if (proposer === actor) return refuse(proposalRejections.OwnProposal());
+        if (concerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
+        return accept({ type: 'ProposalFoundInadmissible', data: { proposal: id, by: actor, reason } });
+      });
+    },
+  },
+});
+
+/** That there were enough of them stands, whatever a steward found meanwhile. */
+export const sponsoredAdmission = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    AdmitSponsored(
+      _: AdmitSponsored,
+      state,
+      { sponsors }: { readonly sponsors: Sponsors } & Act,
+    ): Decision<ProposalEvent> {
+      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      if (!SPONSORABLE.includes(state.status))
+        return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: SPONSORABLE.join(', ') }));
+      const { reached } = sponsorsOf(sponsors, state.textRevision);
+      if (reached === undefined) return refuse(proposalRejections.NotYetDue({ due: 'its sponsors' }));
+      return accept({
+        type: 'ProposalAdmitted',
+        data: { proposal: state.proposal, by: SYSTEM_ACTOR, sponsors: reached },
+      });
+    },
+  },
+});

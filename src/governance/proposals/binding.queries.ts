@@ -1,0 +1,69 @@
+// What binds a material: the protocols in force that say something about it, and the barriers that keep it in.
+import { appliesTo, keepsIn, type BarrierScope, type Clause } from '#community';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { mandatesView } from '../sessions/mandates.view.ts';
+import type { SuspendedClause } from './protocol-status.tables.ts';
+import type { GovernanceTables } from './queries.ts';
+
+/** A protocol in force, with those of its clauses that are about the material. */
+export interface BindingProtocol {
+  readonly protocol: string;
+  readonly title: string;
+  /** The proposal whose vote enacted it, and when that was. */
+  readonly proposal: string;
+  readonly enactedAt: Instant;
+  /** When it ends by itself. */
+  readonly until: Instant | null;
+  readonly clauses: readonly Clause[];
+  /** Clauses about it that are suspended for a time. */
+  readonly suspended: readonly Clause[];
+}
+
+export function bindingOn(
+  { protocol }: Pick<GovernanceTables, 'protocol'>,
+  material: string,
+  now: Instant,
+  madeOf: readonly string[] = [],
+): BindingProtocol[] {
+  return [...protocol.scan()].flatMap(
+    ({ key, title, proposal, enactedAt, until, clauses, suspended }): BindingProtocol[] => {
+      const about = (clauses as readonly Clause[]).filter((clause) => appliesTo(clause, { material, madeOf }));
+      const resting = new Set(
+        (suspended as readonly SuspendedClause[]).flatMap((one) => (now < one.until ? one.clause : [])),
+      );
+      if (about.length === 0) return [];
+      const bound = {
+        clauses: about.filter(({ id }) => !resting.has(id)),
+        suspended: about.filter(({ id }) => resting.has(id)),
+      };
+      return [{ protocol: key, title, proposal, enactedAt, until, ...bound }];
+    },
+  );
+}
+
+export interface StandingBarrier {
+  /** Id of the proposal that raised it, or of the guardian's order. */
+  readonly barrier: string;
+  readonly title: string;
+  readonly scope: BarrierScope;
+  readonly raisedAt: Instant;
+  readonly until: Instant;
+  readonly isOrdered: boolean;
+}
+
+type MandateTables = ReaderOf<(typeof mandatesView)['tables']>;
+
+export function barriersOn(
+  { barrier }: Pick<MandateTables, 'barrier'>,
+  material: string,
+  now: Instant,
+  madeOf: readonly string[] = [],
+): StandingBarrier[] {
+  const covers = (scope: BarrierScope) => [material, ...madeOf].some((one) => keepsIn({ scope }, one));
+  return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
+    now < until && covers(scope as BarrierScope)
+      ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }]
+      : [],
+  );
+}

@@ -1,0 +1,63 @@
+// The council's calendar: when what falls due, for everybody to subscribe to.
+import { Controller, Get } from '@nestjs/common';
+import { communityShown, communityView, localeOf } from '#community';
+import type { Viewer } from '#kernel';
+import {
+  answer,
+  Answers,
+  CALENDAR,
+  calendarOf,
+  Describes,
+  LogReader,
+  notFound,
+  Public,
+  PublicUrl,
+  Reading,
+  timeOfPosition,
+  Viewing,
+  Views,
+} from '#http';
+import { mandatesView } from '../sessions/mandates.view.ts';
+import { councilDeadlines } from '../sessions/session.deadlines.ts';
+import { sessionsView } from '../sessions/sessions.view.ts';
+import { calendarEntries } from './deadline.words.ts';
+import { deadlinesFor } from './deadlines.ts';
+import { protocolStatus } from './protocol-status.view.ts';
+
+@Controller('calendar')
+export class CalendarController {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Get()
+  @Public()
+  @Describes(
+    'Deadlines as a calendar to subscribe to',
+    'Public dates in iCalendar format: when votes open and close, sessions begin, and protocols, barriers and rallies end. ' +
+      'Your personal calendar is at `/my-page/calendar`.',
+  )
+  @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
+  async calendar(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position: asOf, tables } = await this.views.read(communityView, at);
+    const community = communityShown(tables) ?? notFound('community', 'self');
+    const same = { asOf, waitFor: asOf };
+    const [governance, sessions, mandates] = await Promise.all([
+      this.views.read(protocolStatus, same),
+      this.views.read(sessionsView, same),
+      this.views.read(mandatesView, same),
+    ]);
+    const entries = calendarEntries(
+      [...deadlinesFor(governance.tables, viewer), ...councilDeadlines(sessions.tables, mandates.tables)],
+      community,
+      this.site.url,
+    );
+    return answer(
+      asOf,
+      calendarOf({ ...community, language: localeOf(community.language), entries, timeOf: timeOfPosition(this.log) }),
+      CALENDAR,
+    );
+  }
+}

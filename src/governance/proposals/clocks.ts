@@ -1,0 +1,107 @@
+// What runs out: for each matter the next moment at which something happens by itself. What is decided and done has none, however much of it there is.
+import { maySee, type Instant, type Viewer } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { mandatesView } from '../sessions/mandates.view.ts';
+import type { Measure } from './measure.ts';
+import type { GovernanceTables, ProposalRow } from './queries.ts';
+import type { ProposalState } from './machine.ts';
+
+type MandateTables = ReaderOf<typeof mandatesView.tables>;
+
+export const RUNS_OUT = [
+  'vote-opens',
+  'vote-closes',
+  'canvass-ends',
+  'unsealing-ends',
+  'contest-ends',
+  'veto-ends',
+  'timelock-ends',
+  'protocol-ends',
+  'barrier-ends',
+  'rally-ends',
+] as const;
+export type RunsOut = (typeof RUNS_OUT)[number];
+
+export interface Clock {
+  readonly what: RunsOut;
+  readonly at: Instant;
+  /** ProposalId; of a protocol its code; of a barrier or rally its own id. */
+  readonly about: string;
+  readonly title: string;
+  /** Decided in an emergency: it ends then unless an ordinary vote ratifies this decision. */
+  readonly unratified?: string;
+}
+
+type Dated =
+  | 'opensAt'
+  | 'closesAt'
+  | 'canvassUntil'
+  | 'unsealingUntil'
+  | 'contestableUntil'
+  | 'vetoUntil'
+  | 'timelockedUntil';
+
+/** States in which a proposal waits for a moment, and for which: the first that is still to come. */
+const WAITS: Readonly<Partial<Record<ProposalState, readonly (readonly [Dated, RunsOut])[]>>> = {
+  frozen: [['opensAt', 'vote-opens']],
+  voting: [['closesAt', 'vote-closes']],
+  'override-voting': [['closesAt', 'vote-closes']],
+  canvass: [['canvassUntil', 'canvass-ends']],
+  unsealing: [['unsealingUntil', 'unsealing-ends']],
+  contestable: [['contestableUntil', 'contest-ends']],
+  timelocked: [
+    ['vetoUntil', 'veto-ends'],
+    ['timelockedUntil', 'timelock-ends'],
+  ],
+};
+
+/** So many of each kind are looked at: the newest proposals of each state, the protocols that end first. */
+const MOST = 50;
+
+/** Proposals between their freeze and what comes of them, as far as the viewer may see them: few, however many were decided. */
+export function underWay(tables: GovernanceTables, viewer: Viewer): readonly ProposalRow[] {
+  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
+  return Object.keys(WAITS).flatMap(
+    (state) => tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MOST }).rows,
+  );
+}
+
+/** When a proposal's next deadline is, if it has one. */
+export function clockOf(row: ProposalRow, now: Instant): Clock | undefined {
+  const waits = WAITS[row.state as ProposalState] ?? [['contestableUntil', 'contest-ends'] as const];
+  const next = waits.find(([column]) => (row[column] ?? '') > now);
+  return next && { what: next[1], at: row[next[0]] as Instant, about: row.key, title: row.title };
+}
+
+/** When protocols, barriers and rallies end by themselves. */
+export function endings(
+  { protocol }: GovernanceTables,
+  { barrier, rally, decision }: MandateTables,
+  now: Instant,
+): readonly Clock[] {
+  const unratified = new Set(
+    decision.list({ where: { ratified: false }, order: 'newest', limit: MOST }).rows.map(({ key }) => key),
+  );
+  const ends = (
+    what: RunsOut,
+    about: string,
+    by: string,
+    { title, until }: { readonly title: string; readonly until: Instant | null },
+  ): Clock[] =>
+    until === null || until <= now
+      ? []
+      : [{ what, at: until, about, title, ...(unratified.has(by) ? { unratified: by } : {}) }];
+  return [
+    ...protocol.first('until', undefined, MOST).flatMap((row) => ends('protocol-ends', row.key, row.proposal, row)),
+    ...barrier
+      .list({ where: { state: 'raised' }, order: 'newest', limit: MOST })
+      .rows.flatMap((row) => ends('barrier-ends', row.key, row.key, row)),
+    ...rally.list({ order: 'newest', limit: MOST }).rows.flatMap((row) => ends('rally-ends', row.key, row.key, row)),
+  ];
+}
+
+/** The emergency decision that a proposal would ratify, if that is what it is for. */
+export function ratifiedBy({ measure }: ProposalRow): string | undefined {
+  const asked = measure as Measure;
+  return asked.kind === 'ratify-emergency' ? asked.decision : undefined;
+}

@@ -1,0 +1,139 @@
+// From draft to freeze: who may bring a proposal in, and who admits it.
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { communityRejections, holdsRole, isInForce, isMember } from '#community';
+import { faultInBasis, faultInSilence } from './basis.ts';
+import { ballotTerms, canonical, freeze, type FreezeContext } from './freezing.ts';
+import { concerns, matterOf, movedSince, type ProposedText, type SingleMeasure } from './measure.ts';
+import type {
+  AdmitProposal,
+  DraftProposal,
+  FreezeProposal,
+  RebaseProposal,
+  StatedOption,
+  StatedText,
+  SubmitProposal,
+  WithdrawProposal,
+} from './proposal.commands.ts';
+import type { ProposalEvent } from './proposal.events.ts';
+import { proposal, type Proposal } from './proposal.ts';
+import { inPhase, proposalRejections } from './rejections.ts';
+import type { ProposalState } from './machine.ts';
+import { faultIn, type NamedInText } from './text-faults.ts';
+
+const WITHDRAWABLE: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];
+
+export interface DeliberationContext extends NamedInText, FreezeContext {}
+
+type Context = DeliberationContext & Act;
+
+/** The text as plain data. */
+export function textOf({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
+  const about = {
+    ...(topic === undefined ? {} : { topic }),
+    ...(requires.length === 0 ? {} : { requires: requires.toSorted() }),
+    ...(privacy === undefined ? {} : { privacy }),
+  };
+  if (measure.kind !== 'choose-one') return { ...singleTextOf({ title, prose, measure }), ...about };
+  const { kind, method, tie, options } = measure;
+  return {
+    title,
+    prose,
+    ...about,
+    measure: { kind, method, tie, options: options.map(({ option, ...text }) => ({ option, ...singleTextOf(text) })) },
+  };
+}
+
+function singleTextOf({ title, prose, measure }: Omit<StatedOption, 'option'>): ProposedText<SingleMeasure> {
+  // What is not said is not there.
+  const said = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
+  return {
+    title,
+    prose,
+    measure: 'until' in said && said.until !== undefined ? { ...said, until: canonical(said.until) } : said,
+  };
+}
+
+export const deliberation = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    DraftProposal(command: DraftProposal, state, context: Context): Decision<ProposalEvent> {
+      const { charter, membership, actor, newId } = context;
+      if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
+      const text = textOf(command);
+      const { writtenAgainst } = command;
+      const fault =
+        faultInBasis(text, writtenAgainst, charter) ??
+        faultIn(text, charter, context) ??
+        faultInSilence(text, writtenAgainst, charter);
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'ProposalDrafted',
+        data: { proposal: newId(), proposer: actor, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
+      });
+    },
+
+    RebaseProposal(command: RebaseProposal, state, context: Context): Decision<ProposalEvent> {
+      const { charter, membership, actor } = context;
+      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
+      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+      const { status, proposal: id, text: before } = state;
+      if (status !== 'needs-rebase' && status !== 'deliberation')
+        return refuse(proposalRejections.WrongPhase({ phase: status, needed: 'needs-rebase' }));
+      if (status === 'deliberation' && !movedSince(charter, before.measure, state.writtenAgainst))
+        return refuse(proposalRejections.NoRebaseNeeded());
+      const text = textOf(command);
+      if (matterOf(text.measure) !== matterOf(before.measure))
+        return refuse(proposalRejections.AnotherMatter({ proposed: matterOf(before.measure) }));
+      const { writtenAgainst } = command;
+      const fault =
+        faultInBasis(text, writtenAgainst, charter) ??
+        faultIn(text, charter, context, id) ??
+        faultInSilence(text, writtenAgainst, charter);
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'ProposalRebased',
+        data: { proposal: id, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
+      });
+    },
+
+    SubmitProposal(_: SubmitProposal, state, { membership, actor }: Context): Decision<ProposalEvent> {
+      return inPhase(state, 'draft', ({ proposal: id, proposer }) => {
+        if (proposer !== actor) return refuse(proposalRejections.NotTheProposer());
+        if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+        return accept({ type: 'ProposalSubmitted', data: { proposal: id } });
+      });
+    },
+
+    AdmitProposal(
+      { textRevision: read }: AdmitProposal,
+      state,
+      { membership, representatives = [], actor }: Context,
+    ): Decision<ProposalEvent> {
+      return inPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
+        if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+        if (proposer === actor) return refuse(proposalRejections.OwnProposal());
+        if (concerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
+        return accept({ type: 'ProposalAdmitted', data: { proposal: id, by: actor } });
+      });
+    },
+
+    WithdrawProposal(_: WithdrawProposal, state, { actor }: Context): Decision<ProposalEvent> {
+      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      if (state.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
+      if (state.status === 'withdrawn') return refuse(proposalRejections.WrongPhase({ phase: state.status }));
+      if (!WITHDRAWABLE.includes(state.status))
+        return refuse(proposalRejections.NoLongerWithdrawable({ phase: state.status }));
+      if (state.takenOver) return refuse(proposalRejections.NotOnesOwn());
+      return accept({ type: 'ProposalWithdrawn', data: { proposal: state.proposal, admitted: state.admitted } });
+    },
+
+    FreezeProposal(command: FreezeProposal, state, context: Context): Decision<ProposalEvent> {
+      return freeze(command, state, context, (asked) => ballotTerms(command, asked, context));
+    },
+  },
+});

@@ -1,0 +1,148 @@
+import type { Outcome } from '#community';
+import {
+  countsCertified,
+  isOpen,
+  proposalCount,
+  type Certificate,
+  type GovernanceTables,
+  type ProposalRow,
+  type SessionRow,
+} from '#governance';
+import type { Page } from '#runtime';
+import { Find } from '#web/kit/find.tsx';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Board, Group, Listed } from './board.ts';
+import { disputeOf, openingOf, stateOf } from './state.ts';
+
+/** What matters of it now, in a line. The tables tell whether what it enacted is still in force. */
+export function lineOf(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
+  const { decisions } = visit.words;
+  const { say } = visit;
+  const { state, closesAt, outcome, certificate } = row;
+  const named = `${stateOf(visit, row, tables)}.`;
+  if (isOpen(row) && closesAt !== null)
+    return `${state === 'voting' ? '' : `${named} `}${decisions.until(visit.deadline(closesAt))}`;
+  if (state === 'frozen') return openingOf(visit, row);
+  if (certificate === null) return `${named} ${decisions.by(visit.name(row.proposer))}, ${say.day(row.draftedAt)}.`;
+  const counts = countsCertified(certificate as Certificate);
+  return [
+    named,
+    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome as Outcome],
+    'yes' in counts &&
+      `${decisions.counted(say.number(counts.yes), say.number(counts.no), say.number(counts.abstain))}.`,
+    disputeOf(visit, row),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+interface Reading {
+  readonly visit: Visit;
+  readonly tables: GovernanceTables;
+}
+
+function Rows({ visit, tables, rows }: Reading & { readonly rows: readonly Listed[] }) {
+  return (
+    <ul class="news">
+      {rows.map(({ row, isAwaited }) => (
+        <li>
+          <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+          <span>{lineOf(visit, row, tables)}</span>
+          {isAwaited && <span class="wait">{visit.words.decisions.yourVoteMissing}</span>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Found({ visit, tables, found: { rows, next } }: Reading & { readonly found: Page<ProposalRow> }) {
+  const {
+    words: { decisions },
+    query,
+  } = visit;
+  const { search = '' } = query;
+  const more =
+    next === undefined
+      ? undefined
+      : `/proposals?${new URLSearchParams({ ...(search === '' ? {} : { search }), after: next }).toString()}`;
+  return (
+    <>
+      <h2>{search === '' ? decisions.all : decisions.found(rows.length, search)}</h2>
+      {rows.length > 0 && <Rows visit={visit} tables={tables} rows={rows.map((row) => ({ row, isAwaited: false }))} />}
+      {more !== undefined && (
+        <p class="foot">
+          <a href={visit.to(more)}>{decisions.more}</a>
+        </p>
+      )}
+    </>
+  );
+}
+
+const ORDER: readonly Group[] = ['open', 'called', 'toAdmit', 'talked', 'drafts', 'counting', 'waiting', 'decided'];
+
+interface Shown extends Reading {
+  readonly board: Board;
+  readonly found: Page<ProposalRow> | undefined;
+  /** The session that is under way or comes next. */
+  readonly session: SessionRow | undefined;
+}
+
+export function BoardPage({ visit, tables, board, found, session }: Shown) {
+  const {
+    words: { decisions, sessions },
+  } = visit;
+  const canPropose = visit.viewer.member && !visit.isPast;
+  const [first = '', ...rest] = decisions.headline(board.open.length, board.talked.length);
+  const isEmpty = proposalCount(tables, visit.viewer, {}) === 0;
+  return (
+    <>
+      <h1>
+        <b>{first}</b> {rest.join(' ')}
+      </h1>
+      {isEmpty && <p class="big">{decisions.none}</p>}
+      {canPropose && (
+        <div class="acts">
+          <a class="btn" href="/proposals/new">
+            {decisions.propose}
+          </a>
+        </div>
+      )}
+      <p class="foot">
+        <a href={visit.to('/protocols')}>{decisions.inForce}</a>
+        <a href={visit.to('/charter')}>{decisions.charter}</a>
+        <a href={visit.to('/sessions')}>{sessions.title}</a>
+        {canPropose && <a href="/delegations">{decisions.delegating.title}</a>}
+      </p>
+      {!isEmpty && <Find visit={visit} label={decisions.search} />}
+      {session && (
+        <p class="lead">
+          <a href={visit.to(`/sessions/${session.key}`)}>
+            {sessions.nextOne(session.title, visit.when(session.beginsAt), session.state === 'open')}
+          </a>
+        </p>
+      )}
+      <div class="board">
+        {found ? (
+          <Found visit={visit} tables={tables} found={found} />
+        ) : (
+          ORDER.map(
+            (group) =>
+              board[group].length > 0 && (
+                <>
+                  <h2>{decisions[group]}</h2>
+                  <Rows visit={visit} tables={tables} rows={board[group]} />
+                </>
+              ),
+          )
+        )}
+        {!found && !isEmpty && (
+          <p class="foot">
+            <a href={visit.to('/proposals?all=1')}>{decisions.all}</a>
+          </p>
+        )}
+        {!isEmpty && <SpreadsheetLink visit={visit} list="/proposals" filters={['search']} />}
+      </div>
+    </>
+  );
+}

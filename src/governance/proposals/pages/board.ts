@@ -1,0 +1,90 @@
+// The board: proposals by what can be done with them now. Pure.
+import { admissionsOf } from '#community';
+import { maySee } from '#kernel';
+import { matching } from '#engine/kernel/search';
+import type { Page } from '#runtime';
+import { awaitsBallot, proposalsFor, type GovernanceTables, type ProposalRow, type ProposalState } from '#governance';
+import { searchIn } from '#web/kit/find.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export interface Listed {
+  readonly row: ProposalRow;
+  /** Whether it is an open vote without the reader's ballot. */
+  readonly isAwaited: boolean;
+}
+
+export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'drafts' | 'counting' | 'waiting' | 'decided';
+
+const GROUPS: Readonly<Record<Group, readonly ProposalState[]>> = {
+  open: ['voting', 'override-voting'],
+  called: ['frozen'],
+  drafts: ['draft'],
+  counting: ['polls-closed', 'canvass', 'voting-closed', 'unsealing'],
+  talked: ['deliberation', 'needs-rebase'],
+  toAdmit: ['submitted'],
+  waiting: ['contestable', 'timelocked', 'vetoed', 'passed'],
+  decided: ['enacted', 'failed', 'enactment-failed', 'veto-upheld', 'annulled'],
+};
+const MOST = 20;
+const FEW = 8;
+
+export type Board = Readonly<Record<Group, readonly Listed[]>>;
+
+export function boardOf({ viewer, people }: Visit, tables: GovernanceTables): Board {
+  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
+  const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
+  const isAwaited = (row: ProposalRow): boolean =>
+    viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
+  const group = (of: Group): readonly Listed[] => {
+    const most = of === 'decided' ? FEW : MOST;
+    const newest = { order: 'newest', limit: most } as const;
+    const rows = GROUPS[of].flatMap((state) => {
+      if (of !== 'drafts') return tables.proposal.list({ where: { ...shown, state }, ...newest }).rows;
+      return viewer.member
+        ? tables.proposal.find({ where: { proposer: viewer.person ?? '', state }, ...newest }).rows
+        : [];
+    });
+    const listed = rows.map((row) => ({ row, isAwaited: of === 'open' && isAwaited(row) }));
+    const soonest =
+      of === 'open'
+        ? listed.toSorted((a, b) => ((a.row.closesAt ?? '') < (b.row.closesAt ?? '') ? -1 : 1))
+        : listed.toSorted((a, b) => b.row.since - a.row.since);
+    return soonest.slice(0, most);
+  };
+  return {
+    open: group('open'),
+    called: group('called'),
+    talked: group('talked'),
+    drafts: group('drafts'),
+    counting: group('counting'),
+    toAdmit: group('toAdmit'),
+    waiting: group('waiting'),
+    decided: group('decided'),
+  };
+}
+
+const A_PAGE = 30;
+const ABOUT_PEOPLE = ['grant-role', 'recall-role', 'expel-member'];
+
+/** The search index holds no names, so the latest proposals about people are searched by the titles that the reader sees. */
+function foundByName({ viewer }: Visit, { proposal }: GovernanceTables, search: string): ProposalRow[] {
+  if (!maySee(viewer, ['community'])) return [];
+  const fits = matching(search);
+  const { rows } = proposal.list({ order: 'newest', limit: 500 });
+  return rows.filter(({ kind, title }) => ABOUT_PEOPLE.includes(kind) && fits(title));
+}
+
+/** The proposals that the address asks for, if it asks for a list instead of the board. */
+export function foundOn(visit: Visit, tables: GovernanceTables): Page<ProposalRow> | undefined {
+  const { after, all } = visit.query;
+  const search = searchIn(visit);
+  if (!search && !after && !all) return undefined;
+  const page = proposalsFor(tables, visit.viewer, {
+    ...(search && { search }),
+    ...(after && { after }),
+    limit: A_PAGE,
+  });
+  if (!search || after) return page;
+  const named = foundByName(visit, tables, search).filter(({ key }) => !page.rows.some((row) => row.key === key));
+  return { ...page, rows: [...named, ...page.rows] };
+}

@@ -1,0 +1,88 @@
+// On a proposal's page: what it would change, or did.
+import type { RuleChange } from '#community/charter/pages/changes.ts';
+import { hasNew, Marked } from '#web/kit/marked.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { OptionShown } from './effect.ts';
+import type { ProposalProps } from './proposal.ts';
+
+function Options({ visit, options }: { readonly visit: Visit; readonly options: readonly OptionShown[] }) {
+  return (
+    <ol class="news">
+      {options.map(({ title, prose, says, isChosen }) => (
+        <li>
+          {isChosen && <span class="wait">{visit.words.decisions.chosen}</span>}
+          <b>{title}</b>
+          {prose !== undefined && <Written>{prose}</Written>}
+          {says.map((text) => (
+            <span>{text}</span>
+          ))}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+interface RulesProps {
+  readonly visit: Visit;
+  readonly rules: readonly RuleChange[];
+  /** Afterwards, the present rule is no longer the one that it was to replace. */
+  readonly isAhead: boolean;
+}
+
+function Rules({ visit, rules, isAhead }: RulesProps) {
+  const { decisions } = visit.words;
+  return (
+    <ul class="news">
+      {rules.map(({ rule, was, becomes }) => (
+        <li>
+          <h3>{rule}</h3>
+          {isAhead && <p class="soft">{`${decisions.ruleNow} ${was}`}</p>}
+          <p>
+            {isAhead && `${decisions.ruleThen} `}
+            <b>{becomes}</b>
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function WouldChange({ visit, seen: { row, effect, stage } }: ProposalProps) {
+  const { decisions } = visit.words;
+  const { sentences, rules, options, inForce, requires } = effect;
+  const isProtocol = row.kind === 'adopt-protocol';
+  return (
+    <section>
+      <h2>{stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}</h2>
+      {sentences.map((text) => (
+        <p class="big">
+          <Marked text={text} />
+        </p>
+      ))}
+      {inForce !== undefined && sentences.some(hasNew) && <p class="soft">{decisions.markedNew(inForce)}</p>}
+      {options.length > 0 && <Options visit={visit} options={options} />}
+      {rules.length > 0 && <Rules visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />}
+      {requires.map(({ id, title }) => (
+        <p>
+          {decisions.proposing.voting.dependsOn}{' '}
+          {title === undefined ? (
+            decisions.proposing.voting.notPublic
+          ) : (
+            <a href={visit.to(`/proposals/${id}`)}>{title}</a>
+          )}
+        </p>
+      ))}
+      {isProtocol && stage === 'undecided' && visit.viewer.member && (
+        <p class="foot">
+          <a href={visit.to(`/proposals/${row.key}/preview`)}>{decisions.tried.see}</a>
+        </p>
+      )}
+      {row.protocol !== null && (row.state === 'enacted' || !isProtocol || inForce !== undefined) && (
+        <p class="foot">
+          <a href={visit.to(`/protocols/${row.protocol}`)}>{decisions.seeProtocol}</a>
+        </p>
+      )}
+    </section>
+  );
+}

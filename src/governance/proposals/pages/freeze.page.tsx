@@ -1,0 +1,76 @@
+// On a proposal's page: calling its vote, with the dates that this gives.
+import { USUAL_PRIVACY, type Rules } from '#community';
+import { after } from '#kernel';
+import { lasting } from '#web/kit/clause.ts';
+import { Field, FieldGroup, PostForm } from '#web/kit/form.tsx';
+import type { ProposalProps } from './proposal.ts';
+import { isAboutReader } from './state.ts';
+
+/** Two open the ballots, and one is to spare. */
+const FEWEST_TRUSTEES = 3;
+
+function Trustees({ visit, seen: { row, keys = [] }, rules }: ProposalProps & { readonly rules: Rules }) {
+  const { calling } = visit.words.decisions;
+  const required = row.kind === 'change-rules' ? 0 : (rules.privacy ?? USUAL_PRIVACY).trustees;
+  const least = Math.max(FEWEST_TRUSTEES, required + 1);
+  const hint = [calling.trusteesHint(least), ...(required === 0 ? [calling.serviceOpens] : [])].join(' ');
+  const isTicked = (key: string): boolean => visit.refused?.typed.has(`trustees.${key}`) ?? keys.length >= least;
+  return (
+    <FieldGroup visit={visit} name="trustees" label={calling.trustees} hint={hint}>
+      <input type="hidden" name="sealed:boolean" value="true" />
+      {keys.length === 0 && <p>{calling.noKeys}</p>}
+      {keys.map(({ key, trustee }) => (
+        <label class="tick-box option">
+          <input type="checkbox" name={`trustees.${key}`} checked={isTicked(key)} />
+          {visit.name(trustee)}
+        </label>
+      ))}
+    </FieldGroup>
+  );
+}
+
+export function Freeze({ visit, seen }: ProposalProps) {
+  const { row, possible, amendments, keys } = seen;
+  const { viewer, say, now, community } = visit;
+  const { decisions } = visit.words;
+  const { calling } = decisions;
+  if (!possible.freeze || !community || (seen.awaitsInspection && !visit.refused)) return null;
+  const { rules } = community;
+  const opens = after(now, rules.reading);
+  const closes = after(opens, rules.voting);
+  // A proposer who calls the vote alone gets the charter's own periods.
+  const mayChoose = viewer.roles.includes('steward') && !isAboutReader(visit, row);
+  return (
+    <PostForm action={`/proposals/${row.key}/freeze`} class="yours freeze">
+      <input type="hidden" name="textRevision:number" value={row.textRevision} />
+      <p>
+        {opens === now
+          ? calling.opensNow(visit.deadline(closes))
+          : calling.opensLater(lasting(visit, rules.reading), visit.when(opens), visit.deadline(closes))}{' '}
+        {calling.final}
+      </p>
+      {amendments.some(({ state }) => state === 'open') && (
+        <p>
+          <a href="#amendments">{decisions.unanswered}</a>
+        </p>
+      )}
+      {keys && <Trustees visit={visit} seen={seen} rules={rules} />}
+      {mayChoose && (
+        <details open={Boolean(visit.refused?.typed.get('lastDay'))}>
+          <summary>{calling.longer}</summary>
+          <Field
+            visit={visit}
+            name="lastDay"
+            type="date"
+            min={say.local(closes).slice(0, 'yyyy-mm-dd'.length)}
+            label={calling.lastDay}
+            hint={calling.lastDayHint(say.date(closes))}
+          />
+        </details>
+      )}
+      <div class="acts">
+        <button class="btn">{decisions.freeze}</button>
+      </div>
+    </PostForm>
+  );
+}

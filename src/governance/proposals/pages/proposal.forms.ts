@@ -1,0 +1,58 @@
+// Small steps around a proposal that are derived from their commands.
+import {
+  FindInadmissible,
+  RenewProtocol,
+  TakeOverProposal,
+  WithdrawBallot,
+  WithdrawProposal,
+  WithdrawSponsorship,
+} from '../../commands/index.ts';
+import { instantOf, msOf } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { theProposal, theProtocol } from './subjects.ts';
+
+export const proposalForms = [
+  commandForm(FindInadmissible, {
+    path: 'proposals/:proposal/inadmissibility',
+    section: 'decisions',
+    subject: theProposal,
+    hidden: ({ row }: Awaited<ReturnType<typeof theProposal>>) => ({ textRevision: row.textRevision }),
+    text: (words) => words.decisions.forms.decline,
+    sample: () => ({ reason: '-' }),
+  }),
+  commandForm(WithdrawSponsorship, {
+    path: 'proposals/:proposal/sponsorship/withdrawal',
+    section: 'decisions',
+    subject: theProposal,
+    text: (words) => words.decisions.forms.unsponsor,
+  }),
+  commandForm(WithdrawProposal, {
+    path: 'proposals/:proposal/withdrawal',
+    section: 'decisions',
+    subject: theProposal,
+    text: (words) => words.decisions.forms.withdraw,
+  }),
+  commandForm(TakeOverProposal, {
+    path: 'proposals/:proposal/takeover',
+    section: 'decisions',
+    subject: theProposal,
+    text: (words) => words.decisions.forms.takeOver,
+  }),
+  commandForm(WithdrawBallot, {
+    path: 'proposals/:proposal/ballot/withdrawal',
+    section: 'decisions',
+    subject: theProposal,
+    text: (words) => words.decisions.forms.unvote,
+  }),
+  commandForm(RenewProtocol, {
+    path: 'protocols/:protocol/renewal',
+    section: 'decisions',
+    subject: theProtocol,
+    text: (words) => words.decisions.forms.renew,
+    // For as long again.
+    initial: ({ row: { enactedAt, until } }) =>
+      until === null ? {} : { until: instantOf(2 * msOf(until) - msOf(enactedAt)) },
+    sample: () => ({}),
+    next: (_, { id }) => `/proposals/${id as string}`,
+  }),
+];

@@ -1,0 +1,253 @@
+// Pages of proposals: the board, one of them with its ballot and what is said about it, and the receipt of a ballot.
+import { Controller } from '@nestjs/common';
+import { admissionsOf, type Privacy } from '#community';
+import { maySee } from '#kernel';
+import {
+  amendmentsOf,
+  amendmentsView,
+  ballotEntry,
+  delegationsView,
+  isOpen,
+  movesOf,
+  ownBallot,
+  possibleWithProposal,
+  privacyOf,
+  proposalFor,
+  protocolStatus,
+  sessionsAhead,
+  sessionsView,
+  SPONSORABLE,
+  sponsorsView,
+  type GovernanceTables,
+  type Measure,
+  type ProposalPage as Found,
+  type SoFar,
+} from '#governance';
+import { AdmitProposal, MakeComment, SubmitProposal } from '../../commands/index.ts';
+import { Acting, Command, ForLinkedPersons, LogReader, notFound, Secrets, SeeOther, type Html } from '#http';
+import { statementOf } from '#personal/my-page';
+import { disputesOnProposal } from '../../disputes/pages/on-proposal.page.tsx';
+import type { Mark } from '#web/frame/core.tsx';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { pollingOn } from '../../polling/pages/on-proposal.page.tsx';
+import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
+import { keysOffered } from '../../privacy/pages/keys.ts';
+import { earlyCloseOn } from '../../sessions/pages/early-close.page.tsx';
+import { decidingOn } from '../../sessions/pages/on-proposal.page.tsx';
+import { Histories } from '#history/record/pages/histories.ts';
+import { placeOfHold } from '#defence/response/pages/hold-words.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import { Lookups } from '#web/today/lookups.ts';
+import type { Visit } from '#web/visit.ts';
+import { ballotOf, FilledBallot } from '../../voting/pages/ballot.form.ts';
+import { boardOf, foundOn } from './board.ts';
+import { BoardPage } from './board.page.tsx';
+import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
+import { effectOf, headlineOf } from './effect.ts';
+import { FilledFreeze, freezeOf } from './freeze.form.ts';
+import { standingOf } from './proposal.ts';
+import { ProposalPage } from './proposal.page.tsx';
+import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
+import { explanationOf, stageOf, stateOf } from './state.ts';
+import { stepsAhead, stepsSoFar } from './timeline.ts';
+
+const idIn = ({ params }: Visit): string => params['proposal'] ?? '';
+
+function willBeSealed({ community }: Visit, { title, prose, measure, privacy }: Found): boolean {
+  const text = { title, prose, measure: measure as Measure, ...(privacy !== null && { privacy: privacy as Privacy }) };
+  return privacyOf(text, community?.rules ?? {}) === 'sealed';
+}
+
+@Controller('proposals')
+export class ProposalPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly log: LogReader,
+    private readonly secrets: Secrets,
+    private readonly comments: CommentReader,
+    private readonly pages: Pages,
+    private readonly histories: Histories,
+    private readonly lookups: Lookups,
+  ) {}
+
+  @Page('')
+  async board(@Visiting() visit: Visit): Promise<Html> {
+    const tables = await visit.read(protocolStatus);
+    return this.pages.show(visit, {
+      title: visit.words.decisions.title,
+      section: 'decisions',
+      marks: this.marksOf(tables),
+      main: BoardPage({
+        visit,
+        board: boardOf(visit, tables),
+        tables,
+        found: foundOn(visit, tables),
+        session: sessionsAhead(await visit.read(sessionsView))[0],
+      }),
+    });
+  }
+
+  @Page(':proposal')
+  async proposal(@Visiting() visit: Visit): Promise<Html> {
+    const tables = await visit.read(protocolStatus);
+    const row = this.found(visit, tables);
+    const { person } = visit.viewer;
+    const possible = possibleWithProposal(
+      tables,
+      visit.viewer,
+      row,
+      person === undefined ? [] : admissionsOf(visit.people, person),
+      visit.now,
+    );
+    const { rows, next } = await this.comments.all(visit, row.key);
+    const moves = movesOf(this.log, row.key, visit.position);
+    const after = visit.query['amendments'];
+    const amendments = amendmentsOf(await visit.read(amendmentsView), tables, this.secrets, row.key, {
+      limit: 20,
+      ...(after === undefined ? {} : { after }),
+    });
+    const effect = effectOf(visit, tables, row);
+    const seen = {
+      row,
+      possible,
+      headline: headlineOf(visit, tables, row),
+      stage: stageOf(tables, row),
+      state: stateOf(visit, row, tables),
+      explanation: explanationOf(visit, row, moves),
+      effect: { ...effect, sentences: [...effect.sentences, ...(await placeOfHold(visit, row.measure as Measure))] },
+      standing: standingOf(visit, tables, row, await this.counted(visit, tables, row)),
+      steps: [...stepsSoFar(visit, row, moves), ...stepsAhead(visit, row)],
+      keys: possible.freeze && willBeSealed(visit, row) ? await keysOffered(visit, row) : undefined,
+      comments: rows,
+      moreComments: next,
+      amendments: amendments.rows,
+      moreAmendments: amendments.next,
+      sponsors: await this.sponsorsOf(visit, row),
+      awaitsInspection: await awaitsInspection(visit, row),
+      procedures: [
+        await disputesOnProposal(visit, row),
+        await decidingOn(visit, row, possible),
+        await pollingOn(visit, row, possible),
+      ],
+    };
+    return this.pages.show(visit, {
+      title: row.title,
+      section: 'decisions',
+      alone: possible.vote,
+      ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
+      marks: this.momentsOf(visit, row),
+      replay: await this.histories.replay(visit, row.key),
+      main: ProposalPage({ visit, seen }),
+    });
+  }
+
+  @Page(':proposal/receipt')
+  async receipt(@Visiting() visit: Visit): Promise<Html> {
+    const tables = await visit.read(protocolStatus);
+    const row = this.found(visit, tables);
+    const { person } = visit.viewer;
+    const ballot =
+      person === undefined ? undefined : ownBallot(tables, row, person, admissionsOf(visit.people, person));
+    const entry =
+      person !== undefined && ballot?.castAt ? ballotEntry(this.log, row.key, person, visit.position) : undefined;
+    const statement =
+      entry === undefined || person === undefined
+        ? undefined
+        : statementOf(this.log, visit.community?.community ?? '', entry, person);
+    return this.pages.show(visit, {
+      title: visit.words.decisions.receipt.title,
+      section: 'decisions',
+      alone: true,
+      main: ReceiptPage({
+        visit,
+        row,
+        ballot,
+        statement,
+        steps: stepsAhead(visit, row),
+        earlyClose: await earlyCloseOn(visit, row),
+      }),
+    });
+  }
+
+  @Form(':proposal/ballot', 'proposal')
+  @ForLinkedPersons()
+  vote(@Command(FilledBallot) filled: FilledBallot, @Acting() acting: Acting): Promise<SeeOther> {
+    const command = ballotOf(filled);
+    return this.forms.choose(command, acting, `/proposals/${command.proposal}/receipt`);
+  }
+
+  @Form(':proposal/comments', 'proposal')
+  @ForLinkedPersons()
+  comment(@Command(MakeComment) command: MakeComment, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}#comments`);
+  }
+
+  @Form(':proposal/submission', 'proposal')
+  @ForLinkedPersons()
+  submit(@Command(SubmitProposal) command: SubmitProposal, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
+  }
+
+  @Form(':proposal/admission', 'proposal')
+  @ForLinkedPersons()
+  admit(@Command(AdmitProposal) command: AdmitProposal, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
+  }
+
+  @Form(':proposal/freeze', 'proposal')
+  @ForLinkedPersons()
+  freeze(
+    @Command(FilledFreeze) filled: FilledFreeze,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(freezeOf(visit, filled), acting, `/proposals/${filled.proposal}`);
+  }
+
+  /** Ballots so far, with the votes that delegates carry: for members, of a vote that is told before its close. */
+  private async counted(visit: Visit, tables: GovernanceTables, row: Found): Promise<SoFar | undefined> {
+    if (!isOpen(row) || row.privacy !== 'open' || !maySee(visit.viewer, ['community'])) return undefined;
+    return (await this.lookups.countsOf([row], tables, await visit.read(delegationsView), visit.people))(row);
+  }
+
+  /** Of the present text, while it waits to be admitted. */
+  private async sponsorsOf(visit: Visit, { key, state, textRevision }: Found): Promise<readonly string[]> {
+    if (!visit.viewer.member || !(SPONSORABLE as readonly string[]).includes(state)) return [];
+    const { sponsor } = await visit.read(sponsorsView);
+    return [...sponsor.scan({ proposal: key })]
+      .filter((one) => one.textRevision === textRevision)
+      .map((one) => one.sponsor);
+  }
+
+  /** @throws NotFound also for what the reader may not see */
+  private found(visit: Visit, tables: GovernanceTables): Found {
+    return proposalFor(tables, visit.viewer, idIn(visit)) ?? notFound('proposal', idIn(visit));
+  }
+
+  /** Protocols in force, by the moments from which they bound. */
+  private marksOf({ protocol }: GovernanceTables): Mark[] {
+    return protocol
+      .list({ order: 'newest', limit: 8 })
+      .rows.map(({ since, title, enactedAt }) => ({ at: since, title, time: enactedAt }));
+  }
+
+  /** A proposal's own moments, as the log has them. */
+  private momentsOf(
+    {
+      words: {
+        decisions: { marks },
+      },
+    }: Visit,
+    { draftedAt, opensAt, pollsClosedAt, frozenAt, closesAt }: Found,
+  ): Mark[] {
+    const mark = (at: number | null, title: string, time: string | null): Mark[] =>
+      at === null || time === null ? [] : [{ at, title, time }];
+    const at = (time: string | null): number | null => (time === null ? null : this.log.positionAt(Date.parse(time)));
+    return [
+      ...mark(at(draftedAt), marks.proposed, draftedAt),
+      ...(frozenAt === null ? [] : mark(at(opensAt), marks.opened, opensAt)),
+      ...mark(pollsClosedAt, marks.closed, closesAt),
+    ];
+  }
+}

@@ -1,0 +1,94 @@
+// Materials and outside parties that do not exist yet are named inside the form, and registered when it is sent.
+import { kindsRegisteredBy } from '#community';
+import { RegisterParty } from '#community/commands';
+import { checked, edgeRejections, rejectionOf } from '#http';
+import { Field } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
+import { FilledMaterial, materialOf } from '#custody/lots/pages/intake.form.ts';
+import { EditButton } from './groups.tsx';
+import { join, type Problem, type Sheet } from './sheet.ts';
+
+const ADDITIONS = ['material', 'external', 'carrier'] as const;
+export type Addition = (typeof ADDITIONS)[number];
+
+/** No code or id begins with an underscore, so these cannot be taken for a ticked box. */
+const fieldsOf = (at: string, what: Addition): string => join(at, `_${what}`);
+const NEW_NAME = new RegExp(`^(.+)\\._(${ADDITIONS.join('|')})\\.name$`);
+
+export const knownAs = ({ choices }: Sheet, what: Addition): readonly Named[] =>
+  what === 'material' ? choices.materials : choices.outsiders;
+
+const typedName = (sheet: Sheet, at: string, what: Addition): string =>
+  sheet.get(join(fieldsOf(at, what), 'name')).trim();
+
+/** The code or id of what was typed as new, once it exists. Typing a name that exists already chooses it. */
+export function added(sheet: Sheet, at: string, what: Addition): string | undefined {
+  const typed = typedName(sheet, at, what).toLowerCase();
+  return typed === '' ? undefined : knownAs(sheet, what).find(({ name }) => name.trim().toLowerCase() === typed)?.id;
+}
+
+async function commandFor(sheet: Sheet, at: string, what: Addition): Promise<object> {
+  const [name, fields] = [typedName(sheet, at, what), fieldsOf(at, what)];
+  const wasteCode = sheet.get(join(fields, 'wasteCode')).trim();
+  try {
+    if (what !== 'material') return await checked(RegisterParty).transform({ kind: what, name }, { type: 'custom' });
+    const body = { name, ...(wasteCode !== '' && { wasteCode }) };
+    return materialOf(await checked(FilledMaterial).transform(body, { type: 'custom' }));
+  } catch (error) {
+    const problems = rejectionOf(error)?.details['problems'] as readonly Problem[] | undefined;
+    if (!problems) throw error;
+    const label = sheet.words.adding[what].name;
+    throw edgeRejections.MalformedRequest({
+      problems: problems.map((one) => ({ ...one, label, property: join(fields, one.property) })),
+    });
+  }
+}
+
+/** Commands that register what is new, each name once. @param names of all the form's fields @throws Rejection */
+export function registrations(sheet: Sheet, names: Iterable<string>): Promise<object[]> {
+  const unknown = [...names].flatMap((field) => {
+    const [, at, what] = (NEW_NAME.exec(field) ?? []) as [string?, string?, Addition?];
+    if (!at || !what || typedName(sheet, at, what) === '' || added(sheet, at, what)) return [];
+    return [[`${what === 'material'} ${typedName(sheet, at, what).toLowerCase()}`, { at, what }] as const];
+  });
+  const distinct = unknown.filter(([name], n) => unknown.findIndex(([other]) => other === name) === n);
+  return Promise.all(distinct.map(([, { at, what }]) => commandFor(sheet, at, what)));
+}
+
+function mayAdd({ visit: { viewer } }: Sheet, what: Addition): boolean {
+  if (what !== 'material') return kindsRegisteredBy(viewer.roles).includes(what);
+  return viewer.roles.includes('steward') || viewer.roles.includes('keeper');
+}
+
+/** Open from the start where the catalogue is empty, since nothing can be ticked then. */
+export function AddOne({ sheet, at, what }: { readonly sheet: Sheet; readonly at: string; readonly what: Addition }) {
+  const { visit } = sheet;
+  const words = sheet.words.adding[what];
+  const fields = fieldsOf(at, what);
+  const isPending = added(sheet, at, what) === undefined;
+  const field = (name: string) => ({
+    visit,
+    name: join(fields, name),
+    value: isPending ? sheet.get(join(fields, name)) : '',
+    autocomplete: 'off',
+  });
+  const { wasteCode, wasteCodeHint } = visit.words.materials.intake;
+  const body = mayAdd(sheet, what) ? (
+    <>
+      <Field {...field('name')} label={words.name} hint={words.hint} autofocus={sheet.isJustAdded(fields)} />
+      {what === 'material' && <Field {...field('wasteCode')} label={wasteCode} hint={wasteCodeHint} class="f few" />}
+      <div class="acts">
+        <EditButton edit={[[join(fields, 'now'), '']]}>{sheet.words.adding.now}</EditButton>
+      </div>
+    </>
+  ) : (
+    <p class="ask-them">{words.whoCan}</p>
+  );
+  if (what === 'material' && sheet.choices.materials.length === 0) return body;
+  return (
+    <details class="add-one" open={sheet.isJustAdded(fields) || (isPending && !sheet.isBlank(fields))}>
+      <summary>{words.title}</summary>
+      {body}
+    </details>
+  );
+}

@@ -1,0 +1,49 @@
+// What a proposal can name.
+import { holdsView, type HoldTables } from '#custody/holds';
+import { materialCustody } from '#custody';
+import { mandatesView, protocolStatus, type GovernanceTables } from '#governance';
+import { isUuid } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import { membersNamed, partiesNamed, type Named } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+
+/** The field that narrows a long list of members. */
+export const SEARCH = 'search';
+
+export interface Choices {
+  readonly materials: readonly Named[];
+  /** Carriers included. */
+  readonly outsiders: readonly Named[];
+  readonly members: readonly Named[];
+  readonly governance: GovernanceTables;
+  readonly mandates: ReaderOf<typeof mandatesView.tables>;
+  readonly holds: HoldTables;
+}
+
+/** Whoever is chosen already stays on the list, whatever is searched for. */
+async function membersFor(visit: Visit, typed: ReadonlyMap<string, string>): Promise<readonly Named[]> {
+  const found = await membersNamed(visit, typed.get(SEARCH)?.trim() || undefined);
+  const chosen = [...new Set(typed.values())].filter(
+    (id) => isUuid(id) && visit.people.member.get(id)?.status === 'member' && found.every((one) => one.id !== id),
+  );
+  return [...found, ...chosen.map((id) => ({ id, name: visit.name(id) }))];
+}
+
+export async function choicesFor(visit: Visit, typed: ReadonlyMap<string, string>): Promise<Choices> {
+  const [custody, governance, mandates, holds, members] = await Promise.all([
+    visit.read(materialCustody),
+    visit.read(protocolStatus),
+    visit.read(mandatesView),
+    visit.read(holdsView),
+    membersFor(visit, typed),
+  ]);
+  return {
+    materials: byName([...custody.material.scan()].map(({ key, name }) => ({ id: key, name }))),
+    outsiders: [...partiesNamed(visit, 'carrier'), ...partiesNamed(visit, 'external')],
+    members: byName(members),
+    governance,
+    mandates,
+    holds,
+  };
+}

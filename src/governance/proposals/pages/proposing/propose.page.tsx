@@ -1,0 +1,99 @@
+// A new proposal: first what it is to decide, then its form.
+import type { Measure } from '#governance';
+import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
+import type { Sheet } from './fields/sheet.ts';
+import { addressOf, kindOf, STARTS, type Start } from './starts.tsx';
+import { lacking } from './subjects.fields.tsx';
+import type { TextForm } from './text.fields.tsx';
+import { MembersOnly, MendText, TextFields } from './text.page.tsx';
+
+const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
+
+function Starts({ sheet, starts }: { readonly sheet: Sheet; readonly starts: readonly Start[] }) {
+  return (
+    <ul class="news">
+      {starts.map((start) => {
+        const [name, hint] = sheet.words.starts[start];
+        const lack = lacking(sheet, kindOf(start));
+        return (
+          <li>
+            {lack ? <b class="soft">{name}</b> : <a href={addressOf(start)}>{name}</a>}
+            <span>{lack ?? hint}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function QuestionPage({ sheet }: { readonly sheet: Sheet }) {
+  const { visit, words } = sheet;
+  const { common, ...others } = STARTS;
+  return (
+    <>
+      <a class="back" href={visit.to('/proposals')}>
+        {visit.words.decisions.back}
+      </a>
+      <h1>
+        {words.question[0]} <b>{words.question[1]}</b>
+      </h1>
+      {!visit.viewer.member || visit.isPast ? (
+        <MembersOnly visit={visit} />
+      ) : (
+        <div class="two starts">
+          <section>
+            <Starts sheet={sheet} starts={common} />
+          </section>
+          <div>
+            <section class="fold">
+              {Object.entries(others).map(([group, starts]) => (
+                <details>
+                  <summary>{words.groups[group as keyof typeof others]}</summary>
+                  <Starts sheet={sheet} starts={starts} />
+                </details>
+              ))}
+            </section>
+            <AdoptionOffer visit={visit} isFirst={hasNoProtocol(sheet)} />
+          </div>
+        </div>
+      )}
+    </>
+  );
+}
+
+function startOf(sheet: Sheet): Start | undefined {
+  const kind = sheet.get('kind');
+  if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
+  if (kind === 'choose-one' && sheet.get('options.0.kind') === 'grant-role') return 'election';
+  return Object.hasOwn(sheet.words.starts, kind) ? (kind as Start) : undefined;
+}
+
+export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly form: TextForm }) {
+  const { visit, words } = sheet;
+  const start = startOf(sheet);
+  const [name, hint] = start ? words.starts[start] : [words.question.join(' ')];
+  // What somebody has typed comes back even if its subject has gone meanwhile.
+  const lack = sheet.isBlank('prose') && !visit.refused && lacking(sheet, sheet.get('kind') as Measure['kind']);
+  return (
+    <>
+      <p class="when">
+        <a href="/proposals/new">{words.question.join(' ')}</a>
+      </p>
+      <h1>
+        <b>{name}</b>
+      </h1>
+      {start !== 'resolution' && <p class={lack ? 'big' : 'soft'}>{lack || hint}</p>}
+      {sheet.get('kind') === 'adopt-protocol' && hasNoProtocol(sheet) && <ModelLinks visit={visit} />}
+      <MendText visit={visit} />
+      {!lack && (
+        <TextFields sheet={sheet} form={form} action="/proposals">
+          <input type="hidden" name="writtenAgainst" value={visit.community?.charterRevision} />
+          <div class="acts">
+            <button class="btn">{words.act}</button>
+          </div>
+          <p class="soft">{words.next}</p>
+        </TextFields>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,140 @@
+// Pages for another text of a proposal: its proposer revises or rebases it, and others suggest amendments.
+import { Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import type { Clause } from '#community';
+import {
+  matterOf,
+  possibleWithProposal,
+  proposalFor,
+  revisionFor,
+  textsView,
+  type GovernanceTables,
+  type Measure,
+  type ProposalRow,
+  type ProposedText,
+} from '#governance';
+import { ProposeAmendment, RebaseProposal, ReviseProposal, SponsorProposal } from '#governance/commands';
+import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
+import { rulesInWords } from '#community/charter/pages/changes.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Sheet } from './fields/sheet.ts';
+import { RewritingPage, type MovedSeen, type Rewriting } from './rewriting.page.tsx';
+import { commandOf, openSheet, Sheets } from './sheets.ts';
+import { textForm } from './text.fields.tsx';
+
+const MAY = { revisions: 'revise', amendments: 'amend', rebase: 'rebase' } as const satisfies Readonly<
+  Record<Rewriting, string>
+>;
+
+/** The proposal in the path, and the text that the form was filled in over. @throws NotFound also if the reader may not see it */
+async function rewritten(sheet: Sheet) {
+  const { visit, choices } = sheet;
+  const { proposal = '' } = visit.params;
+  const row = proposalFor(choices.governance, visit.viewer, proposal) ?? notFound('proposal', proposal);
+  // A form that was refused is sent again over the present text.
+  const textRevision = (!visit.refused && Number(sheet.get('textRevision'))) || row.textRevision;
+  const { title, prose, measure, topic, requires, privacy } =
+    revisionFor(await visit.read(textsView), visit.viewer, proposal, textRevision) ?? notFound('proposal', proposal);
+  const stated = Object.entries({ title, prose, measure, topic, requires, privacy }).filter(([, one]) => one !== null);
+  const before = Object.fromEntries(stated) as unknown as ProposedText;
+  const isSettled = !['draft', 'submitted'].includes(row.state);
+  return { proposal, row, textRevision, before, isSettled, form: textForm(isSettled ? 'settled' : 'open', before) };
+}
+
+@Controller('proposals/:proposal')
+export class RewritingPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly sheets: Sheets,
+  ) {}
+
+  @Page('revisions')
+  async words(@Visiting() visit: Visit): Promise<Html> {
+    return this.shown(await openSheet(visit), 'revisions');
+  }
+
+  @Form('revisions', 'words')
+  @ForLinkedPersons()
+  async revise(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
+    const sheet = await this.sheets.sent(request, acting);
+    if (sheet.isEdit) return this.shown(sheet, 'revisions');
+    const { proposal, row, before, form } = await rewritten(sheet);
+    const text = form.read(sheet);
+    // A text about the same matter keeps its basis, so that it cannot overwrite a change that nobody has read.
+    const basis = matterOf(text.measure) === matterOf(before.measure) ? {} : sheet.writtenAgainst;
+    const command = await commandOf(ReviseProposal, { proposal, ...text, ...basis });
+    return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });
+  }
+
+  @Page('rebase')
+  async anew(@Visiting() visit: Visit): Promise<Html> {
+    return this.shown(await openSheet(visit), 'rebase');
+  }
+
+  @Form('rebase', 'anew')
+  @ForLinkedPersons()
+  async rebase(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
+    const sheet = await this.sheets.sent(request, acting);
+    if (sheet.isEdit) return this.shown(sheet, 'rebase');
+    const { proposal, row, form } = await rewritten(sheet);
+    const command = await commandOf(RebaseProposal, { proposal, ...form.read(sheet), ...sheet.writtenAgainst });
+    return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });
+  }
+
+  @Page('amendments')
+  async otherwise(@Visiting() visit: Visit): Promise<Html> {
+    return this.shown(await openSheet(visit), 'amendments');
+  }
+
+  @Form('amendments', 'otherwise')
+  @ForLinkedPersons()
+  async amend(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
+    const sheet = await this.sheets.sent(request, acting);
+    if (sheet.isEdit) return this.shown(sheet, 'amendments');
+    const { proposal, textRevision, form } = await rewritten(sheet);
+    const command = await commandOf(ProposeAmendment, { proposal, against: textRevision, ...form.read(sheet) });
+    return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${proposal}/amendments/${id as string}`);
+  }
+
+  @Form('sponsorship', 'words')
+  @ForLinkedPersons()
+  sponsor(@Command(SponsorProposal) command: SponsorProposal, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
+  }
+
+  private async shown(typed: Sheet, how: Rewriting): Promise<Html> {
+    const { visit } = typed;
+    const tables = typed.choices.governance;
+    const { row, form, textRevision, isSettled } = await rewritten(typed);
+    const may = !visit.isPast && possibleWithProposal(tables, visit.viewer, row, [], visit.now)[MAY[how]];
+    const isTyped = !typed.isBlank('kind');
+    const sheet = isTyped ? typed : form.filled(typed);
+    const moved = how === 'rebase' ? movedFor(visit, tables, row) : undefined;
+    return this.pages.show(visit, {
+      title: row.title,
+      section: 'decisions',
+      alone: true,
+      main: RewritingPage({ sheet, form, row, textRevision, how, may, isTyped, isSettled, moved }),
+    });
+  }
+}
+
+/** What the text would take the place of now. */
+function movedFor(visit: Visit, { protocol }: GovernanceTables, { measure, protocol: code }: ProposalRow): MovedSeen {
+  const does = measure as Measure;
+  const inForce = code === null ? undefined : protocol.get(code);
+  return {
+    inForce: inForce && {
+      title: inForce.title,
+      since: inForce.enactedAt,
+      clauses: inForce.clauses as readonly Clause[],
+      to: `/protocols/${inForce.key}`,
+    },
+    own: does.kind === 'adopt-protocol' ? does.clauses : [],
+    rules: rulesInWords(visit, does),
+  };
+}

@@ -1,0 +1,146 @@
+// Another text for a proposal: its proposer changes it, or rewrites it after the rules have moved; others suggest one.
+import type { Clause } from '#community';
+import type { Measure, ProposalRow } from '#governance';
+import type { RuleChange } from '#community/charter/pages/changes.ts';
+import { saysOf } from '../effect.ts';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { Editing, Saved } from '#web/kit/editing.tsx';
+import { Marked } from '#web/kit/marked.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Sheet } from './fields/sheet.ts';
+import { subjectOf } from './subjects.fields.tsx';
+import type { TextForm } from './text.fields.tsx';
+import { MendText, TextFields } from './text.page.tsx';
+
+export type Rewriting = 'revisions' | 'amendments' | 'rebase';
+
+interface RewritingSeen {
+  readonly sheet: Sheet;
+  readonly form: TextForm;
+  readonly row: ProposalRow;
+  readonly textRevision: number;
+  readonly how: Rewriting;
+  readonly may: boolean;
+  /** What somebody has typed is shown again, even if it can no longer be sent. */
+  readonly isTyped: boolean;
+  readonly isSettled: boolean;
+  readonly moved: MovedSeen | undefined;
+}
+
+function SavedText({ sheet: { visit, choices }, row }: Pick<RewritingSeen, 'sheet' | 'row'>) {
+  return (
+    <Editing visit={visit} saved={row.textRevision}>
+      <Saved label={row.title} text={row.prose} />
+      {saysOf(visit, row.measure as Measure, choices.governance).map((sentence) => (
+        <p>{sentence}</p>
+      ))}
+    </Editing>
+  );
+}
+
+export function RewritingPage({ sheet, form, row, textRevision, how, may, isTyped, isSettled, moved }: RewritingSeen) {
+  const { visit } = sheet;
+  const { rewriting } = visit.words.decisions;
+  const words = rewriting[how];
+  const at = `/proposals/${row.key}`;
+  const measure = row.measure as Measure;
+  // The form has no fields for these.
+  const isFixed = sheet.get('kind') === 'change-rules' || (isSettled && subjectOf(sheet, measure.kind));
+  return (
+    <>
+      <a class="back" href={visit.to(at)}>
+        {row.title}
+      </a>
+      <h1>
+        {words.headline[0]} <b>{words.headline[1]}</b>
+      </h1>
+      {!may && <p class="big">{words.notNow}</p>}
+      <MendText visit={visit} />
+      {(may || isTyped) && (
+        <>
+          {moved && <Moved visit={visit} {...moved} />}
+          {isFixed && (
+            <section class="lead">
+              {saysOf(visit, measure, sheet.choices.governance).map((sentence) => (
+                <p>{sentence}</p>
+              ))}
+              <p class="soft">{rewriting.sameMatter}</p>
+            </section>
+          )}
+          <TextFields
+            sheet={sheet}
+            form={form}
+            action={`${at}/${how}`}
+            lead={how !== 'amendments' && <SavedText sheet={sheet} row={row} />}
+          >
+            <input type="hidden" name="textRevision" value={textRevision} />
+            <input type="hidden" name="writtenAgainst" value={visit.community?.charterRevision} />
+            <div class="acts">
+              <button class="btn" disabled={!may}>
+                {words.act}
+              </button>
+            </div>
+            <p class="soft">{words.next}</p>
+          </TextFields>
+        </>
+      )}
+    </>
+  );
+}
+
+export interface MovedSeen {
+  /** The protocol as it is now; undefined where none is in force, or the text is about something else. */
+  readonly inForce:
+    | { readonly title: string; readonly since: string; readonly clauses: readonly Clause[]; readonly to: string }
+    | undefined;
+  /** What the text says beside it. */
+  readonly own: readonly Clause[];
+  readonly rules: readonly RuleChange[];
+}
+
+/** What has come into force since the text was written: what it does not have yet is marked. */
+function Moved({ visit, inForce, own, rules }: MovedSeen & { readonly visit: Visit }) {
+  const {
+    words: {
+      decisions: {
+        rewriting: { moved: words },
+        ruleNow,
+        ruleThen,
+      },
+    },
+    say,
+  } = visit;
+  return (
+    <section class="lead">
+      <h2>{words.title}</h2>
+      {inForce ? (
+        <p class="soft">
+          {words.inForce(say.day(inForce.since))} <a href={inForce.to}>{inForce.title}</a>
+        </p>
+      ) : (
+        rules.length === 0 && <p>{words.gone}</p>
+      )}
+      {inForce?.clauses.map((clause) => (
+        <p class="big">
+          <Marked
+            text={clauseInWords(
+              visit,
+              clause,
+              own.find(({ id, kind }) => id === clause.id && kind === clause.kind),
+            )}
+          />
+        </p>
+      ))}
+      {rules.map(({ rule, was, becomes }) => (
+        <>
+          <h3>{rule}</h3>
+          <p class="soft">{`${ruleNow} ${was}`}</p>
+          <p>
+            {ruleThen} <b>{becomes}</b>
+          </p>
+        </>
+      ))}
+      <p class="soft">{inForce ? words.replaces : words.look}</p>
+    </section>
+  );
+}

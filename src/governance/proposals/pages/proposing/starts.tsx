@@ -1,0 +1,83 @@
+// The answers to "What do you want to decide?", and the fields that each one starts the form with.
+import { MEASURE_KINDS, type Measure } from '#governance';
+import { listIn } from '#governance/enactment/pages/guardian.ts';
+import { CLAUSE_KINDS } from './clauses.fields.tsx';
+import { EditButton } from './fields/groups.tsx';
+import { join, type Entry, type Sheet } from './fields/sheet.ts';
+import { lacking } from './subjects.fields.tsx';
+
+/** Every kind of measure is one, and two common cases have their own. */
+export type Start = Measure['kind'] | 'keep' | 'election';
+
+export const STARTS = {
+  common: ['keep', 'grant-role', 'resolution', 'choose-one', 'change-rules'],
+  materials: ['adopt-protocol', 'repeal-protocol', 'raise-barrier', 'lift-barrier'],
+  people: ['election', 'recall-role', 'expel-member'],
+  parties: ['register-party', 'ally-party', 'expel-party'],
+  emergencies: ['mandate-rally', 'ratify-emergency', 'ratify-suspension', 'repeat-hold'],
+} as const satisfies Readonly<Record<string, readonly Start[]>>;
+
+export const kindOf = (start: Start): Measure['kind'] =>
+  start === 'keep' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
+
+export function addressOf(start: Start): string {
+  if (start === 'change-rules') return '/charter';
+  return start === 'keep' ? '/proposals/new?rule=untouchable' : `/proposals/new?kind=${start}`;
+}
+
+function fieldsOf(start: Start): readonly Entry[] {
+  const kind: Entry = ['kind', kindOf(start)];
+  if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
+  if (kindOf(start) !== 'choose-one') return [kind];
+  const option = start === 'election' ? 'grant-role' : 'resolution';
+  return [kind, ['options.0.kind', option], ['options.1.kind', option]];
+}
+
+const PRESELECTED = ['person', 'role', 'party', 'protocol', 'clause', 'barrier', 'decision', 'hold'];
+
+type Query = Readonly<Record<string, string | undefined>>;
+
+/** Ticks the comma-separated `materials` and `parties` of an address, in the clause or barrier at `at`. */
+function scopeAsked(query: Query, at: string): readonly Entry[] {
+  const ticks = ['materials', 'parties'].flatMap((name) =>
+    listIn(query[name]).map((id): Entry => [`${at}.${name}.${id}`, 'true']),
+  );
+  return [['title', query['title'] ?? ''], ...ticks];
+}
+
+/** The form that an address asks for, such as `?kind=lift-barrier&barrier=…` or `?rule=allocation`. Empty if it names none. */
+export function fieldsAsked(query: Query): readonly Entry[] {
+  const rule = CLAUSE_KINDS.find((one) => one === query['rule']);
+  if (rule) return [...fieldsOf('adopt-protocol'), ['clauses.0.kind', rule], ...scopeAsked(query, 'clauses.0')];
+  const start = [...MEASURE_KINDS, 'election' as const].find((one) => one === query['kind']);
+  if (!start || start === 'change-rules') return [];
+  if (start === 'raise-barrier') return [...fieldsOf(start), ...scopeAsked(query, 'scope')];
+  return [...fieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
+}
+
+/** Turns a text, or one of its options, into another kind. What was typed as its title and reasons stays. */
+export function OtherKinds({
+  sheet,
+  at,
+  label,
+}: {
+  readonly sheet: Sheet;
+  readonly at: string;
+  readonly label: string;
+}) {
+  // Rules are changed from the charter's page, and an option cannot have options.
+  const excluded = ['change-rules', sheet.get(join(at, 'kind')), ...(at === '' ? [] : ['choose-one'])];
+  const starts = Object.values(STARTS)
+    .flat()
+    .filter((start) => !excluded.includes(kindOf(start)) && !lacking(sheet, kindOf(start)));
+  return (
+    <details class="kinds">
+      <summary>{label}</summary>
+      {starts.map((start) => (
+        <EditButton edit={fieldsOf(start).map(([name, value]) => [join(at, name), value])}>
+          {sheet.words.starts[start][0]}
+        </EditButton>
+      ))}
+    </details>
+  );
+}

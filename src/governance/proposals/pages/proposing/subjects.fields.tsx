@@ -1,0 +1,158 @@
+// Whom or what a proposal is about, chosen by name: a member, a party, a protocol, a barrier, an emergency decision.
+import type { Clause, Office } from '#community';
+import { recentHolds } from '#custody/holds';
+import type { Measure, SuspendedClause } from '#governance';
+import { clauseInWords, materialWord } from '#web/kit/clause.ts';
+import { Field, Select } from '#web/kit/form.tsx';
+import { areManyMembers, partiesNamed } from '#web/kit/members.ts';
+import { ruleNamed } from '#web/kit/rules.ts';
+import { SEARCH } from './fields/choices.ts';
+import { EditButton } from './fields/groups.tsx';
+import { join, type Input, type Sheet } from './fields/sheet.ts';
+
+/** The values of a subject's properties, in the order of its `keys`. */
+type Ids = readonly string[];
+
+export interface Subject {
+  /** Properties of the measure. An address preselects the subject by the same names. */
+  readonly keys: readonly string[];
+  readonly label: string;
+  /** Said when there is nothing to choose from. */
+  readonly none: string;
+  readonly choices: readonly Ids[];
+  readonly name: (ids: Ids) => string;
+}
+
+export function subjectOf(sheet: Sheet, kind: Measure['kind']): Subject | undefined {
+  const { visit, choices } = sheet;
+  const words = sheet.words.subjects;
+  const { governance, mandates } = choices;
+  const name = ([id = '']: Ids): string => visit.name(id);
+  const titleOf = ([code = '']: Ids): string => ruleNamed(governance, code)?.title ?? materialWord(code);
+  const outsiders = () => [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')].map(({ id }) => id);
+  switch (kind) {
+    case 'grant-role':
+    case 'expel-member':
+      return { ...words.member, keys: ['person'], choices: choices.members.map(({ id }) => [id]), name };
+    case 'recall-role':
+      return {
+        ...words.holder,
+        keys: ['person', 'role'],
+        choices: [...visit.people.role.scan()]
+          .filter(({ role }) => role !== 'member')
+          .map((row) => [row.person, row.role]),
+        name: ([person = '', role]) => `${visit.name(person)}: ${sheet.words.roles[role as Office][0]}`,
+      };
+    case 'ally-party': {
+      const others = outsiders().filter((id) => visit.people.party.get(id)?.standing !== 'allied');
+      return { ...words.party, keys: ['party'], choices: others.map((id) => [id]), name };
+    }
+    case 'expel-party': {
+      const all = [...outsiders(), ...partiesNamed(visit, 'facility').map(({ id }) => id)];
+      return { ...words.party, keys: ['party'], choices: all.map((id) => [id]), name };
+    }
+    case 'repeal-protocol':
+      return {
+        ...words.protocol,
+        keys: ['protocol'],
+        choices: [...governance.protocol.scan()].map(({ key }) => [key]),
+        name: titleOf,
+      };
+    case 'lift-barrier':
+      return {
+        ...words.barrier,
+        keys: ['barrier'],
+        choices: [...mandates.barrier.scan()]
+          .filter(({ state, liftedUntil, until }) => until > visit.now && (state === 'raised' || liftedUntil !== null))
+          .map(({ key }) => [key]),
+        name: ([id = '']) => mandates.barrier.get(id)?.title ?? '',
+      };
+    case 'ratify-emergency':
+      return {
+        ...words.decision,
+        keys: ['decision'],
+        choices: [...mandates.decision.scan()].filter(({ ratified }) => !ratified).map(({ key }) => [key]),
+        name: ([id = '']) => (governance.proposal.get(id) ?? mandates.barrier.get(id))?.title ?? '',
+      };
+    case 'ratify-suspension':
+      return {
+        ...words.suspension,
+        keys: ['protocol', 'clause'],
+        choices: [...governance.protocol.scan()].flatMap(({ key, suspended }) =>
+          (suspended as readonly SuspendedClause[]).map(({ clause }) => [key, clause]),
+        ),
+        name([code = '', id]) {
+          const clauses = (governance.protocol.get(code)?.clauses ?? []) as readonly Clause[];
+          const clause = clauses.find((one) => one.id === id);
+          return clause ? `${titleOf([code])}: ${clauseInWords(visit, clause)}` : titleOf([code]);
+        },
+      };
+    case 'repeat-hold':
+      return {
+        ...words.hold,
+        keys: ['hold'],
+        choices: recentHolds(choices.holds, visit.now).map(({ key }) => [key]),
+        name: ([id = '']) => choices.holds.hold.get(id)?.location ?? '',
+      };
+    default:
+      return undefined;
+  }
+}
+
+export const idsIn = ({ keys }: Subject, measure: object): Ids =>
+  keys.map((key) => (measure as Readonly<Record<string, string>>)[key] as string);
+
+/** Why nothing of this kind can be proposed now. A search that finds nobody is no such reason. */
+export function lacking(sheet: Sheet, kind: Measure['kind']): string | undefined {
+  const subject = subjectOf(sheet, kind);
+  return subject?.choices.length === 0 && sheet.get(SEARCH) === '' ? subject.none : undefined;
+}
+
+/** One list, even for a subject of two properties: its field is named after the first, and holds `copper/kept-here`. */
+export function subjectInput(sheet: Sheet, subject: Subject): Input<object> {
+  const { keys, label, none, choices, name } = subject;
+  const fieldOf = (at: string): string => join(at, keys[0] as string);
+  const typed = (at: string): string =>
+    keys
+      .map((key) => sheet.get(join(at, key)))
+      .filter(Boolean)
+      .join('/');
+  // What the text is about already stays on offer, or it would be lost unseen.
+  const offered = (before?: object) =>
+    new Map([...choices, ...(before ? [idsIn(subject, before)] : [])].map((ids) => [ids.join('/'), ids]));
+  return {
+    fill: (measure, at) => [[fieldOf(at), idsIn(subject, measure).join('/')]],
+    read(at, before) {
+      const ids = offered(before).get(typed(at));
+      return ids ? Object.fromEntries(keys.map((key, n) => [key, ids[n]])) : sheet.fault(fieldOf(at), label, 'isIn');
+    },
+    show(at, before) {
+      const options = [...offered(before)].map(([value, ids]) => [value, name(ids)] as const);
+      return (
+        <Select
+          visit={sheet.visit}
+          name={fieldOf(at)}
+          label={label}
+          hint={options.length === 0 ? none : undefined}
+          value={typed(at)}
+          options={[['', sheet.words.choose], ...options]}
+          required
+        />
+      );
+    },
+  };
+}
+
+/** For a community with more members than a list holds. */
+export function MemberSearch({ sheet }: { readonly sheet: Sheet }) {
+  const { visit, words } = sheet;
+  if (!areManyMembers(visit)) return null;
+  return (
+    <div class="another">
+      <Field visit={visit} name={SEARCH} {...words.search} value={sheet.get(SEARCH)} type="search" />
+      <EditButton edit={[['find', '']]} look="btn line">
+        {visit.words.decisions.find}
+      </EditButton>
+    </div>
+  );
+}

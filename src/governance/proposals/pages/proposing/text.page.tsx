@@ -1,0 +1,48 @@
+// The form around a proposal's fields.
+import type { ComponentChildren } from 'preact';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Problem, Sheet } from './fields/sheet.ts';
+import type { TextForm } from './text.fields.tsx';
+
+export function MendText({ visit }: { readonly visit: Visit }) {
+  const problems = (visit.refused?.rejection.details['problems'] ?? []) as readonly Problem[];
+  const labels = Object.fromEntries(problems.map(({ property, label }) => [property, label ?? property]));
+  return <Mend visit={visit} labels={labels} />;
+}
+
+interface Writing {
+  readonly sheet: Sheet;
+  readonly form: TextForm;
+  readonly action: string;
+  /** Shown above the fields. */
+  readonly lead?: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+export function TextFields({ sheet, form, action, lead, children }: Writing) {
+  return (
+    <PostForm action={action} class="proposing writing">
+      {/* The return key presses a form's first button. That must send the text, not edit it. */}
+      <button class="unseen" tabindex={-1} aria-hidden="true" />
+      {lead}
+      {sheet.get('kind') === 'resolution' && <p class="unenforced">{sheet.words.unenforced}</p>}
+      {form.show(sheet)}
+      {children}
+    </PostForm>
+  );
+}
+
+export function MembersOnly({ visit }: { readonly visit: Visit }) {
+  const { membersOnly, signIn, past } = visit.words.decisions.proposing;
+  return (
+    <>
+      <p class="big">{visit.viewer.member ? past : membersOnly}</p>
+      {visit.viewer.person === undefined && (
+        <a class="btn" href={visit.signInPath}>
+          {signIn}
+        </a>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+// Titles for proposals whose subject says it all.
+import { generatedTitle, retitled, type Measure, type ProposedText } from '#governance';
+import { excerpt } from '#web/kit/excerpt.ts';
+import type { Sheet } from './fields/sheet.ts';
+import { idsIn, subjectOf } from './subjects.fields.tsx';
+
+/** Leaves room for the words around it: a title has at most 200 characters. */
+const LONGEST_NAME = 130;
+
+export const isAboutPerson = (kind: string): boolean => ['grant-role', 'recall-role', 'expel-member'].includes(kind);
+
+export const needsTitle = ({ words }: Sheet, kind: string): boolean =>
+  !isAboutPerson(kind) && !Object.hasOwn(words.titles, kind);
+
+/** Titles are public, so one about a member holds no name. Pages put the name in for readers who may know it. */
+export function titleFor(sheet: Sheet, measure: Measure): string | undefined {
+  if ('person' in measure) return generatedTitle(measure, sheet.visit.say.language);
+  if (needsTitle(sheet, measure.kind)) return undefined;
+  const subject = subjectOf(sheet, measure.kind);
+  const name = 'name' in measure ? measure.name : subject?.name(idsIn(subject, measure).slice(0, 1));
+  return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']](excerpt(name ?? '', LONGEST_NAME));
+}
+
+export const isGenerated = (sheet: Sheet, text: ProposedText): boolean =>
+  retitled(text, () => undefined, sheet.visit.say.language).title === titleFor(sheet, text.measure);

@@ -1,0 +1,131 @@
+// What a proposal would do, and whom it would have refused lately. Its proposer reads this before handing it in.
+import { originIn } from '#chronicle/adoption';
+import type { Preview } from '#custody';
+import { endsBy, inForceBy, type Measure, type PossibleWithProposal, type ProposalRow } from '#governance';
+import { Origin } from '#chronicle/adoption/pages/origin.tsx';
+import { PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+
+/** Who would have gone without, the most often first. */
+function hitBy({ cases }: Preview): readonly (readonly [party: string, times: number])[] {
+  const times = new Map<string, number>();
+  for (const party of cases.flatMap(({ parties }) => parties)) times.set(party, (times.get(party) ?? 0) + 1);
+  return [...times].toSorted(([, a], [, b]) => b - a);
+}
+
+/** Told without being asked for more. */
+const MOST = 8;
+
+const sum = (counts: Preview['judged']): number => Object.values(counts).reduce((a, b) => a + b, 0);
+
+function Tried({ visit, tried }: { readonly visit: Visit; readonly tried: Preview }) {
+  const {
+    words: {
+      decisions: { tried: words },
+    },
+    say,
+  } = visit;
+  const [refused, judged] = [sum(tried.refused), sum(tried.judged)];
+  if (judged === 0) return <p class="soft apart">{words.nothingMoved}</p>;
+  const hit = hitBy(tried);
+  const rows = (some: typeof hit) => (
+    <ul class="news">
+      {some.map(([party, times]) => (
+        <li>
+          <b>{visit.name(party)}</b>
+          <span>{words.times(times, say.number(times))}</span>
+        </li>
+      ))}
+    </ul>
+  );
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      <p class="soft">{words.since(say.day(tried.since))}</p>
+      {refused === 0 ? <p class="big">{words.nobody}</p> : rows(hit.slice(0, MOST))}
+      {hit.length > MOST && (
+        <details>
+          <summary>{words.more(hit.length - MOST, say.number(hit.length - MOST))}</summary>
+          {rows(hit.slice(MOST))}
+        </details>
+      )}
+      {judged > refused && <p>{words.others(judged - refused, say.number(judged - refused))}</p>}
+    </section>
+  );
+}
+
+export interface TriedSeen {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly headline: string | undefined;
+  /** All that it would do, a sentence each. */
+  readonly says: readonly string[];
+  /** Of a protocol, and only for members. */
+  readonly tried: Preview | undefined;
+  readonly possible: PossibleWithProposal;
+}
+
+/** Only a warning, because an emergency session can decide sooner. */
+function EndsTooSoon({ visit, row }: Pick<TriedSeen, 'visit' | 'row'>) {
+  const { community, now, say, words } = visit;
+  const measure = row.measure as Measure;
+  const earliest = community && inForceBy(measure, community.rules, now);
+  if (!earliest || !endsBy(measure, earliest)) return null;
+  return (
+    <p class="wrong">
+      <b>{words.decisions.tried.endsTooSoon}</b> {words.refused.earliestLastDay(say.date(earliest))}{' '}
+      <a href={`/proposals/${row.key}/revisions`}>{words.decisions.revise}</a>
+    </p>
+  );
+}
+
+export function TriedPage({ visit, row, headline, says, tried, possible }: TriedSeen) {
+  const {
+    words: { decisions },
+  } = visit;
+  const at = `/proposals/${row.key}`;
+  return (
+    <>
+      <a class="back" href={visit.to(headline === undefined ? '/proposals' : at)}>
+        {headline === undefined ? decisions.back : row.title}
+      </a>
+      <h1>
+        {headline === undefined ? (
+          <b>{row.title}</b>
+        ) : (
+          <>
+            {decisions.ifPasses} <b>{headline}</b>
+          </>
+        )}
+      </h1>
+      <section>
+        <h2>{decisions.wouldChange}</h2>
+        {(row.kind === 'resolution' ? [decisions.proposing.unenforced] : says).map((text) => (
+          <p class="big">{text}</p>
+        ))}
+        <Written class="soft">{row.prose}</Written>
+        <Origin visit={visit} origin={originIn(row.measure as Measure)} />
+      </section>
+      {tried && <Tried visit={visit} tried={tried} />}
+      {!tried && row.kind === 'adopt-protocol' && <p class="big">{decisions.tried.membersOnly}</p>}
+      {possible.submit && !visit.isPast && (
+        <>
+          <EndsTooSoon visit={visit} row={row} />
+          <PostForm action={`${at}/submission`}>
+            <div class="acts">
+              <button class="btn">{decisions.submit}</button>
+              <a class="btn line" href={at}>
+                {decisions.later}
+              </a>
+            </div>
+          </PostForm>
+          <p class="soft apart">{decisions.step.admission}</p>
+          <p class="foot">
+            <a href={`${at}/revisions`}>{decisions.revise}</a>
+          </p>
+        </>
+      )}
+    </>
+  );
+}

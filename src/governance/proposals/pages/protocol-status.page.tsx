@@ -1,0 +1,79 @@
+// A protocol's status, and what it refused lately: for Today, the list of protocols and its own page.
+import type { Clause } from '#community';
+import type { GovernanceTables, SuspendedClause } from '#governance';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { RECENT_DAYS, type RecentRefusals, type Refusal } from './recent-refusals.ts';
+
+export type ProtocolRow = NonNullable<ReturnType<GovernanceTables['protocol']['get']>>;
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: ProtocolRow;
+  /** From `recentRefusals`. */
+  readonly refusals: RecentRefusals | undefined;
+}
+
+const LISTED = 5;
+
+const isEnforced = ({ clauses }: ProtocolRow): boolean => (clauses as readonly Clause[]).length > 0;
+
+/** `In force since 14 April, until 1 May. One clause is suspended.` */
+export function statusOf({ words: { decisions }, say }: Visit, row: ProtocolRow): string {
+  const { protocols } = decisions;
+  const since = protocols[isEnforced(row) ? 'since' : 'adopted'](say.day(row.enactedAt));
+  const suspended = (row.suspended as readonly SuspendedClause[]).length;
+  return [
+    row.until === null ? `${since}.` : `${since}, ${protocols.until(say.end.day(row.until))}.`,
+    ...(suspended > 0 ? [protocols.suspendedCount(suspended)] : []),
+    ...(isEnforced(row) ? [] : [decisions.nothingElse]),
+  ].join(' ');
+}
+
+function refusedBy({ visit, row, refusals }: Props): { count: string; rows: readonly Refusal[] } | undefined {
+  if (!refusals || !isEnforced(row)) return undefined;
+  const { protocols } = visit.words.decisions;
+  const rows = refusals.rows.filter((one) => one.protocols.includes(row.key));
+  if (rows.length > 0) return { rows, count: protocols.refused(rows.length, refusals.isCut, RECENT_DAYS) };
+  return refusals.isCut ? undefined : { rows, count: protocols.noRefusals(RECENT_DAYS) };
+}
+
+/** Two short paragraphs, to stand below the protocol's title. */
+export function ProtocolStatus(props: Props) {
+  const { visit, row } = props;
+  const refused = refusedBy(props);
+  const last = refused?.rows[0];
+  return (
+    <>
+      <p class="soft">{statusOf(visit, row)}</p>
+      {refused && (
+        <p class="soft">
+          {refused.count}{' '}
+          {last && <Phrase of={visit.words.decisions.protocols.latest(linkTo(visit.to(last.href)), last.inWords())} />}
+        </p>
+      )}
+    </>
+  );
+}
+
+export function RefusedLately(props: Props) {
+  const { visit } = props;
+  const refused = refusedBy(props);
+  if (!refused) return null;
+  return (
+    <section>
+      <h2>{visit.words.decisions.protocols.refusals}</h2>
+      <p>{refused.count}</p>
+      {refused.rows.length > 0 && (
+        <ul class="news">
+          {refused.rows.slice(0, LISTED).map(({ at, href, inWords }) => (
+            <li>
+              <a href={visit.to(href)}>{inWords()}</a>
+              <span>{visit.when(at)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,149 @@
+// One protocol: what it says, whether it is in force, what it refused, and the vote that made it.
+import { sharePath } from '#chronicle/adoption';
+import type { Clause, ProtocolOrigin } from '#community';
+import type { ProposalRow, ProtocolTextRow, SuspendedClause } from '#governance';
+import { Origin } from '#chronicle/adoption/pages/origin.tsx';
+import { Suspensions } from '../../suspensions/pages/suspensions.page.tsx';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { Roll } from '#web/kit/roll.tsx';
+import { Written } from '#web/kit/written.tsx';
+import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Standing } from './proposal.ts';
+import { RefusedLately, statusOf, type ProtocolRow } from './protocol-status.page.tsx';
+import type { RecentRefusals } from './recent-refusals.ts';
+import { VoterLinks } from '../../voting/pages/voters.page.tsx';
+
+export interface ProtocolSeen {
+  /** undefined: it is no longer in force. */
+  readonly row: ProtocolRow | undefined;
+  /** Its latest text. */
+  readonly text: ProtocolTextRow;
+  readonly earlier: readonly ProtocolTextRow[];
+  readonly origin: ProtocolOrigin | undefined;
+  /** The vote that made it, if the reader may see it. */
+  readonly vote: ProposalRow | undefined;
+  readonly standing: Standing | undefined;
+  readonly refusals: RecentRefusals | undefined;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: ProtocolSeen;
+}
+
+/** `Repealed on 3 May`. */
+export const endOf = ({ words, say }: Visit, { ending, endedAt }: ProtocolTextRow): string =>
+  endedAt === null ? '' : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended'](say.day(endedAt));
+
+function Says({ visit, seen: { row, text } }: Props) {
+  const { protocols, effect, changing, forms, nothingElse } = visit.words.decisions;
+  const clauses = text.clauses as readonly Clause[];
+  const suspended = (row?.suspended ?? []) as readonly SuspendedClause[];
+  const at = `/protocols/${text.protocol}`;
+  return (
+    <section>
+      <h2>{row ? protocols.says : effect.over}</h2>
+      {clauses.length === 0 && <p class="big">{nothingElse}</p>}
+      {clauses.map((clause) => {
+        const until = suspended.find((one) => one.clause === clause.id)?.until;
+        return (
+          <p class="big">
+            {until !== undefined && <b>{protocols.suspended(visit.deadline(until))} </b>}
+            {clauseInWords(visit, clause)}
+          </p>
+        );
+      })}
+      {row && visit.viewer.member && !visit.isPast && (
+        <div class="acts">
+          {row.until !== null && (
+            <a class="btn" href={`${at}/renewal`}>
+              {forms.renew.title}
+            </a>
+          )}
+          <a class={row.until === null ? 'btn' : 'btn line'} href={`${at}/change`}>
+            {changing.change.link}
+          </a>
+          <a href={`${at}/end`}>{changing.end.link}</a>
+        </div>
+      )}
+      <p class="foot">
+        <a href={visit.to(sharePath(text.protocol))}>{visit.words.adoption.share.link}</a>
+      </p>
+    </section>
+  );
+}
+
+function Earlier({ visit, seen: { earlier } }: Props) {
+  const { say } = visit;
+  if (earlier.length === 0) return null;
+  return (
+    <section>
+      <h2>{visit.words.decisions.protocols.history}</h2>
+      <ul class="news">
+        {earlier.toReversed().map(({ title, from, enactedAt, endedAt }) => (
+          <li>
+            <a href={`${visit.path}?asOf=${from}`}>{title}</a>
+            <span>
+              {say.day(enactedAt)}
+              {endedAt !== null && ` – ${say.day(endedAt)}`}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Vote({ visit, seen: { vote, standing } }: Props) {
+  if (!vote) return null;
+  const { protocols, count } = visit.words.decisions;
+  return (
+    <section>
+      <h2>{protocols.vote}</h2>
+      {standing?.count && <Roll visit={visit} vote={standing.count} />}
+      {standing?.sentences.map((text) => (
+        <p>{text}</p>
+      ))}
+      <p class="foot">
+        <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
+        {vote.certificate !== null && <a href={visit.to(`/proposals/${vote.key}/recount`)}>{count.title}</a>}
+        <VoterLinks visit={visit} row={vote} />
+      </p>
+    </section>
+  );
+}
+
+export function ProtocolPage(props: Props) {
+  const { visit, seen } = props;
+  const { row, text, refusals } = seen;
+  const { protocols } = visit.words.decisions;
+  return (
+    <>
+      <p class="when">{row ? statusOf(visit, row) : endOf(visit, text)}</p>
+      <h1>
+        <b>{text.title}</b>
+      </h1>
+      {!row && (
+        <p class="big">
+          <b>{protocols.gone}</b>{' '}
+          {text.endedBy !== null && <a href={visit.to(`/proposals/${text.endedBy}`)}>{protocols.repeal}</a>}
+        </p>
+      )}
+      <Written class="quote">“{text.prose}”</Written>
+      {row && <QuoteThis visit={visit} kind="protocol" subject={text.protocol} />}
+      <Origin visit={visit} origin={seen.origin} />
+      <div class="two">
+        <div>
+          <Says {...props} />
+          {row && <RefusedLately visit={visit} row={row} refusals={refusals} />}
+          {row && <Suspensions visit={visit} row={row} />}
+          <Earlier {...props} />
+        </div>
+        <div>
+          <Vote {...props} />
+        </div>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+// What is in force: protocols, those that have ended, and statements.
+import type { Clause } from '#community';
+import type { GovernanceTables, ProtocolTextRow } from '#governance';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { ProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
+import { endOf } from './protocol.page.tsx';
+import type { RecentRefusals } from './recent-refusals.ts';
+
+type ResolutionRow = NonNullable<ReturnType<GovernanceTables['resolution']['get']>>;
+
+interface Props {
+  readonly visit: Visit;
+  readonly rows: readonly ProtocolRow[];
+  readonly refusals: RecentRefusals | undefined;
+  /** The last texts of protocols that are no longer in force. */
+  readonly former: readonly ProtocolTextRow[];
+  readonly resolutions: readonly ResolutionRow[];
+}
+
+export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Props) {
+  const { protocols, propose, charter } = visit.words.decisions;
+  const [first, rest] = protocols.headline(rows.length);
+  return (
+    <>
+      <h1>
+        <b>{first}</b> {rest}
+      </h1>
+      {rows.length === 0 && <p class="big">{protocols.none}</p>}
+      <div class="acts">
+        {visit.viewer.member && !visit.isPast && (
+          <a class="btn" href="/proposals/new">
+            {propose}
+          </a>
+        )}
+        {visit.viewer.member && !visit.isPast && <a href="/adoption">{visit.words.adoption.title}</a>}
+        <a href={visit.to('/charter')}>{charter}</a>
+      </div>
+      <div class="lead">
+        {rows.map((row) => (
+          <section>
+            <h2>
+              <a href={visit.to(`/protocols/${row.key}`)}>{row.title}</a>
+            </h2>
+            {(row.clauses as readonly Clause[]).length === 0 && <Written class="big">{row.prose}</Written>}
+            {(row.clauses as readonly Clause[]).map((clause) => (
+              <p class="big">{clauseInWords(visit, clause)}</p>
+            ))}
+            <ProtocolStatus visit={visit} row={row} refusals={refusals} />
+          </section>
+        ))}
+        {rows.length > 0 && <SpreadsheetLink visit={visit} list="/protocols" />}
+      </div>
+      {resolutions.length > 0 && (
+        <section>
+          <h2>{protocols.resolutions}</h2>
+          <p class="soft">{protocols.notEnforced}</p>
+          <ul class="news">
+            {resolutions.map(({ key, title, prose, adoptedAt }) => (
+              <li>
+                <a href={visit.to(`/proposals/${key}`)}>{title}</a>
+                <span>{prose}</span>
+                <span>{visit.say.day(adoptedAt)}</span>
+              </li>
+            ))}
+          </ul>
+          <SpreadsheetLink visit={visit} list="/resolutions" />
+        </section>
+      )}
+      {former.length > 0 && (
+        <section>
+          <h2>{protocols.former}</h2>
+          <ul class="news">
+            {former.map((text) => (
+              <li>
+                <a href={visit.to(`/protocols/${text.protocol}`)}>{text.title}</a>
+                <span>{endOf(visit, text)}</span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </>
+  );
+}

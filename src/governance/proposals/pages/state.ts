@@ -1,0 +1,145 @@
+// What state a proposal is truly in, and why. Its row says `enacted` for good, even after the protocol has been repealed. Pure.
+import type { Outcome } from '#community';
+import {
+  decidedIn,
+  isAbout,
+  isClose,
+  type Aftermath,
+  type Certificate,
+  type GovernanceTables,
+  type Measure,
+  type Move,
+  type ProposalRow,
+  type ProposalState,
+  type RollCorrections,
+} from '#governance';
+import type { Instant } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+import type { Words } from '#web/words';
+
+type Fate = keyof Words['decisions']['fate'];
+
+/** `over`: it was in force. `dropped`: it never will be. */
+export type Stage = 'undecided' | 'waiting' | 'done' | 'over' | 'dropped';
+
+const WAITING: readonly ProposalState[] = ['passed', 'contestable', 'timelocked'];
+const DROPPED: readonly ProposalState[] = [
+  'failed',
+  'enactment-failed',
+  'veto-upheld',
+  'annulled',
+  'expired',
+  'superseded',
+  'lapsed',
+  'withdrawn',
+];
+
+/** Whether it is about the reader, or about a party that they act for. */
+export const isAboutReader = ({ viewer: { person, parties } }: Visit, row: ProposalRow): boolean =>
+  person !== undefined && isAbout(row, { person, parties });
+
+/** Words that nothing enforces. */
+export const isStatement = (measure: Measure): boolean =>
+  measure.kind === 'resolution' || (measure.kind === 'adopt-protocol' && measure.clauses.length === 0);
+
+/** What an enacted proposal did: its measure, or that of the option that won. */
+export const enactedBy = ({ title, prose, measure, elected }: ProposalRow): Measure =>
+  decidedIn({ title, prose, measure: measure as Measure }, elected ?? undefined).measure;
+
+function fateOf({ protocol, milestone }: GovernanceTables, row: ProposalRow): Fate | undefined {
+  if (row.state !== 'enacted') return undefined;
+  const measure = enactedBy(row);
+  if (measure.kind === 'resolution') return 'adopted';
+  if (measure.kind !== 'adopt-protocol') return undefined;
+  const present = protocol.get(measure.protocol);
+  if (present?.proposal === row.key) return isStatement(measure) ? 'adopted' : 'inForce';
+  if (present) return 'replaced';
+  const [last] = milestone.list({ where: { about: measure.protocol }, order: 'newest', limit: 1 }).rows;
+  return last?.what === 'protocol-ended' ? 'ended' : 'repealed';
+}
+
+export function stageOf(tables: GovernanceTables, row: ProposalRow): Stage {
+  const state = row.state as ProposalState;
+  if (WAITING.includes(state)) return 'waiting';
+  if (DROPPED.includes(state)) return 'dropped';
+  if (state !== 'enacted') return 'undecided';
+  const fate = fateOf(tables, row);
+  return fate === 'replaced' || fate === 'repealed' || fate === 'ended' ? 'over' : 'done';
+}
+
+/** In a few words. Without the tables, an enacted proposal is only said to have been carried out. */
+export function stateOf({ words: { decisions } }: Visit, row: ProposalRow, tables?: GovernanceTables): string {
+  const fate = tables && fateOf(tables, row);
+  return fate ? decisions.fate[fate] : decisions.state[row.state as ProposalState];
+}
+
+/** Whether it waits longer than usual, because the result was close. */
+function waitsAsClose({ aftermath, certificate, corrections }: ProposalRow): boolean {
+  if (!(aftermath as Aftermath | null)?.close) return false;
+  return isClose(certificate as Certificate, (corrections as RollCorrections | null) ?? undefined);
+}
+
+/** When a vote that has been called begins. */
+export const openingOf = (visit: Visit, { opensAt, meeting }: ProposalRow): string =>
+  opensAt === null ? '' : visit.words.decisions.why[meeting === null ? 'opens' : 'hands'](visit.when(opensAt));
+
+function causeOf(visit: Visit, row: ProposalRow, moves: readonly Move[]): string | undefined {
+  const { why, outcome } = visit.words.decisions;
+  switch (row.state as ProposalState) {
+    case 'draft':
+      return why.draft(visit.name(row.proposer));
+    case 'inadmissible': {
+      const { by, reason } = row.inadmissible as { readonly by: string; readonly reason: string };
+      return why.declined(visit.nameFirst(by), reason);
+    }
+    case 'frozen':
+      return openingOf(visit, row);
+    case 'failed':
+      return outcome[row.outcome as Outcome];
+    case 'contestable':
+      return waitsAsClose(row) ? why.close : why.contest;
+    case 'timelocked':
+      return row.timelockedUntil === null ? undefined : why.timelock(visit.deadline(row.timelockedUntil));
+    case 'passed':
+      return (row.requires as readonly string[]).length > 0 ? why.requires : undefined;
+    case 'vetoed':
+    case 'override-voting':
+      return why.override;
+    case 'veto-upheld':
+      return why.upheld;
+    case 'needs-rebase':
+      return why.rebase;
+    case 'enactment-failed':
+      return visit.words.refusals(row.failure ?? '');
+    case 'annulled':
+      return why.annulled;
+    case 'superseded':
+      return why.superseded;
+    case 'expired':
+    case 'lapsed':
+      return why.reasons[moves.at(-1)?.reason as keyof typeof why.reasons];
+    default:
+      return undefined;
+  }
+}
+
+/** Null if its vote cannot be disputed now. A charter can make a result wait without allowing disputes. */
+export function disputableUntil(
+  { now }: Visit,
+  { state, aftermath, contestableUntil: until }: ProposalRow,
+): Instant | null {
+  const isAllowed = state !== 'annulled' && (aftermath as Aftermath | null)?.disputes !== undefined;
+  return isAllowed && until !== null && until > now ? until : null;
+}
+
+/** What can still overturn its vote, if anything. */
+export function disputeOf(visit: Visit, row: ProposalRow): string | undefined {
+  const { why } = visit.words.decisions;
+  if (row.disputes && row.state !== 'annulled') return why.disputed;
+  const until = disputableUntil(visit, row);
+  return until === null ? undefined : why.disputable(visit.deadline(until));
+}
+
+/** Why it is where it is; empty where its state says it all. */
+export const explanationOf = (visit: Visit, row: ProposalRow, moves: readonly Move[]): string =>
+  [causeOf(visit, row, moves), disputeOf(visit, row)].filter(Boolean).join(' ');

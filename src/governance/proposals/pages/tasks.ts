@@ -1,0 +1,62 @@
+// Tasks that come from proposals and votes.
+import type { Task, Waiting } from '#personal/my-page';
+import { tasksFrom } from '#web/feature-pages.ts';
+import type { Visit } from '#web/visit.ts';
+
+export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {
+  const { waits } = visit.words.today;
+  const from = tasksFrom(visit, waiting);
+  return [
+    ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({
+      href: `/proposals/${proposal}`,
+      title,
+      deadline: closesAt,
+    })),
+    ...from('disputes', 'high', ({ proposal, dispute, title, until }) => ({
+      href: `/proposals/${proposal}/disputes/${dispute}`,
+      title: waits.disputes.title(title),
+      deadline: until,
+    })),
+    ...from('amendments', 'normal', ({ proposal, amendment, title }) => ({
+      href: `/proposals/${proposal}/amendments/${amendment}`,
+      title: waits.amendments.title(title),
+    })),
+    ...from('rebases', 'normal', ({ proposal, title }) => ({
+      href: `/proposals/${proposal}/rebase`,
+      title: waits.rebases.title(title),
+    })),
+    ...from('ownFreezes', 'normal', ({ proposal, title }) => ({
+      href: `/proposals/${proposal}`,
+      title: waits.ownFreezes.title(title),
+    })),
+    ...from('proposals', 'normal', ({ proposal, title }) => ({
+      href: `/proposals/${proposal}`,
+      title: waits.proposals.title(title),
+    })),
+    ...from('freezes', 'normal', ({ proposal, title }) => ({
+      href: `/proposals/${proposal}`,
+      title: waits.freezes.title(title),
+    })),
+    ...from('claims', 'normal', ({ proposal, voter }) => ({
+      href: `/proposals/${proposal}/claims`,
+      title: waits.claims.title(visit.name(voter)),
+    })),
+    ...from('appeals', 'normal', ({ proposal, comment }) => ({
+      href: `/proposals/${proposal}/comments/${comment}`,
+      title: waits.appeals.title,
+    })),
+    ...from('delegations', 'low', ({ to }) => ({
+      href: '/delegations',
+      title: waits.delegations.title(visit.name(to)),
+    })),
+    ...from('sunsets', 'low', ({ protocol, title, until }) => ({
+      href: `/protocols/${protocol}`,
+      title: waits.sunsets.title(title),
+      deadline: until,
+    })),
+    ...from('orphans', 'low', ({ proposal, title }) => ({
+      href: `/proposals/${proposal}`,
+      title: waits.orphans.title(title),
+    })),
+  ];
+}

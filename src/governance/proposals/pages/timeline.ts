@@ -1,0 +1,76 @@
+// A proposal's timeline: what has happened to it, and what comes next. Pure.
+import { earliestEnactment, isOpen, type Aftermath, type Measure, type Move, type ProposalRow } from '#governance';
+import { maySee, SYSTEM_ACTOR, type Instant } from '#kernel';
+import { lasting } from '#web/kit/clause.ts';
+import type { Step } from '#web/kit/steps.tsx';
+import type { Visit } from '#web/visit.ts';
+import { disputableUntil, enactedBy, isStatement } from './state.ts';
+
+function moveInWords(visit: Visit, row: ProposalRow, { type, by, at }: Move): string | undefined {
+  const { step } = visit.words.decisions;
+  const name = visit.nameFirst(by);
+  if (type === 'ProposalDrafted') return step.proposed(name);
+  if (type === 'ProposalAdmitted') return by === SYSTEM_ACTOR ? step.sponsored : step.admitted(name);
+  if (type === 'ProposalFoundInadmissible')
+    return maySee(visit.viewer, ['community']) ? step.declined(name) : undefined;
+  if (type === 'ProposalTakenOver') return step.takenOver(name);
+  if (type === 'ProposalFrozen') return step.called(name);
+  // The row knows only the roll of the latest vote.
+  if (type === 'VotingOpened' && row.rollSize !== null && row.frozenTime !== null && at >= row.frozenTime)
+    return step.opened(visit.say.number(row.rollSize));
+  if (type === 'ProposalEnacted' && isStatement(enactedBy(row))) return step.adopted;
+  if (type === 'VotingClosed' && row.meeting !== null) return step.handsCounted;
+  return step.past[type as keyof typeof step.past];
+}
+
+/** What happened in the same minute is one step. */
+export function stepsSoFar(visit: Visit, row: ProposalRow, moves: readonly Move[]): Step[] {
+  const steps = new Map<string, Step>();
+  for (const move of moves) {
+    const text = moveInWords(visit, row, move);
+    if (text === undefined) continue;
+    const minute = move.at.slice(0, 'yyyy-mm-ddThh:mm'.length);
+    const before = steps.get(minute);
+    steps.set(minute, { at: move.at, text: before ? `${before.text} ${text}` : text, isAhead: false });
+  }
+  return [...steps.values()];
+}
+
+type Coming = readonly [at: Instant | null, text: string];
+
+/** The close of a vote, and when its result would take effect. */
+function closing(visit: Visit, row: ProposalRow, closesAt: Instant): Coming[] {
+  const { step } = visit.words.decisions;
+  // Neither a vote in an emergency nor one on a veto has the usual waits.
+  if (row.emergency !== null || row.vetoedCertificate !== null || isStatement(row.measure as Measure))
+    return [[closesAt, step.closes]];
+  const { close, ...usual } = (row.aftermath ?? {}) as Aftermath;
+  const ifClose = close ? ` ${step.ifClose(lasting(visit, close))}` : '';
+  const earliest = earliestEnactment(closesAt, usual);
+  return earliest > closesAt
+    ? [
+        [closesAt, step.closes + ifClose],
+        [earliest, step.forceLater],
+      ]
+    : [[closesAt, `${step.closes} ${step.force}${ifClose}`]];
+}
+
+export function stepsAhead(visit: Visit, row: ProposalRow): Step[] {
+  const { step } = visit.words.decisions;
+  const { state, opensAt, closesAt } = row;
+  const during = (when: string, at: Instant | null, text: string): Coming => [state === when ? at : null, text];
+  const coming: Coming[] = [
+    during('frozen', opensAt, row.meeting === null ? step.opens : step.hands),
+    ...((state === 'frozen' || isOpen(row)) && row.meeting === null && closesAt !== null
+      ? [[row.swingFrom, step.swing] as const, ...closing(visit, row, closesAt)]
+      : []),
+    during('canvass', row.canvassUntil, step.canvass),
+    during('unsealing', row.unsealingUntil, step.unsealing),
+    [disputableUntil(visit, row), step.dispute],
+    during('timelocked', row.vetoUntil, step.guardians),
+    during('timelocked', row.timelockedUntil, step.waits),
+  ];
+  return coming.flatMap(([at, text]) =>
+    at !== null && at > visit.now ? [{ at, text, isAhead: true, isEnd: closesAt !== null && at >= closesAt }] : [],
+  );
+}

@@ -1,0 +1,238 @@
+// Commands on proposals. Those without a route are owed by processes.
+import {
+  ArrayMaxSize,
+  ArrayMinSize,
+  ArrayUnique,
+  Equals,
+  IsArray,
+  IsIn,
+  IsInt,
+  IsUUID,
+  Matches,
+  Max,
+  Min,
+} from 'class-validator';
+import { MOST_OPENING, MOST_TRUSTEES, PRIVACIES, type Privacy } from '#community';
+import { CHOICES, NONE, STATUS_QUO } from '../voting/choice.ts';
+import { CODE } from './clause.commands.ts';
+import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
+import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from './measure.ts';
+import { Doc, IsInstant, IsText, ListOf, OneOf, Optional } from '#validation';
+
+/** What stands on ballots beside options. */
+const RESERVED = [...CHOICES, NONE, STATUS_QUO];
+const OPTION = new RegExp(`^(?!(?:${RESERVED.join('|')})$)[a-z0-9][a-z0-9-]{0,63}$`);
+
+class Words {
+  @Doc('The title that voters see.')
+  @IsText(200)
+  readonly title!: string;
+
+  @Doc('The text that people are asked to agree to.')
+  @IsText(50_000)
+  readonly prose!: string;
+}
+
+export class StatedOption extends Words {
+  @Doc('The option’s code on ballots.')
+  @Matches(OPTION, {
+    message: `option must be lower-case letters, digits and hyphens, at most 64, and none of ${RESERVED.join(', ')}`,
+  })
+  readonly option!: string;
+
+  @Doc('What happens if this option wins.')
+  @OneOf(SINGLE_MEASURES)
+  readonly measure!: StatedMeasure;
+}
+
+export class ChooseOne {
+  @Doc('Lets voters choose between several options.')
+  @Equals('choose-one')
+  readonly kind!: 'choose-one';
+
+  @Doc('Whether voters approve any number of options, or rank them (Schulze method).')
+  @IsIn(ELECTION_METHODS)
+  readonly method!: ElectionMethod;
+
+  @Doc('Whether a tie is broken by a draw seeded with the roll’s root, or leaves things as they are (the default).')
+  @Optional()
+  @IsIn(ELECTION_TIES)
+  readonly tie: ElectionTie = 'status-quo';
+
+  @Doc('The options. Do not list the status quo: it is always available.')
+  @ListOf(() => StatedOption, 100)
+  @ArrayMinSize(2)
+  readonly options!: readonly StatedOption[];
+}
+
+/** What people are to agree to, and what is done then. */
+export class StatedText extends Words {
+  @Optional()
+  @Matches(CODE, { message: 'topic must be lower-case letters, digits and hyphens, at most 64' })
+  readonly topic?: string;
+
+  @Doc('Ids of the proposals that must be enacted first. This one waits for them, and fails if any of them does.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(10)
+  @ArrayUnique()
+  @IsUUID(undefined, { each: true })
+  readonly requires?: readonly string[];
+
+  @Doc('Who can read the ballots. Default: the charter’s setting for this kind of vote.')
+  @Optional()
+  @IsIn(PRIVACIES)
+  readonly privacy?: Privacy;
+
+  @Doc('What happens if the proposal passes.')
+  @OneOf({ ...SINGLE_MEASURES, 'choose-one': ChooseOne })
+  readonly measure!: StatedMeasure | ChooseOne;
+}
+
+/** A text that its proposer has written. */
+class WrittenText extends StatedText {
+  @Doc(
+    'The `charterRevision` of the community or protocol when you copied the text. ' +
+      'It keeps you from overwriting later changes (`NeedsRebase`). ' +
+      'Required when drafting or rebasing a change to the rules or to a current or former protocol (`CharterRevisionRequired`). ' +
+      'Otherwise it defaults to the current revision or, when revising, to that of the previous text.',
+  )
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(1_000_000_000)
+  readonly writtenAgainst?: number;
+}
+
+export class DraftProposal extends WrittenText {}
+
+/** The text written anew, before it is frozen. */
+export class ReviseProposal extends WrittenText {
+  @IsUUID()
+  readonly proposal!: string;
+}
+
+/** The text written anew, against the charter as it is now. */
+export class RebaseProposal extends WrittenText {
+  @IsUUID()
+  readonly proposal!: string;
+}
+
+export class OnProposal {
+  @IsUUID()
+  readonly proposal!: string;
+}
+
+export class SubmitProposal extends OnProposal {}
+
+/** On the text of a proposal, which its proposer may have changed since it was read. */
+export class OnText extends OnProposal {
+  @Doc('The proposal’s `textRevision` that you read. If the text has changed since, you get `TextChanged`.')
+  @IsInt()
+  @Min(1)
+  @Max(1_000_000_000)
+  readonly textRevision!: number;
+}
+
+export class AdmitProposal extends OnText {}
+
+export class FindInadmissible extends OnText {
+  @Doc('Why it cannot be put to a vote. This is an official statement and stays on record.')
+  @IsText(5_000)
+  readonly reason!: string;
+}
+
+/** Owed when enough members sponsor a proposal. */
+export class AdmitSponsored extends OnProposal {}
+
+export class SponsorProposal extends OnText {}
+
+export class WithdrawSponsorship extends OnProposal {}
+
+export class WithdrawProposal extends OnProposal {}
+
+export class TakeOverProposal extends OnProposal {}
+
+export class FreezeProposal extends OnText {
+  @Doc('When the vote opens. The default, and the earliest allowed, is the end of the reading period.')
+  @Optional()
+  @IsInstant()
+  readonly opensAt?: string;
+
+  @Doc('When the vote closes. The default, and the earliest allowed, is the end of the minimum voting period.')
+  @Optional()
+  @IsInstant()
+  readonly closesAt?: string;
+
+  @Doc(
+    'Required for a sealed vote: three or more public keys submitted by trustees. ' +
+      'With `[]` the service opens the ballots alone, which is less secure.',
+  )
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(MOST_TRUSTEES)
+  @ArrayUnique()
+  @Matches(/^[A-Za-z0-9_-]{43}$/, { each: true, message: 'trusteeKeys must be 32 bytes each, as base64url' })
+  readonly trusteeKeys?: readonly string[];
+
+  @Doc('How many trustees it takes to open the ballots. It must be fewer than all of them. Default: a majority.')
+  @Optional()
+  @IsInt()
+  @Min(2)
+  @Max(MOST_OPENING)
+  readonly threshold?: number;
+}
+
+/** Owed when a draft, or what needs a new text, was left alone for too long. */
+export class EndUnpursued extends OnProposal {}
+
+export class SealRoll extends OnProposal {}
+
+export class OpenVoting extends OnProposal {}
+
+export class ClosePolls extends OnProposal {}
+
+/** By a steward, once everybody has voted. */
+export class CloseEarly extends OnProposal {}
+
+export class CloseVoting extends OnProposal {}
+
+export class CertifyProposal extends OnProposal {}
+
+export class EnactMeasure extends OnProposal {}
+
+/** Owed when the vote of an emergency session is annulled. */
+export class UndoDecision extends OnProposal {}
+
+/** Owed when the charter has ordered something about a party. */
+export class CarryOutOnParty extends OnProposal {
+  @IsUUID()
+  readonly party!: string;
+}
+
+/** Owed when the charter has ordered something about a person. */
+export class CarryOutOnPerson extends OnProposal {
+  @IsUUID()
+  readonly person!: string;
+}
+
+export class EndProtocol {
+  @Matches(CODE, PROTOCOL)
+  readonly protocol!: string;
+}
+
+/** Owed some time before a protocol ends by itself. */
+export class AnnounceSunset extends EndProtocol {}
+
+/** Drafts the text that is in force once more, for another time. */
+export class RenewProtocol {
+  @Matches(CODE, PROTOCOL)
+  readonly protocol!: string;
+
+  @Doc('When the protocol expires. By default it has no end date.')
+  @Optional()
+  @IsInstant()
+  readonly until?: string;
+}
+
+export class ConcludeEnactment extends OnProposal {}

@@ -1,0 +1,193 @@
+// Routes of proposals, from the draft to the freeze, and the board of all of them.
+import { Controller, Get, Post } from '@nestjs/common';
+import { admissionsOf, communityView, listing } from '#community';
+import type { Viewer } from '#kernel';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  LogReader,
+  momentOf,
+  notFound,
+  PathId,
+  Public,
+  Reading,
+  Rejects,
+  ServiceClock,
+  timedAnswer,
+  Viewing,
+  Views,
+  withProperties,
+  withTotal,
+} from '#http';
+import { Names } from '#community/services';
+import {
+  AdmitProposal,
+  DraftProposal,
+  FreezeProposal,
+  RebaseProposal,
+  SubmitProposal,
+  WithdrawProposal,
+} from './proposal.commands.ts';
+import { NAMED, ProposalFilter, proposalPage } from './proposal.schemas.ts';
+import { TEXT_FAULTS } from './text-faults.ts';
+import { withNames } from '../deliberation/named-proposals.ts';
+import { protocolStatus } from './protocol-status.view.ts';
+import { PROPOSAL_MAY } from './possible.schemas.ts';
+import { possibleWithProposal } from './possible.ts';
+import { proposalCount, proposalFor, proposalsFor, shownTo } from './queries.ts';
+
+@Controller('proposals')
+export class ProposalController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly names: Names,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Draft a proposal',
+    'Its measure says what happens if it passes, such as adopting a protocol, changing the rules or electing someone.',
+  )
+  @Rejects(
+    'CommunityNotInForce',
+    'MembersOnly',
+    'CharterRevisionRequired',
+    'NoSuchCharterRevision',
+    'NeedsRebase',
+    ...TEXT_FAULTS,
+  )
+  draft(@Command(DraftProposal) command: DraftProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':proposal/submission')
+  @ForLinkedPersons()
+  @Describes('Submit your draft')
+  @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheProposer', 'MembersOnly')
+  submit(@Command(SubmitProposal) command: SubmitProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':proposal/admission')
+  @ForLinkedPersons()
+  @Describes('Admit a proposal', 'For stewards other than the proposer, after reading the current text.')
+  @Rejects('NoSuchProposal', 'WrongPhase', 'StewardRequired', 'OwnProposal', 'OwnCase', 'TextChanged')
+  admit(@Command(AdmitProposal) command: AdmitProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':proposal/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Withdraw your proposal', 'Possible before the freeze, or when it needs a rebase.')
+  @Rejects('NoSuchProposal', 'NotTheProposer', 'WrongPhase', 'NoLongerWithdrawable', 'NotOnesOwn')
+  withdrawProposal(@Command(WithdrawProposal) command: WithdrawProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':proposal/freeze')
+  @ForLinkedPersons()
+  @Describes(
+    'Freeze a proposal and schedule its vote',
+    'For stewards, or the proposer once the text has been unchanged for 30 days. ' +
+      'Fixes the text, charter revision, roll, decision rule and deadlines. The vote then runs automatically.',
+  )
+  @Rejects(
+    'NoSuchProposal',
+    'WrongPhase',
+    'StewardRequired',
+    'OwnCase',
+    'TextChanged',
+    'CommunityNotInForce',
+    'NeedsRebase',
+    'CannotBeRequired',
+    'SunsetTooEarly',
+    'ReadingTooShort',
+    'VotingTooShort',
+    'VotingTooFar',
+    'PrivacyNotAllowed',
+    'InvalidTrustees',
+    'RegisterBeingEntered',
+    'RollNotLaidOpen',
+    'ObjectionsOpen',
+  )
+  freeze(@Command(FreezeProposal) command: FreezeProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':proposal/rebase')
+  @ForLinkedPersons()
+  @Describes(
+    'Rewrite your proposal against the current charter',
+    'Use this if the rules or protocol it affects have changed since you wrote it. It returns to deliberation.',
+  )
+  @Rejects(
+    'NoSuchProposal',
+    'NotTheProposer',
+    'MembersOnly',
+    'CommunityNotInForce',
+    'WrongPhase',
+    'NoRebaseNeeded',
+    'AnotherMatter',
+    'CharterRevisionRequired',
+    'NoSuchCharterRevision',
+    'NeedsRebase',
+    ...TEXT_FAULTS,
+  )
+  rebase(@Command(RebaseProposal) command: RebaseProposal, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @Public()
+  @Describes(
+    'Proposals, open and decided',
+    'Newest first. All filters must match. Non-members see only proposals that have been admitted.',
+  )
+  @Answers(proposalPage, 'counted page')
+  async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.readFor(viewer, at);
+    const asked = listing(filter);
+    const page = withTotal(proposalsFor(tables, viewer, asked), filter.cursor, () =>
+      proposalCount(tables, viewer, asked),
+    );
+    return this.names.answerPage(position, viewer, NAMED, page);
+  }
+
+  @Get(':proposal')
+  @Public()
+  @Describes('One proposal with its counts and, once certified, its certificate')
+  @Answers(withProperties(proposalPage, { may: PROPOSAL_MAY }))
+  async one(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.readFor(viewer, at);
+    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
+    const { ballot: _ballot, ...may } = possibleWithProposal(
+      tables,
+      viewer,
+      row,
+      admissions,
+      momentOf(at, this.log, this.clock),
+    );
+    const named = await this.names.adding(position, viewer, NAMED);
+    // Visitors can do nothing, whatever the time.
+    return (viewer.person === undefined ? answer : timedAnswer)(position, { ...named(shownTo(viewer, row)), may });
+  }
+
+  /** Members find names in generated titles. */
+  private async readFor(viewer: Viewer, at: Reading) {
+    const { position, tables } = await this.views.read(protocolStatus, at);
+    const named = await this.names.adding(position, viewer, ['person']);
+    return { position, tables: withNames(tables, (person) => named({ person }).names.person) };
+  }
+}

@@ -1,0 +1,240 @@
+// The filter and the response schema of the proposal routes.
+import { IsIn, IsUUID, Matches } from 'class-validator';
+import { PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
+import { objectOf, Paging, rowOf } from '#http';
+import { namesOf } from '#community/services';
+import {
+  certificate,
+  count,
+  duration,
+  extended,
+  markedCounts,
+  outcome,
+  plainCounts,
+  root,
+  rule,
+  unreadCounts,
+} from '../voting/result.schemas.ts';
+import type { RollCorrections } from '../voting/on-roll.ts';
+import { sealing } from '../privacy/privacy.controller.ts';
+import { CODE } from './clause.commands.ts';
+import { ChooseOne } from './proposal.commands.ts';
+import { SINGLE_MEASURES } from './measure.commands.ts';
+import { MEASURE_KINDS, type Measure } from './measure.ts';
+import { protocolStatus } from './protocol-status.view.ts';
+import type { VetoShown } from './protocol-status.tables.ts';
+import { StatedFraction } from '#community/shared-commands';
+import { Doc, IsText, Optional } from '#validation';
+import type { EarlyClose, FrozenDelegation, FrozenEmergency, Aftermath } from '../voting/certificate.ts';
+import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
+
+export class ProposalFilter extends Paging {
+  @Doc('Only proposals in this phase.')
+  @Optional()
+  @IsIn(PROPOSAL_STATES)
+  readonly state?: ProposalState;
+
+  @Doc(
+    'Words that must all appear in the title, prose or protocol code. Parts of words count. Case, accents and word order are ignored.',
+  )
+  @Optional()
+  @IsText(200)
+  readonly search?: string;
+
+  @Doc('Only proposals with this kind of measure.')
+  @Optional()
+  @IsIn(MEASURE_KINDS)
+  readonly kind?: Measure['kind'];
+
+  @Doc('Only proposals in this decision class.')
+  @Optional()
+  @IsIn(VOTE_CLASSES)
+  readonly decisionClass?: VoteClass;
+
+  @Doc('Only proposals by the person with this id.')
+  @Optional()
+  @IsUUID()
+  readonly proposer?: string;
+
+  @Doc('Only proposals about the protocol with this code.')
+  @Optional()
+  @Matches(CODE)
+  readonly protocol?: string;
+}
+
+const { tables: shapes } = protocolStatus;
+
+const ground = { type: 'string', enum: VETO_GROUNDS };
+const aftermathShown = {
+  ...objectOf<Aftermath, keyof Aftermath>(
+    {},
+    {
+      contest: { ...duration, description: 'How long a certified vote can be disputed. Enactment waits until then.' },
+      close: { ...duration, description: 'The dispute period after a narrow result.' },
+      timelock: { ...duration, description: 'The delay between the end of the dispute period and enactment.' },
+      veto: {
+        ...objectOf<NonNullable<Aftermath['veto']>>({
+          guardians: { ...count, description: 'How many guardians it takes to veto the proposal.' },
+          grounds: { type: 'array', items: ground, description: 'The permitted grounds for a veto.' },
+          window: { ...duration, description: 'How long guardians have to veto. Enactment waits until then.' },
+          override: { ...rule, description: 'The rule for a vote to override a veto.' },
+          voting: { ...duration, description: 'How long a vote to override a veto stays open.' },
+        }),
+        description: 'Rules for the guardians’ veto during the timelock.',
+      },
+      disputes: {
+        ...objectOf<NonNullable<Aftermath['disputes']>>({
+          arbiters: { ...count, description: 'How many arbiters are drawn for each dispute.' },
+          ruling: { ...duration, description: 'How long the arbiters have to rule. Enactment waits for them.' },
+        }),
+        description: 'Rules for hearing disputes about a vote.',
+      },
+    },
+  ),
+  description: 'The steps between certification and enactment, as fixed at the freeze.',
+};
+const veto = objectOf<VetoShown>({
+  guardian: { type: 'string', format: 'uuid', description: 'The guardian’s id.' },
+  ground: { ...ground, description: 'The ground for the veto.' },
+  reasons: { type: 'string', description: 'The guardian’s reasons, which are public.' },
+  at: { type: 'string', format: 'date-time', description: 'When the veto was cast.' },
+});
+export const NAMED = ['proposer'] as const;
+export const proposalPage = rowOf(
+  shapes.proposal,
+  {
+    key: { format: 'uuid', description: 'The proposal’s id.' },
+    state: { enum: PROPOSAL_STATES, description: 'The proposal’s phase.' },
+    shown: { enum: ['community', 'public'], description: 'Who may read it.' },
+    kind: { enum: MEASURE_KINDS, description: 'The kind of measure.' },
+    protocol: 'Code of the protocol that the measure is about.',
+    textRevision: { minimum: 1, description: 'The number of the text’s current revision.' },
+    standsSince:
+      'When it was admitted or last rewritten, whichever is later. The proposer may freeze it 30 days after this.',
+    sponsors: { minimum: 0, description: 'How many members sponsor the current text.' },
+    inadmissible: {
+      ...objectOf<{ readonly by: string; readonly reason: string }>({
+        by: { type: 'string', description: 'The steward’s id.' },
+        reason: { type: 'string', description: 'Why it cannot be put to a vote.' },
+      }),
+      description: 'A steward’s ruling that the proposal is inadmissible, if any.',
+    },
+    round: {
+      minimum: 0,
+      description: 'How many votes it has been put to, including one that is frozen but not yet open.',
+    },
+    measure: {
+      oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne],
+      description: 'What happens if the proposal passes.',
+    },
+    touched: 'What changed after the freeze and prevented enactment, if anything: `rules` or `protocol <code>`.',
+    corrections: {
+      ...objectOf<RollCorrections>({
+        added: { type: 'array', items: { type: 'string' }, description: 'Ids of the people added to the roll.' },
+        struck: { type: 'array', items: { type: 'string' }, description: 'Ids of the people struck off the roll.' },
+      }),
+      description: 'Changes to the roll from upheld objections; null for non-members.',
+    },
+    movedClauses: {
+      type: 'array',
+      items: { type: 'string' },
+      description: 'If it needs a rebase, the clauses in force that have changed since the freeze.',
+    },
+    supersededBy: 'Id of the proposal that made this one obsolete, if any.',
+    renews: 'For a renewal, the id of the proposal that enacted the original text.',
+    requires: {
+      type: 'array',
+      items: { type: 'string', format: 'uuid' },
+      description: 'Ids of the proposals that must be enacted first.',
+    },
+    failure: 'If it passed but could not be carried out, the name of the refusal.',
+    decisionClass: { enum: VOTE_CLASSES, description: 'Which of the charter’s decision rules applies.' },
+    membershipBeforeFreeze: {
+      ...duration,
+      description: 'How long someone must have been a member at the freeze to be on the roll.',
+    },
+    outage: { ...duration, description: 'An outage longer than this extends the vote, once.' },
+    rule: { ...rule, description: 'What it takes to pass; null before the freeze.' },
+    rollRoot: root,
+    extended,
+    outcome: { ...outcome, description: 'The outcome of the vote; null until there is one.' },
+    elected: 'The code of the winning option, if any.',
+    certificate: { ...certificate, description: 'The certified result of the vote.' },
+    aftermath: aftermathShown,
+    sealing: {
+      ...sealing,
+      description: 'The settings for encrypting ballots; null before the freeze, or if the vote is not sealed.',
+    },
+    unsealingUntil: 'The deadline for trustees to open sealed ballots.',
+    topic: 'Code of one of the charter’s topics.',
+    privacy: {
+      enum: [...PRIVACIES, null],
+      description: 'Who can read the ballots. Before the freeze this is the level requested, or null for the default.',
+    },
+    delegation: {
+      ...objectOf<FrozenDelegation, keyof FrozenDelegation>(
+        {},
+        {
+          topic: { type: 'string' },
+          cap: { ...count, description: 'The most votes a delegate can carry besides their own. No limit if absent.' },
+        },
+      ),
+      description: 'The delegation rules fixed at the freeze, if delegation applies.',
+    },
+    emergency: {
+      ...objectOf<FrozenEmergency>({
+        session: { type: 'string', format: 'uuid' },
+        presence: { allOf: [StatedFraction], description: 'The share of eligible voters who must be present.' },
+        effect: { ...duration, description: 'How long the decision lasts unless it is ratified.' },
+      }),
+      description: 'The terms of the vote, if it is held in an emergency session.',
+    },
+    meeting: 'Id of the session that decides it by a show of hands; null for a vote by ballot.',
+    contestableUntil: 'The deadline for disputing the vote. Enactment waits until then, except for emergency votes.',
+    disputes: { minimum: 0, description: 'How many disputes are open on its vote.' },
+    timelockedUntil: 'When the delay before enactment ends.',
+    vetoUntil: 'The deadline for a veto.',
+    vetoes: { type: 'array', items: veto, description: 'The vetoes that guardians have cast.' },
+    vetoedCertificate: { ...certificate, description: 'The certificate of the vote that guardians vetoed, if any.' },
+    proposer: 'The proposer’s id.',
+    title: 'The proposal’s title.',
+    writtenAgainst: 'The charter revision the text was based on.',
+    draftedAt: 'When the proposal was drafted.',
+    frozenAt: 'The log position of the freeze; null before it.',
+    frozenTime: 'When the proposal was frozen; null until then.',
+    charterRevision: 'The charter revision at the freeze; null before it.',
+    opensAt: 'When the vote opens; null before the freeze.',
+    closesAt: 'When the vote closes; null before the freeze.',
+    swingFrom: 'A change in the outcome after this time extends the vote.',
+    earlyClose: {
+      ...objectOf<EarlyClose>({
+        quiet: {
+          ...duration,
+          description: 'How long no ballot must have changed, unless the vote is open and unanimous.',
+        },
+      }),
+      description: 'The terms for closing the vote early; null if it cannot be.',
+    },
+    equalLinks:
+      'How a ranked count orders links with equal support: `less-opposed` favours the one with less opposition; ' +
+      'null treats them as equal.',
+    rollSize: 'The number of people on the roll; null until it is sealed.',
+    pollsClosedAt: 'The log position at which the polls closed; null until then.',
+    canvass: { ...duration, description: 'The time allowed for counting paper ballots; null if the vote takes none.' },
+    canvassUntil: 'The deadline for counting paper ballots, if any.',
+  },
+  {
+    names: namesOf(NAMED),
+    counts: {
+      oneOf: [plainCounts, markedCounts, unreadCounts, { type: 'null' }],
+      description:
+        'The ballots so far, or the certified counts. ' +
+        'It is null before the vote opens, and for non-members until certification.',
+    },
+    certificateHash: {
+      type: ['string', 'null'],
+      pattern: '^[0-9a-f]{64}$',
+      description: 'SHA-256 of the certificate’s canonical JSON. A recount returns the same hash.',
+    },
+  },
+);

@@ -1,0 +1,127 @@
+// Renewal: a protocol that ends by itself is announced before it does, and proposed anew by whoever wants to keep it, with the text that is in force.
+import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
+import {
+  charter,
+  communityRejections,
+  inForceAs,
+  isInForce,
+  isMember,
+  type Charter,
+  type CharterEvent,
+} from '#community';
+import { owes, process } from '#runtime';
+import { decidedIn } from './measure.ts';
+import { textOf, type DeliberationContext } from './deliberation.ts';
+import { faultIn } from './text-faults.ts';
+import type { AnnounceSunset, EndProtocol, RenewProtocol } from './proposal.commands.ts';
+import type { ProposalEvent } from './proposal.events.ts';
+import { electedIn, proposal, type Proposal } from './proposal.ts';
+import { proposalRejections } from './rejections.ts';
+
+/** A protocol that ends by itself does so by an event, from whose position on it binds nobody. */
+export const sunset = decider<CharterEvent, Charter>()({
+  ...charter,
+  name: 'sunset',
+  decide: {
+    AnnounceSunset({ protocol }: AnnounceSunset, state, { now }: Act): Decision<CharterEvent> {
+      const inForce = inForceAs(state, protocol);
+      if (inForce?.until === undefined || now >= inForce.until)
+        return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
+      return accept({ type: 'SunsetAnnounced', data: { protocol, proposal: inForce.proposal, until: inForce.until } });
+    },
+
+    EndProtocol({ protocol }: EndProtocol, state, { now }: Act): Decision<CharterEvent> {
+      const inForce = inForceAs(state, protocol);
+      if (!isInForce(state) || inForce?.until === undefined)
+        return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
+      if (now < inForce.until) return refuse(proposalRejections.NotYetDue({ due: inForce.until }));
+      return accept({
+        type: 'ProtocolEnded',
+        data: { protocol, proposal: inForce.proposal, charterRevision: state.revision + 1 },
+      });
+    },
+  },
+});
+
+/** Time for a proposal with the usual reading and voting times; of what is in force for a short time, its last third. */
+const NOTICE = { days: 30 };
+
+function noticeOf(from: Instant, until: Instant): Instant {
+  const third = instantOf(msOf(until) - Math.floor((msOf(until) - msOf(from)) / 3));
+  const usual = instantOf(msOf(until) - (msOf(after(from, NOTICE)) - msOf(from)));
+  return third > usual ? third : usual;
+}
+
+const announcing = (protocol: string, from: Instant, until?: Instant) =>
+  until === undefined || until <= from ? undefined : { key: protocol, due: noticeOf(from, until) };
+
+type OfProtocol = { readonly data: { readonly protocol: string } };
+const its = ({ data }: OfProtocol): string => data.protocol;
+
+/** Another text of the same protocol has a time of its own, or none. */
+export const sunsetting = process<CharterEvent>()({
+  name: 'sunsetting',
+  version: 2,
+  opens: {
+    ProtocolEnacted: (event) =>
+      event.data.until === undefined ? undefined : { key: its(event), due: event.data.until },
+    // What an emergency session has adopted stands for longer once it is ratified.
+    EmergencyRatified: ({ data: { stands } }) =>
+      stands?.kind === 'protocol' ? { key: stands.protocol, due: stands.until } : undefined,
+  },
+  discharges: { ProtocolEnacted: its, ProtocolRepealed: its, ProtocolEnded: its },
+  run: ({ key }) => owes<EndProtocol>('EndProtocol', { protocol: key }),
+});
+
+export const sunsetAnnouncing = process<CharterEvent>()({
+  name: 'sunset-announcing',
+  version: 1,
+  opens: {
+    ProtocolEnacted: ({ data: { protocol, until }, time }) => announcing(protocol, instantOf(time), until),
+    EmergencyRatified: ({ data: { stands }, time }) =>
+      stands?.kind === 'protocol' ? announcing(stands.protocol, instantOf(time), stands.until) : undefined,
+  },
+  discharges: { ProtocolEnacted: its, ProtocolRepealed: its, ProtocolEnded: its, SunsetAnnounced: its },
+  run: ({ key }) => owes<AnnounceSunset>('AnnounceSunset', { protocol: key }),
+});
+
+interface Renewing extends DeliberationContext {
+  /** The proposal by which the text is in force. */
+  readonly before: Proposal;
+}
+
+export const renewing = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    RenewProtocol({ protocol, until }: RenewProtocol, state, context: Renewing & Act): Decision<ProposalEvent> {
+      const { charter: self, membership, before, actor, newId } = context;
+      if (!isInForce(self)) return refuse(communityRejections.CommunityNotInForce());
+      if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
+      if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
+      const inForce = inForceAs(self, protocol);
+      if (!inForce || before.status === 'absent') return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
+      const { title, clauses, proposal: renews } = inForce;
+      const { prose, measure } = decidedIn(before.text, electedIn(before));
+      const origin = 'origin' in measure ? measure.origin : undefined;
+      const { topic } = before.text;
+      const text = textOf({
+        title,
+        prose,
+        ...(topic === undefined ? {} : { topic }),
+        measure: {
+          kind: 'adopt-protocol',
+          protocol,
+          clauses,
+          ...(origin ? { origin } : {}),
+          ...(until === undefined ? {} : { until }),
+        },
+      });
+      const fault = faultIn(text, self, context);
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'ProposalDrafted',
+        data: { proposal: newId(), proposer: actor, writtenAgainst: self.revision, renews, ...text },
+      });
+    },
+  },
+});

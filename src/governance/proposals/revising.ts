@@ -1,0 +1,73 @@
+// Revising: another text before the freeze, about the same matter once the proposal was admitted.
+import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
+import { communityRejections, isInForce, isMember } from '#community';
+import { faultInBasis, faultInSilence } from './basis.ts';
+import { textOf, type DeliberationContext } from './deliberation.ts';
+import { faultIn } from './text-faults.ts';
+import { matterOf, movedSince, type ProposedText } from './measure.ts';
+import type { ReviseProposal } from './proposal.commands.ts';
+import type { ProposalEvent } from './proposal.events.ts';
+import { proposal, type PresentProposal, type Proposal } from './proposal.ts';
+import { proposalRejections } from './rejections.ts';
+import type { ProposalState } from './machine.ts';
+
+/** Phases in which the text can still become another one. */
+export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];
+
+type Context = DeliberationContext & Act;
+
+/** Why another text cannot take the place of the present one; undefined when it can. `from`: the charter revision that it says it was written from. */
+export function faultInRevision(
+  present: PresentProposal,
+  text: ProposedText,
+  context: Pick<
+    Context,
+    'charter' | 'tooManyNamed' | 'unregistered' | 'uncatalogued' | 'concerned' | 'required' | 'now'
+  >,
+  from?: number,
+) {
+  const { charter } = context;
+  if (!isInForce(charter)) return communityRejections.CommunityNotInForce();
+  const admitted = present.status === 'deliberation';
+  const moved = movedSince(charter, present.text.measure, present.writtenAgainst);
+  if (admitted && moved) return proposalRejections.NeedsRebase({ ...moved, writtenAgainst: present.writtenAgainst });
+  const [before, after] = [matterOf(present.text.measure), matterOf(text.measure)];
+  if (admitted && before !== after) return proposalRejections.AnotherMatter({ proposed: before });
+  if (contentHash(text) === contentHash(present.text)) return proposalRejections.TextUnchanged();
+  // Who turns a text into one about something else has that to read as whoever drafts it.
+  return (
+    faultInBasis(text, from, charter) ??
+    faultIn(text, charter, context, present.proposal) ??
+    (before === after ? undefined : faultInSilence(text, from, charter))
+  );
+}
+
+/** The next text; unless it says otherwise, it was written from the charter revision that the one before it was: nobody has looked at a newer one. */
+export const revisionOf = (
+  { proposal: id, textRevision, writtenAgainst, status }: PresentProposal,
+  text: ProposedText,
+  from = writtenAgainst,
+) => ({
+  proposal: id,
+  textRevision: textRevision + 1,
+  writtenAgainst: from,
+  admitted: status === 'deliberation',
+  ...text,
+});
+
+export const revising = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    ReviseProposal(command: ReviseProposal, state, context: Context): Decision<ProposalEvent> {
+      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      if (state.proposer !== context.actor) return refuse(proposalRejections.NotTheProposer());
+      if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
+      if (!REVISABLE.includes(state.status))
+        return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: REVISABLE.join(', ') }));
+      const text = textOf(command);
+      const fault = faultInRevision(state, text, context, command.writtenAgainst);
+      if (fault) return refuse(fault);
+      return accept({ type: 'ProposalRevised', data: revisionOf(state, text, command.writtenAgainst) });
+    },
+  },
+});

@@ -1,0 +1,157 @@
+// Checks a proposal's text against the charter and whatever else it names.
+import { Rejection, type Act, type Instant } from '#kernel';
+import {
+  changed,
+  communityRejections,
+  faultOfRules,
+  holdToRepeat,
+  inForceAs,
+  isLiftable,
+  membership as standing,
+  party,
+  sameRules,
+  suspensionOf,
+  type CharterInForce,
+  type Membership,
+  type Party,
+} from '#community';
+import { delegationRejections } from '../delegation/delegation.ts';
+import { faultOnParty, faultOnPerson } from '../enactment/carrying-out.ts';
+import { isElection, waysOf, type Measure, type ProposedText, type SingleMeasure } from './measure.ts';
+import { proposalRejections } from './rejections.ts';
+import { faultInRequirements, type Required } from './requirements.ts';
+import { notAllowed, privacyOf } from '../privacy/privacy.ts';
+import { sessionRejections } from '../sessions/session.rejections.ts';
+
+/** The state of everything that a text refers to. */
+export interface NamedInText {
+  /** PartyIds that a draft's clauses name and nobody has registered. */
+  readonly unregistered: readonly string[];
+  /** Codes of materials that its clauses name and the catalogue does not have. */
+  readonly uncatalogued: readonly string[];
+  /** How many parties and materials its clauses name, where that is too many for any to be looked up. */
+  readonly tooManyNamed?: number;
+  /** What a draft requires, and what that does; absent where it requires nothing. */
+  readonly required?: Required;
+  /** Whom a draft's measure is about. */
+  readonly concerned: {
+    readonly persons: Readonly<Record<string, Membership>>;
+    readonly parties: Readonly<Record<string, Party>>;
+  };
+}
+
+type Drafting = NamedInText & Pick<Act, 'now'>;
+
+/** Whether a measure puts something in force that is over by an instant. */
+export const endsBy = (measure: Measure, instant: Instant): boolean =>
+  waysOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);
+
+/** So many parties and materials can the clauses of a text name, in all: as each is looked up, everybody else waits. What is about more is about all. */
+export const MOST_NAMED = 1_000;
+
+/** Names of what `faultIn` finds. */
+export const TEXT_FAULTS = [
+  'TooManyNamed',
+  'NoSuchTopic',
+  'CannotBeRequired',
+  'RequiredInACircle',
+  'PrivacyNotAllowed',
+  'OptionTwice',
+  'ClauseIdTwice',
+  'SunsetTooEarly',
+  'NotInTheCatalogue',
+  'PartyNotRegistered',
+  'ProtocolNotInForce',
+  'BarrierNotRaised',
+  'NothingToRatify',
+  'ClauseNotSuspended',
+  'NoHolds',
+  'NoSuchHold',
+  'InvalidRules',
+  'RulesUnchanged',
+  'NotAMember',
+  'RoleHeldAlready',
+  'RoleNotHeld',
+  'AlliedAlready',
+] as const;
+
+/** Why a text could not be enacted, whatever its measure came to, even if the charter stayed as it is; undefined when it could. */
+export function faultIn(
+  text: ProposedText,
+  charter: CharterInForce,
+  context: Drafting,
+  own?: string,
+): Rejection | undefined {
+  const { measure, topic } = text;
+  const { topics = [] } = charter.rules.delegation ?? {};
+  if (context.tooManyNamed !== undefined)
+    return proposalRejections.TooManyNamed({ named: context.tooManyNamed, most: MOST_NAMED });
+  if (topic !== undefined && !topics.includes(topic)) return delegationRejections.NoSuchTopic({ topic, topics });
+  if (!privacyOf(text, charter.rules)) return notAllowed(text, charter.rules);
+  if (isElection(measure) && new Set(measure.options.map(({ option }) => option)).size < measure.options.length)
+    return proposalRejections.OptionTwice();
+  const requirement = faultInRequirements(text, context.required ?? {}, context.now, own);
+  if (requirement) return requirement;
+  for (const way of waysOf(measure)) {
+    const fault = faultInOne(way, charter, context);
+    if (fault) return fault;
+  }
+  return undefined;
+}
+
+function faultInOne(
+  measure: SingleMeasure,
+  charter: CharterInForce,
+  { unregistered, uncatalogued, concerned, now }: Drafting,
+): Rejection | undefined {
+  switch (measure.kind) {
+    case 'adopt-protocol':
+    case 'raise-barrier':
+      if ('clauses' in measure && new Set(measure.clauses.map(({ id }) => id)).size < measure.clauses.length)
+        return proposalRejections.ClauseIdTwice();
+      if (endsBy(measure, now)) return proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now });
+      if (uncatalogued.length > 0) return communityRejections.NotInTheCatalogue({ materials: uncatalogued });
+      return unregistered.length > 0 ? communityRejections.PartyNotRegistered({ parties: unregistered }) : undefined;
+    case 'lift-barrier':
+      return isLiftable(charter, measure.barrier, now)
+        ? undefined
+        : proposalRejections.BarrierNotRaised({ barrier: measure.barrier });
+    case 'repeal-protocol':
+      return inForceAs(charter, measure.protocol)
+        ? undefined
+        : proposalRejections.ProtocolNotInForce({ protocol: measure.protocol });
+    case 'change-rules': {
+      const rules = changed(charter.rules, measure.rules);
+      const fault = faultOfRules(rules, charter.rules);
+      if (fault !== undefined) return communityRejections.InvalidRules({ fault });
+      return sameRules(rules, charter.rules) ? proposalRejections.RulesUnchanged() : undefined;
+    }
+    case 'grant-role':
+    case 'recall-role':
+    case 'expel-member':
+      return faultOnPerson(measure, concerned.persons[measure.person] ?? standing.initial, now);
+    case 'ally-party':
+    case 'expel-party':
+      return faultOnParty(measure, concerned.parties[measure.party] ?? party.initial);
+    case 'mandate-rally':
+      return endsBy(measure, now)
+        ? proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now })
+        : undefined;
+    case 'ratify-suspension':
+      if (endsBy(measure, now)) return proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now });
+      return suspensionOf(charter, measure, now)
+        ? undefined
+        : proposalRejections.ClauseNotSuspended({ protocol: measure.protocol, clause: measure.clause });
+    case 'ratify-emergency':
+      return charter.emergencies.some(({ proposal: id }) => id === measure.decision)
+        ? undefined
+        : sessionRejections.NothingToRatify();
+    case 'repeat-hold': {
+      const hold = holdToRepeat(charter, measure.hold);
+      return hold instanceof Rejection ? hold : undefined;
+    }
+    case 'register-party':
+    case 'resolution':
+      return undefined;
+  }
+}

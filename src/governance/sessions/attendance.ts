@@ -1,0 +1,98 @@
+// Attendance: members check in and out themselves, and at an ordinary session a steward can tick them off.
+import { accept, decider, defineRejections, refuse, type Act, type Decision, type Rejection } from '#kernel';
+import { communityRejections, hasSuffrage, holdsRole, type Admission, type Membership } from '#community';
+import { proposalRejections } from '../proposals/rejections.ts';
+import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
+import { isPresent, presence, type Presence, type PresenceEvent } from './present.ts';
+import { sessionIn, type Session, type Sessions } from './session.events.ts';
+import { sessionRejections } from './session.rejections.ts';
+
+export const presenceRejections = defineRejections({
+  PresentAlready: [409, 'you have already checked in', 'You do not need to do anything else.'],
+  CameTooOften: [
+    409,
+    'you have reached the limit of 100 check-ins for this session',
+    'You can still follow it without checking in.',
+  ],
+  NotPresent: [409, 'you are not checked in', 'There is no need to check out.'],
+  OwnCheckInOnly: [
+    409,
+    'at an emergency session, members must check in themselves',
+    'Being present there gives them a vote. Ask them to open the session’s page.',
+  ],
+  NoVoteHere: [422, 'this person is not a member', 'Only members are recorded as present.'],
+});
+
+/** Positions of coming and going that are kept of a person: of a hundred times. */
+const MOST_TURNS = 200;
+
+interface Context extends Act {
+  readonly sessions: Sessions;
+  readonly membership: Membership;
+}
+
+export const attendance = decider<PresenceEvent, Presence>()({
+  ...presence,
+  name: 'attendance',
+  decide: {
+    CheckIn(
+      { session: id }: CheckIn,
+      state,
+      { sessions, membership, actor, now, onBehalfOf }: Context,
+    ): Decision<PresenceEvent> {
+      const session = sessionIn(sessions, id);
+      // Who is present decides: so nobody is kept out by a suspension that may be overturned.
+      if (!hasSuffrage(membership.admissions) || onBehalfOf !== undefined)
+        return refuse(proposalRejections.MembersOnly());
+      if (!session || now >= session.endsAt) return refuse(sessionRejections.NoSuchSession());
+      if (now < session.beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }));
+      if (isPresent(state)) return refuse(presenceRejections.PresentAlready());
+      if (state.length >= MOST_TURNS) return refuse(presenceRejections.CameTooOften());
+      return accept({ type: 'CheckedIn', data: { session: id, person: actor } });
+    },
+
+    CheckOut({ session: id }: CheckOut, state, { sessions, actor }: Context): Decision<PresenceEvent> {
+      if (!sessionIn(sessions, id)) return refuse(sessionRejections.NoSuchSession());
+      if (!isPresent(state)) return refuse(presenceRejections.NotPresent());
+      return accept({ type: 'CheckedOut', data: { session: id, person: actor } });
+    },
+  },
+});
+
+interface Marking extends Act {
+  readonly session: Session | undefined;
+  /** The steward's. */
+  readonly membership: Membership;
+  /** Those of the person who is marked. */
+  readonly admissions: readonly Admission[];
+}
+
+function faultInMarking({ session, membership, now }: Marking): Rejection | undefined {
+  if (!holdsRole(membership, 'steward')) return communityRejections.StewardRequired();
+  if (!session || now >= session.endsAt) return sessionRejections.NoSuchSession();
+  if (session.kind !== 'ordinary') return presenceRejections.OwnCheckInOnly();
+  return now < session.beginsAt ? sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }) : undefined;
+}
+
+/** Marking somebody as what they already are changes nothing, since they may have checked in a moment ago. */
+export const takingAttendance = decider<PresenceEvent, Presence>()({
+  ...presence,
+  decide: {
+    MarkPresent({ session, person }: MarkPresent, state, context: Marking): Decision<PresenceEvent> {
+      const fault = faultInMarking(context);
+      if (fault) return refuse(fault);
+      if (!hasSuffrage(context.admissions)) return refuse(presenceRejections.NoVoteHere());
+      if (isPresent(state)) return accept();
+      if (state.length >= MOST_TURNS) return refuse(presenceRejections.CameTooOften());
+      return accept({ type: 'MarkedPresent', data: { session, person, by: context.actor } });
+    },
+
+    MarkAbsent({ session, person }: MarkAbsent, state, context: Marking): Decision<PresenceEvent> {
+      const fault = faultInMarking(context);
+      if (fault) return refuse(fault);
+      return isPresent(state)
+        ? accept({ type: 'MarkedAbsent', data: { session, person, by: context.actor } })
+        : accept();
+    },
+  },
+});

@@ -1,0 +1,63 @@
+// A guardian's order: a barrier stands at once, for a short time. A session or a vote of all decides whether it does for longer.
+import { accept, decider, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
+import {
+  charter,
+  communityRejections,
+  endOf,
+  holdsRole,
+  isInForce,
+  matterOfScope,
+  unratifiedOn,
+  type Charter,
+  type CharterEvent,
+} from '#community';
+import type { DeliberationContext } from '../proposals/deliberation.ts';
+import { faultIn } from '../proposals/text-faults.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import type { OrderBarrier } from './mandate.commands.ts';
+import { sessionRejections } from './session.rejections.ts';
+
+/** Time enough for an emergency session, and no more. */
+const LONGEST = { hours: 72 };
+
+interface Context
+  extends
+    Pick<DeliberationContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>,
+    Act {
+  /** PartyIds of those that the guardian acts for. */
+  readonly represented: readonly string[];
+}
+
+export const barrierOrder = decider<CharterEvent, Charter>()({
+  ...charter,
+  name: 'barrier-order',
+  decide: {
+    OrderBarrier(
+      { title, scope, transit, reasons, until }: OrderBarrier,
+      state,
+      context: Context,
+    ): Decision<CharterEvent> {
+      const { membership, represented, actor, onBehalfOf, now, newId } = context;
+      if (!holdsRole(membership, 'guardian') || onBehalfOf !== undefined)
+        return refuse(proposalRejections.GuardianRequired());
+      if (!isInForce(state)) return refuse(communityRejections.CommunityNotInForce());
+      const barrier = { scope, transit, reasons, until: instantOf(msOf(until)) };
+      const fault = faultIn({ title, prose: reasons, measure: { kind: 'raise-barrier', ...barrier } }, state, context);
+      if (fault) return refuse(fault);
+      if (scope.exceptions.some((one) => represented.includes(one))) return refuse(proposalRejections.OwnCase());
+      const before = unratifiedOn(state, [matterOfScope('closes', scope)]);
+      if (before) return refuse(sessionRejections.AwaitsRatification({ decision: before.proposal }));
+      return accept({
+        type: 'BarrierRaised',
+        data: {
+          proposal: newId(),
+          by: actor,
+          title,
+          ...barrier,
+          ...endOf(barrier.until, now, LONGEST),
+          charterRevision: state.revision + 1,
+        },
+      });
+    },
+  },
+});

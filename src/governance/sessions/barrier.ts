@@ -1,0 +1,48 @@
+// What a barrier is owed: its end, and its return where an emergency has lifted it. Both hold to the instant, and the service writes them down.
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { charter, type Charter, type CharterEvent } from '#community';
+import { owes, process } from '#runtime';
+import { proposalRejections } from '../proposals/rejections.ts';
+import type { UpdateBarrier } from './mandate.commands.ts';
+
+export const barrierEnd = decider<CharterEvent, Charter>()({
+  ...charter,
+  name: 'barrier-end',
+  decide: {
+    UpdateBarrier({ barrier: id }: UpdateBarrier, state, { now }: Act): Decision<CharterEvent> {
+      const barrier = state.status === 'absent' ? undefined : state.barriers.find((one) => one.barrier === id);
+      if (state.status === 'absent' || !barrier) return refuse(proposalRejections.BarrierNotRaised({ barrier: id }));
+      const data = { barrier: id, charterRevision: state.revision + 1 };
+      if (now >= barrier.until) return accept({ type: 'BarrierEnded', data });
+      if (barrier.lifted && now >= barrier.lifted.until) return accept({ type: 'BarrierRestored', data });
+      return refuse(proposalRejections.NotYetDue({ due: barrier.until }));
+    },
+  },
+});
+
+const returnOf = (barrier: string): string => `lifted ${barrier}`;
+const wholly = ({ data }: { readonly data: { readonly barrier: string } }): readonly string[] => [
+  data.barrier,
+  returnOf(data.barrier),
+];
+
+export const barriersEnding = process<CharterEvent>()({
+  name: 'barriers-ending',
+  version: 1,
+  opens: {
+    BarrierRaised: ({ data: { proposal, until } }) => ({ key: proposal, due: until, data: { barrier: proposal } }),
+    BarrierLifted: ({ data: { barrier, until } }) =>
+      until === undefined ? undefined : { key: returnOf(barrier), due: until, data: { barrier } },
+    EmergencyRatified: ({ data: { stands } }) =>
+      stands?.kind === 'barrier'
+        ? { key: stands.barrier, due: stands.until, data: { barrier: stands.barrier } }
+        : undefined,
+  },
+  discharges: {
+    BarrierLifted: (event) => (event.data.until === undefined ? wholly(event) : []),
+    BarrierRestored: ({ data }) => returnOf(data.barrier),
+    BarrierEnded: wholly,
+    EmergencyRatified: ({ data: { stands } }) => (stands?.kind === 'lifting' ? wholly({ data: stands }) : []),
+  },
+  run: ({ data }) => owes<UpdateBarrier>('UpdateBarrier', data as UpdateBarrier),
+});

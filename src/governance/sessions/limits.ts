@@ -1,0 +1,71 @@
+// What an emergency may decide: by what a measure does, never by what it is called.
+import {
+  inForceAs,
+  matterOfClause,
+  matterOfScope,
+  RALLYING,
+  unratifiedOn,
+  type CharterInForce,
+  type Matter,
+} from '#community';
+import type { Rejection } from '#kernel';
+import { waysOf, type Measure, type SingleMeasure } from '../proposals/measure.ts';
+import { sessionRejections } from './session.rejections.ts';
+
+/** A party is free of an untouchable clause while a protocol of this code is in force: to adopt that would open what a vote has closed. */
+const isMandate = ({ protocols }: CharterInForce, code: string): boolean =>
+  protocols.some(({ clauses }) =>
+    clauses.some((clause) => 'mandates' in clause && clause.mandates?.some(({ protocol }) => protocol === code)),
+  );
+
+/** What a measure does, so far as an emergency may do it; or why it may not. */
+function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Matter[] | { readonly why: string } {
+  switch (measure.kind) {
+    case 'raise-barrier':
+      return [matterOfScope('closes', measure.scope)];
+    case 'lift-barrier': {
+      const barrier = charter.barriers.find((one) => one.barrier === measure.barrier);
+      // What an emergency has raised another may lift: there is nothing to ratify in that.
+      if (!barrier || barrier.ifRatified !== undefined) return barrier?.lifted ? { why: 'it is lifted' } : [];
+      return [matterOfScope('opens', barrier.scope)];
+    }
+    case 'mandate-rally':
+      return [RALLYING];
+    case 'ratify-suspension':
+      return charter.suspensions.some(
+        ({ protocol, clause, ratified }) => ratified && protocol === measure.protocol && clause === measure.clause,
+      )
+        ? { why: 'a vote has let it stand before' }
+        : [];
+    case 'adopt-protocol':
+      if (measure.until === undefined) return { why: 'it has no end' };
+      if (measure.clauses.length === 0) return { why: 'it has no clause' };
+      if (inForceAs(charter, measure.protocol)) return { why: 'a protocol of this code is in force' };
+      if (isMandate(charter, measure.protocol))
+        return { why: 'a clause in force frees a party while this protocol is' };
+      return measure.clauses.map(matterOfClause);
+    default:
+      return { why: `${measure.kind} is for ordinary votes` };
+  }
+}
+
+/** Whether a measure is of a kind that emergency sessions decide. The charter as it then is may still stand in its way. */
+export const isForEmergency = (measure: Measure): boolean =>
+  waysOf(measure).every(
+    (way) =>
+      ['raise-barrier', 'lift-barrier', 'mandate-rally', 'ratify-suspension'].includes(way.kind) ||
+      (way.kind === 'adopt-protocol' && way.until !== undefined),
+  );
+
+/** Why an emergency session cannot decide a measure, whatever it came to; undefined when it can. */
+export function faultInEmergency(measure: Measure, charter: CharterInForce): Rejection | undefined {
+  // What a guardian has ordered a session decides on: that is what there is time for.
+  const sessions = { emergencies: charter.emergencies.filter(({ by }) => by === undefined) };
+  for (const way of waysOf(measure)) {
+    const matters = mattersOf(way, charter);
+    if ('why' in matters) return sessionRejections.NotForEmergency({ kind: way.kind, why: matters.why });
+    const before = unratifiedOn(sessions, matters);
+    if (before) return sessionRejections.AwaitsRatification({ decision: before.proposal });
+  }
+  return undefined;
+}

@@ -1,0 +1,98 @@
+// Measures on barriers, rallies and what emergencies have decided, as proposals state them; and what a barrier is owed.
+import { Equals, IsIn, IsUUID } from 'class-validator';
+import { TRANSITS, type BarrierScope, type Transit } from '#community';
+import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
+import { IsAllOrListOf, IsParties, MATERIALS, PARTIES } from '../proposals/clause.commands.ts';
+
+export class StatedScope implements BarrierScope {
+  @Doc('Codes of the materials covered, or `all`.')
+  @IsAllOrListOf('all', MATERIALS)
+  readonly materials!: readonly string[] | 'all';
+
+  @Doc('Ids of the parties that may not receive the materials, or `all-external`.')
+  @IsAllOrListOf('all-external', PARTIES)
+  readonly parties!: readonly string[] | 'all-external';
+
+  @Doc('Ids of the parties that are exempt.')
+  @Optional()
+  @IsParties()
+  readonly exceptions: readonly string[] = [];
+}
+
+class StatedBarrier {
+  @Doc('The materials and parties the barrier covers.')
+  @Nested(() => StatedScope)
+  readonly scope!: StatedScope;
+
+  @Doc('What happens to goods already with a carrier: `finish` allows delivery, `return` only lets them come back.')
+  @Optional()
+  @IsIn(TRANSITS)
+  readonly transit: Transit = 'return';
+
+  @Doc('The reasons for the barrier, shown to anyone it blocks.')
+  @IsText(2_000)
+  readonly reasons!: string;
+
+  @Doc('When the barrier expires.')
+  @IsInstant()
+  readonly until!: string;
+}
+
+export class RaiseBarrier extends StatedBarrier {
+  @Doc('Temporarily stops materials from leaving the community.')
+  @Equals('raise-barrier')
+  readonly kind!: 'raise-barrier';
+}
+
+/** A guardian's: it stands for 72 hours at the most, and until then if it is ratified. */
+export class OrderBarrier extends StatedBarrier {
+  @Doc('The barrier’s title.')
+  @IsText(200)
+  readonly title!: string;
+}
+
+export class LiftBarrier {
+  @Doc('Lifts a barrier.')
+  @Equals('lift-barrier')
+  readonly kind!: 'lift-barrier';
+
+  @IsUUID()
+  readonly barrier!: string;
+}
+
+export class MandateRally {
+  @Doc('Calls a rally.')
+  @Equals('mandate-rally')
+  readonly kind!: 'mandate-rally';
+
+  @Doc('The purpose of the rally.')
+  @IsText(2_000)
+  readonly purpose!: string;
+
+  @Doc('Where people should gather.')
+  @IsText(500)
+  readonly place!: string;
+
+  @Doc('When the call to rally ends.')
+  @IsInstant()
+  readonly until!: string;
+}
+
+export class RatifyEmergency {
+  @Doc(
+    'Lets an emergency decision or a guardian’s order run its full term. ' +
+      'One that has expired stays expired, but its subject can be decided in an emergency again.',
+  )
+  @Equals('ratify-emergency')
+  readonly kind!: 'ratify-emergency';
+
+  @Doc('Id of the proposal that the session passed, or of the order.')
+  @IsUUID()
+  readonly decision!: string;
+}
+
+/** Owed at the end of a barrier's time, and of the time for which one was lifted; no route takes it. */
+export class UpdateBarrier {
+  @IsUUID()
+  readonly barrier!: string;
+}

@@ -1,0 +1,99 @@
+// A steward ticks off who is present.
+import { Controller } from '@nestjs/common';
+import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
+import { MarkAbsent, MarkPresent } from '../../commands/index.ts';
+import { possibleWithSession, presentIn, protocolStatus, sessionsView } from '#governance';
+import {
+  Acting,
+  Command,
+  Commands,
+  ForLinkedPersons,
+  notFound,
+  SeeOther,
+  type Acknowledgement,
+  type Html,
+} from '#http';
+import { derivedId } from '#kernel';
+import { Optional } from '#validation';
+import { membersNamed } from '#web/kit/members.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { AttendancePage } from './attendance.page.tsx';
+
+type Ticked = Readonly<Record<string, boolean>>;
+
+const KeyedByPerson = () =>
+  ValidateBy({
+    name: 'isUuid',
+    validator: { validate: (ticked: object | null) => Object.keys(ticked ?? {}).every((id) => isUUID(id)) },
+  });
+
+class FilledAttendance {
+  @IsUUID()
+  readonly session!: string;
+
+  @Optional()
+  @IsObject()
+  @KeyedByPerson()
+  readonly present?: Ticked;
+
+  /** Who was ticked when the page was shown. Only changes are sent on, so nobody who has checked in since is removed. */
+  @Optional()
+  @IsObject()
+  @KeyedByPerson()
+  readonly before?: Ticked;
+}
+
+function changesIn({ session, present = {}, before = {} }: FilledAttendance): (MarkPresent | MarkAbsent)[] {
+  const only = (these: Ticked, others: Ticked): string[] => Object.keys(these).filter((id) => these[id] && !others[id]);
+  return [
+    ...only(present, before).map((person) => Object.assign(new MarkPresent(), { session, person })),
+    ...only(before, present).map((person) => Object.assign(new MarkAbsent(), { session, person })),
+  ];
+}
+
+@Controller('sessions/:session/attendance')
+export class AttendancePages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly pages: Pages,
+    private readonly visits: Visits,
+  ) {}
+
+  @Page('')
+  async show(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, community, params, query, now } = visit;
+    if (viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const id = params['session'] ?? '';
+    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatus)];
+    const row = sessions.session.get(id) ?? notFound('session', id);
+    const { rules } = community ?? notFound('community', 'self');
+    const isPossible =
+      !visit.isPast && possibleWithSession({ sessions, governance, rules }, viewer, row, [], now).attendance;
+    const members = isPossible ? await membersNamed(visit, query['search']) : [];
+    const seen = {
+      row,
+      isPossible,
+      members,
+      present: presentIn(governance, id, visit.position),
+    };
+    return this.pages.show(visit, {
+      title: visit.words.sessions.attendance.title,
+      section: 'decisions',
+      alone: true,
+      main: AttendancePage({ visit, seen }),
+    });
+  }
+
+  @Form('', 'show')
+  @ForLinkedPersons()
+  async save(@Command(FilledAttendance) filled: FilledAttendance, @Acting() acting: Acting): Promise<SeeOther> {
+    let done: Acknowledgement | undefined;
+    for (const change of changesIn(filled))
+      done = await this.commands.run(change, { ...acting, commandId: derivedId(acting.commandId, change.person) });
+    if (done) await this.visits.shown(done);
+    return new SeeOther(`/sessions/${filled.session}`);
+  }
+}

@@ -1,0 +1,64 @@
+// The list of members on which a steward ticks off who is present.
+import type { SessionRow } from '#governance';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { areManyMembers, type Named } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: {
+    readonly row: SessionRow;
+    readonly isPossible: boolean;
+    readonly members: readonly Named[];
+    readonly present: ReadonlySet<string>;
+  };
+}
+
+function Ticks({ visit, seen: { row, members, present } }: Props) {
+  const { attendance } = visit.words.sessions;
+  const isTicked = (id: string): boolean =>
+    present.has(id) || visit.refused?.typed.has(`present.${id}:boolean`) === true;
+  return (
+    <PostForm action={`/sessions/${row.key}/attendance`}>
+      <fieldset class="field">
+        <legend>{attendance.legend}</legend>
+        <p class="hint">{attendance.hint}</p>
+        {members.map(({ id, name }) => (
+          <label class="tick-box option">
+            <input type="checkbox" name={`present.${id}:boolean`} value="true" checked={isTicked(id)} />
+            {name}
+            {present.has(id) && <input type="hidden" name={`before.${id}:boolean`} value="true" />}
+          </label>
+        ))}
+      </fieldset>
+      <div class="acts">
+        <button class="btn">{attendance.save}</button>
+        <a href={`/sessions/${row.key}`}>{visit.words.form.cancel}</a>
+      </div>
+    </PostForm>
+  );
+}
+
+export function AttendancePage({ visit, seen }: Props) {
+  const { sessions, form } = visit.words;
+  return (
+    <div class="slim">
+      <a class="back" href={visit.to(`/sessions/${seen.row.key}`)}>
+        {seen.row.title}
+      </a>
+      <h1>
+        <b>{sessions.attendance.title}</b>
+      </h1>
+      <Mend visit={visit} labels={{ present: sessions.attendance.legend }} />
+      {seen.isPossible && areManyMembers(visit) && (
+        <form action={visit.path} role="search">
+          <Field visit={visit} name="search" type="search" label={form.search} value={visit.query['search']} />
+          <div class="acts">
+            <button class="btn line">{form.find}</button>
+          </div>
+        </form>
+      )}
+      {seen.isPossible ? <Ticks visit={visit} seen={seen} /> : <p class="big">{sessions.attendance.notYours}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,134 @@
+// Pages on which sessions are called and their agendas changed.
+import { Controller } from '@nestjs/common';
+import { maySee } from '#kernel';
+import {
+  callableBy,
+  emergencyIn,
+  isForEmergency,
+  keptAway,
+  possibleWithSession,
+  protocolStatus,
+  sessionsView,
+  type AgendaItem,
+  type GovernanceTables,
+  type Measure,
+  type ProposalRow,
+  type ProposalState,
+  type SessionKind,
+} from '#governance';
+import { Acting, Command, ForLinkedPersons, notFound, ServiceClock, type Html, type SeeOther } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { agendaOf, FilledAgenda, FilledSession, sessionOf } from './calling.form.ts';
+import { CallingPage, RevisingPage } from './calling.page.tsx';
+
+/** What a council may want to talk about: what is not decided yet. */
+const UNDECIDED: readonly ProposalState[] = [
+  'deliberation',
+  'needs-rebase',
+  'submitted',
+  'frozen',
+  'voting',
+  'override-voting',
+];
+const MOST = 40;
+
+function undecided({ proposal }: GovernanceTables, { viewer }: Visit): ProposalRow[] {
+  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
+  return UNDECIDED.flatMap(
+    (state) => proposal.list({ where: { ...shown, state }, order: 'newest', limit: MOST }).rows,
+  ).slice(0, MOST);
+}
+
+@Controller('sessions')
+export class CallingPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Page('new')
+  async fresh(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer,
+      community,
+      words: { sessions },
+    } = visit;
+    const { rules } = community ?? notFound('community', 'self');
+    const kinds = callableBy(viewer, rules);
+    const asked = visit.refused?.typed.get('kind') ?? visit.query['kind'];
+    const kind: SessionKind = (asked ?? kinds[0]) === 'emergency' ? 'emergency' : 'ordinary';
+    const limits = emergencyIn({ rules });
+    const all = undecided(await visit.read(protocolStatus), visit);
+    const calling = {
+      kind,
+      kinds,
+      limits,
+      proposals:
+        kind === 'ordinary'
+          ? all
+          : all.filter(({ state, measure }) => state === 'deliberation' && isForEmergency(measure as Measure)),
+      away: kind === 'ordinary' || !limits ? {} : keptAway(await visit.read(sessionsView), viewer.person ?? '', limits),
+    };
+    return this.pages.show(visit, {
+      title: sessions.call,
+      section: 'decisions',
+      alone: true,
+      main: CallingPage({ visit, calling }),
+    });
+  }
+
+  @Form('', 'fresh')
+  @ForLinkedPersons()
+  convene(
+    @Command(FilledSession) filled: FilledSession,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(
+      sessionOf(filled, visit.say.timeZone, this.clock.now()),
+      acting,
+      ({ id }) => `/sessions/${id as string}`,
+    );
+  }
+
+  @Page(':session/agenda/revision')
+  async revising(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer,
+      community,
+      params: { session = '' },
+    } = visit;
+    const { rules } = community ?? notFound('community', 'self');
+    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatus)];
+    const row = sessions.session.get(session) ?? notFound('session', session);
+    const listed = (row.agenda as readonly AgendaItem[]).flatMap((item) =>
+      'proposal' in item ? (governance.proposal.get(item.proposal) ?? []) : [],
+    );
+    const proposals = [
+      ...listed,
+      ...undecided(governance, visit).filter(({ key }) => !listed.some((one) => one.key === key)),
+    ];
+    const isPossible = possibleWithSession({ sessions, governance, rules }, viewer, row, [], visit.now).revise;
+    return this.pages.show(visit, {
+      title: visit.words.sessions.revise,
+      section: 'decisions',
+      alone: true,
+      main: RevisingPage({ visit, row, proposals, isPossible }),
+    });
+  }
+
+  @Form(':session/agenda', 'revising')
+  @ForLinkedPersons()
+  async revise(
+    @Command(FilledAgenda) filled: FilledAgenda,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const saved = (await visit.read(sessionsView)).session.get(filled.session)?.agenda;
+    return this.forms.edit(agendaOf(filled), acting, `/sessions/${filled.session}`, { visit, saved });
+  }
+}

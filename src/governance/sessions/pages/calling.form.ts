@@ -1,0 +1,89 @@
+// A session and its agenda, as their pages send them: a time of the community, ticked proposals, and items by lines.
+import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateBy, ValidateIf } from 'class-validator';
+import { SESSION_KINDS, type SessionKind } from '#governance';
+import { ConveneSession, ReviseAgenda } from '../../commands/index.ts';
+import { instantOf } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { instantOfLocal } from '#web/speech.ts';
+
+const LONGEST = 500;
+const MOST = 100;
+
+const linesOf = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+
+const areItems = (text: unknown): boolean =>
+  typeof text === 'string' && linesOf(text).length <= MOST && linesOf(text).every((line) => line.length <= LONGEST);
+
+class FilledItems {
+  /** By ProposalId. */
+  @Optional()
+  @IsObject()
+  readonly proposals?: Readonly<Record<string, boolean>>;
+
+  /** One on each line. */
+  @Optional()
+  @ValidateBy({
+    name: 'agendaItems',
+    validator: {
+      validate: areItems,
+      defaultMessage: () => `$property has at most ${MOST} lines of ${LONGEST} characters`,
+    },
+  })
+  readonly items?: string;
+}
+
+export class FilledAgenda extends FilledItems {
+  @IsUUID()
+  readonly session!: string;
+}
+
+export class FilledSession extends FilledItems {
+  @IsIn(SESSION_KINDS)
+  readonly kind!: SessionKind;
+
+  @IsText(200)
+  readonly title!: string;
+
+  /** `2147-09-24T13:00`, in the community's time. An emergency session without one begins as soon as it may. */
+  @ValidateIf(({ kind }: FilledSession, value) => kind !== 'emergency' || value !== undefined)
+  @IsISO8601({ strict: true })
+  @Matches(/^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/)
+  readonly beginsAt?: string;
+
+  @IsText(500)
+  readonly place!: string;
+
+  @Optional()
+  @IsText(5_000)
+  readonly reasons?: string;
+}
+
+const agendaIn = ({ proposals = {}, items = '' }: FilledItems) => ({
+  proposals: Object.keys(proposals).filter((id) => proposals[id]),
+  items: linesOf(items).map((words) => ({ words })),
+});
+
+/** Whoever calls a session for right now needs some time to fill in the form. */
+const JUST_NOW = 3_600_000;
+
+/** `now`, ms: a time that has only just passed means at once. */
+export function sessionOf(filled: FilledSession, timeZone: string, now: number): ConveneSession {
+  const { kind, title, place, reasons, beginsAt } = filled;
+  const at = beginsAt === undefined ? undefined : instantOfLocal(beginsAt, timeZone);
+  const isNow = at === undefined || (at <= now && at > now - JUST_NOW);
+  return Object.assign(new ConveneSession(), {
+    kind,
+    title,
+    place,
+    ...(reasons === undefined ? {} : { reasons }),
+    ...(isNow ? {} : { beginsAt: instantOf(at) }),
+    ...agendaIn(filled),
+  });
+}
+
+export const agendaOf = (filled: FilledAgenda): ReviseAgenda =>
+  Object.assign(new ReviseAgenda(), { session: filled.session, ...agendaIn(filled) });

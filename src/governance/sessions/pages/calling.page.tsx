@@ -1,0 +1,266 @@
+// Calling a session, and changing its agenda. What the rules allow stands on the page before anything is sent.
+import type { EmergencyRule } from '#community';
+import type { AgendaItem, KeptAway, ProposalRow, SessionKind, SessionRow } from '#governance';
+import { lasting } from '#web/kit/clause.ts';
+import { Editing } from '#web/kit/editing.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { placeOf } from '#web/kit/locales.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface Calling {
+  readonly kind: SessionKind;
+  /** Kinds that the reader may call. */
+  readonly kinds: readonly SessionKind[];
+  /** That can be on its agenda. */
+  readonly proposals: readonly ProposalRow[];
+  /** Where the charter has emergency sessions. */
+  readonly limits: EmergencyRule | undefined;
+  readonly away: KeptAway;
+}
+
+const MINUTE = 60_000;
+
+function Agenda({
+  visit,
+  proposals,
+  kind,
+  before = [],
+}: Pick<Calling, 'kind' | 'proposals'> & { readonly visit: Visit; readonly before?: readonly AgendaItem[] }) {
+  const {
+    words: {
+      sessions: { calling: words },
+      decisions,
+    },
+  } = visit;
+  const listed = new Set(before.flatMap((item) => ('proposal' in item ? item.proposal : [])));
+  const isTicked = (key: string): boolean =>
+    visit.refused
+      ? visit.refused.typed.has(`proposals.${key}:boolean`)
+      : listed.has(key) || visit.query['proposal'] === key;
+  const usual = visit.community?.rules.showOfHands ? words.handsHint : words.proposalsHint;
+  const [legend, hint] = kind === 'emergency' ? [words.urgent, words.urgentHint] : [words.proposals, usual];
+  return (
+    <>
+      {proposals.length > 0 && (
+        <fieldset class="field">
+          <legend>{legend}</legend>
+          <p class="hint">{hint}</p>
+          <div class="ticks">
+            {proposals.map(({ key, title, state }) => (
+              <label class="tick-box">
+                <input type="checkbox" name={`proposals.${key}:boolean`} value="true" checked={isTicked(key)} />
+                <span>
+                  {title}
+                  <span class="hint">{decisions.state[state as keyof typeof decisions.state]}</span>
+                </span>
+              </label>
+            ))}
+          </div>
+        </fieldset>
+      )}
+      <Field
+        visit={visit}
+        name="items"
+        label={words.items}
+        hint={words.itemsHint}
+        value={before.flatMap((item) => ('words' in item ? item.words.replaceAll('\n', ' ') : [])).join('\n')}
+        rows={4}
+      />
+    </>
+  );
+}
+
+function Rules({ visit, calling: { kind, limits } }: { readonly visit: Visit; readonly calling: Calling }) {
+  const { calling: words } = visit.words.sessions;
+  if (kind === 'ordinary') return <p class="soft">{words.ordinary}</p>;
+  if (!limits) return null;
+  const { notice, presence, voting, effect, every } = limits;
+  const { emergency } = words;
+  const rules = [
+    emergency.notice(lasting(visit, notice)),
+    emergency.voters(`${presence.n}/${presence.d}`, lasting(visit, voting)),
+    emergency.effect(lasting(visit, effect)),
+    emergency.every(lasting(visit, every)),
+    emergency.fixed,
+  ];
+  return (
+    <section>
+      <h2>{words.rules}</h2>
+      <ul class="ways">
+        {rules.map((rule) => (
+          <li>{rule}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function When({ visit, calling: { kind, limits, away } }: { readonly visit: Visit; readonly calling: Calling }) {
+  const {
+    words: {
+      sessions: { calling: words },
+    },
+    say,
+  } = visit;
+  const place = placeOf(say.timeZone);
+  const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
+  // No earliest time: whoever calls a session for right now may be a few minutes late.
+  if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint(place)} required />;
+  const { until } = away;
+  if (until === undefined || until <= visit.now)
+    return <Field {...common} hint={words.soonest(place, lasting(visit, limits.notice))} min={say.local(say.now)} />;
+  // Fields know no seconds.
+  const earliest = say.local(Math.ceil(Date.parse(until) / MINUTE) * MINUTE);
+  return (
+    <Field
+      {...common}
+      hint={`${words.whenHint(place)} ${words.until(visit.when(until))}`}
+      value={earliest}
+      min={earliest}
+      required
+    />
+  );
+}
+
+function CallForm({ visit, calling }: { readonly visit: Visit; readonly calling: Calling }) {
+  const { calling: words } = visit.words.sessions;
+  const { kind, proposals } = calling;
+  return (
+    <PostForm action="/sessions" class="proposing">
+      <input type="hidden" name="kind" value={kind} />
+      <Field visit={visit} name="title" label={words.title} required autocomplete="off" />
+      <When visit={visit} calling={calling} />
+      <Field visit={visit} name="place" label={words.place} hint={words.placeHint} required />
+      {kind === 'emergency' && <Field visit={visit} name="reasons" label={words.reasons} rows={2} />}
+      <Agenda visit={visit} kind={kind} proposals={proposals} />
+      <div class="lead">
+        <Rules visit={visit} calling={calling} />
+      </div>
+      <div class="acts">
+        <button class="btn">{words.act[kind]}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+/** Why there is no form; undefined where there is one. */
+function whyNot(
+  {
+    words: {
+      sessions: { calling: words },
+      clauses,
+    },
+    say,
+  }: Visit,
+  { kind, kinds, proposals, limits, away }: Calling,
+): string | undefined {
+  if (!kinds.includes(kind))
+    return kind === 'ordinary'
+      ? words.notYours.ordinary
+      : words.notYours.emergency(
+          say.list(
+            (limits?.conveners ?? []).map((role) => clauses.roles[role]),
+            'disjunction',
+          ),
+        );
+  if (kind === 'ordinary') return undefined;
+  return away.by === undefined ? (proposals.length === 0 ? words.noneUrgent : undefined) : words.another;
+}
+
+export function CallingPage({ visit, calling }: { readonly visit: Visit; readonly calling: Calling }) {
+  const { sessions } = visit.words;
+  const { calling: words } = sessions;
+  const { kind, kinds } = calling;
+  const why = whyNot(visit, calling);
+  return (
+    <>
+      <a class="back" href="/sessions">
+        {sessions.back}
+      </a>
+      <h1>
+        {words.headline[kind][0]} <b>{words.headline[kind][1]}</b>
+      </h1>
+      {kind === 'ordinary' && kinds.includes('emergency') && (
+        <p class="foot">
+          <a href="/sessions/new?kind=emergency">{words.toEmergency}</a>
+        </p>
+      )}
+      {kind === 'emergency' && kinds.includes('ordinary') && (
+        <p class="foot">
+          <a href="/sessions/new?kind=ordinary">{words.toOrdinary}</a>
+        </p>
+      )}
+      <Mend
+        visit={visit}
+        labels={{
+          title: words.title,
+          beginsAt: words.when,
+          place: words.place,
+          reasons: words.reasons,
+          items: words.items,
+        }}
+      />
+      {why === undefined ? (
+        <CallForm visit={visit} calling={calling} />
+      ) : (
+        <>
+          <p class="big">{why}</p>
+          {why === words.noneUrgent && (
+            <div class="acts">
+              <a class="btn" href="/proposals/new">
+                {words.propose}
+              </a>
+              <a href="/proposals">{words.admit}</a>
+            </div>
+          )}
+          {kind === 'emergency' && <Rules visit={visit} calling={calling} />}
+        </>
+      )}
+    </>
+  );
+}
+
+/** `proposals`: those of the agenda first. */
+export function RevisingPage({
+  visit,
+  row,
+  proposals,
+  isPossible,
+}: {
+  readonly visit: Visit;
+  readonly row: SessionRow;
+  readonly proposals: readonly ProposalRow[];
+  readonly isPossible: boolean;
+}) {
+  const { calling: words } = visit.words.sessions;
+  const at = `/sessions/${row.key}`;
+  const agenda = row.agenda as readonly AgendaItem[];
+  return (
+    <>
+      <a class="back" href={at}>
+        {row.title}
+      </a>
+      <h1>
+        {words.revising[0]} <b>{words.revising[1]}</b>
+      </h1>
+      <Mend visit={visit} labels={{ items: words.items }} />
+      {!isPossible ? (
+        <p class="big">{words.fixed}</p>
+      ) : (
+        <PostForm action={`${at}/agenda`} class="proposing">
+          <Editing visit={visit} saved={agenda}>
+            <ol>
+              {agenda.map((item) => (
+                <li>{'words' in item ? item.words : proposals.find(({ key }) => key === item.proposal)?.title}</li>
+              ))}
+            </ol>
+          </Editing>
+          <Agenda visit={visit} kind="ordinary" proposals={proposals} before={agenda} />
+          <div class="acts">
+            <button class="btn">{words.save}</button>
+          </div>
+        </PostForm>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+// Closing a session asks first, and says what would be left undone.
+import { CloseSession } from '../../commands/index.ts';
+import { protocolStatus, sessionsView } from '#governance';
+import { notFound } from '#http';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
+import { itemsOf } from './agenda.ts';
+
+async function theSession(visit: Visit) {
+  const id = visit.params['session'] ?? '';
+  const sessions = await visit.read(sessionsView);
+  const row = sessions.session.get(id) ?? notFound('session', id);
+  const { close } = visit.words.sessions;
+  const items = await itemsOf(visit, row, sessions, await visit.read(protocolStatus));
+  const undone = items.flatMap(({ hands, proposal, words, note, isUnput }) => {
+    if (proposal && (hands || isUnput)) return close.undecided(proposal.title);
+    return words !== undefined && note === undefined ? close.unnoted(words) : [];
+  });
+  if (sessions.attendance.get(id)?.present === 0) undone.push(close.nobody);
+  const details = undone.length > 0 && (
+    <ul class="ways">
+      {undone.map((text) => (
+        <li>{text}</li>
+      ))}
+    </ul>
+  );
+  return { title: row.title, href: `/sessions/${id}`, details };
+}
+
+export const closingForm = commandForm(CloseSession, {
+  path: 'sessions/:session/close',
+  section: 'decisions',
+  subject: theSession,
+  text: (words) => words.sessions.close.form,
+  next: ({ session }) => `/sessions/${session}/minutes`,
+});

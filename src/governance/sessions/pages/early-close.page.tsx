@@ -1,0 +1,46 @@
+// Closing a vote early: the button or the reason to wait, the form behind it, and the stewards' task.
+import { CloseEarly } from '../../commands/index.ts';
+import { closableVotes, earlyCloseOf, protocolStatus, type ProposalRow } from '#governance';
+import type { Task } from '#personal/my-page';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { theProposal } from '../../proposals/pages/subjects.ts';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+export const earlyCloseForm = commandForm(CloseEarly, {
+  path: 'proposals/:proposal/early-close',
+  section: 'decisions',
+  subject: theProposal,
+  text: (words) => words.sessions.earlyClose.form,
+});
+
+export async function earlyCloseOn(visit: Visit, row: ProposalRow) {
+  const { viewer, say, now } = visit;
+  const words = visit.words.sessions.earlyClose;
+  const outlook = viewer.member && !visit.isPast ? earlyCloseOf(await visit.read(protocolStatus), row) : undefined;
+  if (!outlook) return null;
+  if ('missing' in outlook) return <p class="soft">{words.missing(outlook.missing, say.number(outlook.missing))}</p>;
+  if (now < outlook.from) return <p>{words.from(visit.when(outlook.from))}</p>;
+  if (!viewer.roles.includes('steward')) return <p>{words.bySteward}</p>;
+  return (
+    <PostForm action={`/proposals/${row.key}/early-close`} class="yours" id="early-close">
+      <h2>{words.complete}</h2>
+      <p>{words.form.consequence}</p>
+      <div class="acts">
+        <button class="btn">{words.form.submit}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+export async function earlyCloseTasks(visit: Visit): Promise<Task[]> {
+  if (!visit.viewer.roles.includes('steward')) return [];
+  const words = visit.words.sessions.earlyClose;
+  return closableVotes(await visit.read(protocolStatus), visit.now).map(({ key, title }) => ({
+    kind: 'earlyCloses',
+    urgency: 'normal',
+    title: words.task(title),
+    action: words.form.title,
+    href: `/proposals/${key}#early-close`,
+  }));
+}

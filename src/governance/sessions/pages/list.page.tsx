@@ -1,0 +1,106 @@
+import type { SessionRow } from '#governance';
+import type { Page } from '#runtime';
+import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
+import type { Visit } from '#web/visit.ts';
+import { runningSince } from './session.page.tsx';
+
+export interface SessionsListed {
+  /** Under way and to come, the soonest first. */
+  readonly ahead: readonly SessionRow[];
+  readonly over: Page<SessionRow>;
+  /** Who can call one, by name; '' for who may not know. */
+  readonly callers: string;
+  readonly canCall: boolean;
+}
+
+/** What matters of it now, in a line. */
+function lineOf(visit: Visit, row: SessionRow): string {
+  const {
+    words: { sessions },
+    say,
+  } = visit;
+  const { state, beginsAt, closedAt, place, calledOffBecause } = row;
+  if (state === 'open') return `${runningSince(visit, row)}. ${place}`;
+  if (state === 'convened') return `${say.moment(beginsAt)}. ${place}`;
+  if (state === 'closed') return `${say.day(closedAt ?? beginsAt)}. ${place}`;
+  return `${sessions.state[state as 'called-off' | 'never-opened']}. ${calledOffBecause ?? say.day(beginsAt)}`;
+}
+
+function Rows({ visit, rows }: { readonly visit: Visit; readonly rows: readonly SessionRow[] }) {
+  const { minutes } = visit.words.sessions;
+  return (
+    <ul class="news">
+      {rows.map((row) => (
+        <li>
+          <a href={visit.to(`/sessions/${row.key}`)}>{row.title}</a>
+          <span>{lineOf(visit, row)}</span>
+          {row.state === 'closed' && (
+            <a class="minor" href={visit.to(`/sessions/${row.key}/minutes`)}>
+              {minutes.title}
+              <span class="unseen">: {row.title}</span>
+            </a>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function SessionsPage({
+  visit,
+  listed: { ahead, over, callers, canCall },
+}: {
+  readonly visit: Visit;
+  readonly listed: SessionsListed;
+}) {
+  const {
+    words: { sessions, decisions },
+    isPast,
+  } = visit;
+  const { headline } = sessions;
+  const [next] = ahead;
+  const [first, rest] = !next
+    ? headline.none
+    : next.state === 'open'
+      ? headline.running
+      : headline.next(visit.when(next.beginsAt));
+  return (
+    <>
+      <a class="back" href={visit.to('/proposals')}>
+        {decisions.back}
+      </a>
+      <h1>
+        {first} <b>{rest}</b>
+      </h1>
+      {canCall && !isPast ? (
+        <p class="acts">
+          <a class="btn" href="/sessions/new">
+            {sessions.call}
+          </a>
+        </p>
+      ) : (
+        !next && <p class="big">{sessions.callers(callers)}</p>
+      )}
+      <div class="board">
+        {ahead.length > 0 && (
+          <>
+            <h2>{sessions.ahead}</h2>
+            <Rows visit={visit} rows={ahead} />
+          </>
+        )}
+        {over.rows.length > 0 && (
+          <>
+            <h2>{sessions.over}</h2>
+            <Rows visit={visit} rows={over.rows} />
+          </>
+        )}
+        {over.next !== undefined && (
+          <p class="foot">
+            <a href={visit.to(`/sessions?after=${over.next}`)}>{sessions.older}</a>
+          </p>
+        )}
+        {ahead.length + over.rows.length > 0 && <SpreadsheetLink visit={visit} list="/sessions" />}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+// A guardian orders a barrier.
+import { ArrayMaxSize, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
+import { TRANSITS, type CharterEvent, type Transit } from '#community';
+import { materialCustody } from '#custody';
+import { OrderBarrier } from '#governance/commands';
+import { proposalRejections } from '#governance';
+import { after } from '#kernel';
+import { IsInstant, IsText, Optional } from '#validation';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { namedLike, partiesNamed } from '#web/kit/members.ts';
+import { byName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { listIn } from '#governance/enactment/pages/guardian.ts';
+
+/** The scope's lists are flat here, and one that is left empty means all. */
+class FilledOrder {
+  @IsText(200)
+  readonly title!: string;
+
+  @IsText(2_000)
+  readonly reasons!: string;
+
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(500)
+  @Matches(/^[a-z0-9-]{1,64}$/, { each: true })
+  readonly materials?: readonly string[];
+
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(500)
+  @IsUUID(undefined, { each: true })
+  readonly parties?: readonly string[];
+
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(500)
+  @IsUUID(undefined, { each: true })
+  readonly exceptions?: readonly string[];
+
+  @IsIn(TRANSITS)
+  readonly transit!: Transit;
+
+  @IsInstant()
+  readonly until!: string;
+}
+
+const outsiders = (visit: Visit, search: string | undefined) =>
+  namedLike(byName([...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')]), search);
+
+async function materialsNamed(visit: Visit, search: string | undefined) {
+  const { material } = await visit.read(materialCustody);
+  return namedLike(
+    byName(material.scan()).map(({ key, name }) => ({ id: key, name })),
+    search,
+  );
+}
+
+export const barrierForm = commandForm(FilledOrder, {
+  path: 'barriers/new',
+  section: 'defence',
+  subject({ viewer, words }) {
+    if (!viewer.roles.includes('guardian')) throw proposalRejections.GuardianRequired();
+    return { title: words.guardians.barriers.title, href: '/barriers' };
+  },
+  text: (words) => words.guardians.order,
+  pickers: { materials: materialsNamed, parties: outsiders, exceptions: outsiders },
+  initial: (_, { now, query }) => ({
+    title: query['title'] ?? '',
+    materials: listIn(query['materials']),
+    parties: listIn(query['parties']),
+    transit: 'return' as const,
+    until: after(now, { hours: 72 }),
+  }),
+  sends: ({ materials, parties, exceptions = [], ...order }) =>
+    Object.assign(new OrderBarrier(), order, {
+      scope: { materials: materials ?? 'all', parties: parties ?? 'all-external', exceptions },
+    }),
+  next: (_, done) =>
+    `/barriers/${done.dataOf<Extract<CharterEvent, { type: 'BarrierRaised' }>>('BarrierRaised').proposal}`,
+});

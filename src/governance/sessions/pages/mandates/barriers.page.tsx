@@ -1,0 +1,131 @@
+// Barriers: what each keeps in, until when, and how members can lift or ratify it.
+import type { BarrierScope, Transit } from '#community';
+import type { CustodyTables } from '#custody';
+import type { Page } from '#runtime';
+import { stuffOf } from '#custody/lots/pages/naming.ts';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { actsAsGuardian, mayPropose, proposing } from '#governance/enactment/pages/guardian.ts';
+import { MandateList, Ratify, type MandateRow, type Mandates } from './mandates.page.tsx';
+
+type Barrier = MandateRow<'barrier'>;
+
+interface Props {
+  readonly visit: Visit;
+  readonly custody: CustodyTables;
+}
+
+export function scopeInWords({ visit, custody }: Props, barrier: Barrier): string {
+  const { words, say } = visit;
+  const { barriers } = words.guardians;
+  const { materials, parties, exceptions } = barrier.scope as BarrierScope;
+  const names = (ids: readonly string[]): string => say.list(ids.map((id) => visit.name(id)));
+  return [
+    materials === 'all'
+      ? barriers.allMaterials
+      : barriers.materials(say.list(materials.map((code) => stuffOf(visit, custody, code)))),
+    parties === 'all-external' ? barriers.allOutsiders : barriers.parties(names(parties)),
+    ...(exceptions.length > 0 ? [barriers.except(names(exceptions))] : []),
+  ].join(' ');
+}
+
+function stateInWords(visit: Visit, { state, until, liftedUntil }: Barrier): string {
+  const { barriers } = visit.words.guardians;
+  if (until <= visit.now && state !== 'lifted') return barriers.ended(visit.deadline(until));
+  if (state === 'raised') return barriers.stands(visit.deadline(until));
+  const returns = liftedUntil !== null && liftedUntil < until && visit.now < liftedUntil;
+  return returns ? barriers.liftedUntil(visit.deadline(liftedUntil)) : barriers.lifted;
+}
+
+/** The two ways to raise a barrier, as far as they are open to the reader. */
+export function RaiseBarrier({ visit }: Pick<Props, 'visit'>) {
+  const { barriers, order } = visit.words.guardians;
+  const isGuardian = actsAsGuardian(visit);
+  return (
+    <>
+      {isGuardian && (
+        <a class="btn" href="/barriers/new">
+          {order.title}
+        </a>
+      )}
+      {mayPropose(visit) && (
+        <a class={isGuardian ? 'btn line' : 'btn'} href={proposing({ kind: 'raise-barrier' })}>
+          {barriers.propose}
+        </a>
+      )}
+    </>
+  );
+}
+
+export function BarriersPage({ page, ...props }: Props & { readonly page: Page<Barrier> }) {
+  const { visit } = props;
+  return (
+    <MandateList visit={visit} text={visit.words.guardians.barriers} page={page} acts={<RaiseBarrier visit={visit} />}>
+      {(barrier) => (
+        <>
+          <h2>
+            <a href={visit.to(`/barriers/${barrier.key}`)}>{barrier.title}</a>
+          </h2>
+          <p>
+            <b>{stateInWords(visit, barrier)}</b> {scopeInWords(props, barrier)}
+          </p>
+        </>
+      )}
+    </MandateList>
+  );
+}
+
+export function BarrierPage({
+  barrier,
+  mandates,
+  ...props
+}: Props & { readonly barrier: Barrier; readonly mandates: Mandates }) {
+  const { visit } = props;
+  const { barriers, order } = visit.words.guardians;
+  const { key, title, reasons, orderedBy, raisedAt, liftedBy, state, until } = barrier;
+  const decisions = [key, liftedBy].flatMap((id) => (id === null ? [] : (mandates.decision.get(id) ?? [])));
+  return (
+    <div class="slim procedure">
+      <p class="when">
+        <a href={visit.to('/barriers')}>{barriers.title}</a>
+      </p>
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <p class="big">{stateInWords(visit, barrier)}</p>
+      <section>
+        <p>{scopeInWords(props, barrier)}</p>
+        <p>
+          {order.fields.transit.label}: {order.fields.transit.options[barrier.transit as Transit]}.
+        </p>
+        <Written class="quote">{visit.words.people.said(reasons)}</Written>
+        <p class="foot">
+          {orderedBy === null ? (
+            <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote(visit.when(raisedAt))}</a>
+          ) : (
+            barriers.byGuardian(visit.name(orderedBy), visit.when(raisedAt))
+          )}
+          {liftedBy !== null && <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>}
+          {state === 'raised' && visit.now < until && visit.viewer.member && (
+            <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
+          )}
+        </p>
+        {state === 'raised' && visit.now < until && mayPropose(visit) && (
+          <div class="acts">
+            <a class="btn line" href={proposing({ kind: 'lift-barrier', barrier: key })}>
+              {barriers.lift}
+            </a>
+          </div>
+        )}
+      </section>
+      {decisions.map((decision) => (
+        <section>
+          <Ratify visit={visit} decision={decision} />
+          {decision.key === key && barrier.ifRatified !== null && barrier.ifRatified > until && visit.now < until && (
+            <p class="soft rest">{barriers.ifRatified(visit.deadline(barrier.ifRatified))}</p>
+          )}
+        </section>
+      ))}
+    </div>
+  );
+}

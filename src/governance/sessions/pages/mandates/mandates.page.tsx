@@ -1,0 +1,133 @@
+// Lists of what votes, emergency sessions and guardians have ordered for a time.
+import type { ComponentChildren } from 'preact';
+import type { EMERGENCY_DEEDS, mandatesView } from '#governance';
+import type { Page, ReaderOf } from '#runtime';
+import { CallForRally } from '#defence/calls-for-help/pages/section.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import { mayPropose, proposing } from '#governance/enactment/pages/guardian.ts';
+
+export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
+export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
+
+interface Props {
+  readonly visit: Visit;
+}
+
+interface ListProps<Row> extends Props {
+  readonly text: { readonly title: string; readonly about: string; readonly none: string };
+  readonly page: Page<Row>;
+  readonly acts?: ComponentChildren;
+  readonly children: (row: Row) => ComponentChildren;
+}
+
+export function MandateLinks({ visit }: Props) {
+  const { barriers, rallies, emergencies } = visit.words.guardians;
+  const lists = { '/barriers': barriers, '/rallies': rallies, '/emergency-decisions': emergencies };
+  return (
+    <p class="foot">
+      {Object.entries(lists).map(([path, { title }]) => path !== visit.path && <a href={visit.to(path)}>{title}</a>)}
+    </p>
+  );
+}
+
+export function MandateList<Row>({ visit, text, page, acts, children }: ListProps<Row>) {
+  return (
+    <div class="slim procedure">
+      <h1>
+        <b>{text.title}</b>
+      </h1>
+      <p>{text.about}</p>
+      <div class="acts">{acts}</div>
+      <div class="lead">
+        {page.rows.length === 0 && <p class="soft">{text.none}</p>}
+        {page.rows.map((row) => (
+          <section>{children(row)}</section>
+        ))}
+      </div>
+      {page.next !== undefined && (
+        <a class="btn line" href={visit.to(`${visit.path}?cursor=${encodeURIComponent(page.next)}`)}>
+          {visit.words.readable.next}
+        </a>
+      )}
+      <MandateLinks visit={visit} />
+    </div>
+  );
+}
+
+/** Whether an emergency decision or a guardian's order has been ratified, and the way to propose that. */
+export function Ratify({ visit, decision }: Props & { readonly decision: MandateRow<'decision'> }) {
+  const words = visit.words.guardians.emergencies;
+  const { key, what, until, ratifiedBy } = decision;
+  const deed = words.what[what as (typeof EMERGENCY_DEEDS)[number]];
+  if (ratifiedBy !== null)
+    return (
+      <p>
+        {deed} <a href={visit.to(`/proposals/${ratifiedBy}`)}>{words.ratified}</a>
+      </p>
+    );
+  return (
+    <>
+      <p>
+        {deed} {visit.now < until ? words.expires(visit.deadline(until)) : words.expired} {words.notAgain}
+      </p>
+      {mayPropose(visit) && (
+        <div class="acts">
+          <a class="btn line" href={proposing({ kind: 'ratify-emergency', decision: key })}>
+            {words.ratify}
+          </a>
+        </div>
+      )}
+    </>
+  );
+}
+
+export const ProposeRally = ({ visit }: Props) =>
+  mayPropose(visit) ? (
+    <a class="btn line" href={proposing({ kind: 'mandate-rally' })}>
+      {visit.words.guardians.rallies.propose}
+    </a>
+  ) : null;
+
+export function RalliesPage({
+  visit,
+  page,
+  mandates,
+}: Props & { readonly page: Page<MandateRow<'rally'>>; readonly mandates: Mandates }) {
+  const { rallies } = visit.words.guardians;
+  return (
+    <MandateList visit={visit} text={rallies} page={page} acts={<ProposeRally visit={visit} />}>
+      {({ key, title, purpose, place, until }) => {
+        const decision = mandates.decision.get(key);
+        return (
+          <>
+            <h2>
+              <a href={visit.to(`/proposals/${key}`)}>{title}</a>
+            </h2>
+            <p>
+              <b>{(visit.now < until ? rallies.on : rallies.over)(place, visit.deadline(until))}</b>
+            </p>
+            <Written>{purpose}</Written>
+            {visit.now < until && <CallForRally visit={visit} rally={key} />}
+            {decision && <Ratify visit={visit} decision={decision} />}
+          </>
+        );
+      }}
+    </MandateList>
+  );
+}
+
+export type EmergencySeen = MandateRow<'decision'> & { readonly title: string; readonly href: string };
+
+export const EmergenciesPage = ({ visit, page }: Props & { readonly page: Page<EmergencySeen> }) => (
+  <MandateList visit={visit} text={visit.words.guardians.emergencies} page={page}>
+    {(decision) => (
+      <>
+        <h2>
+          <a href={visit.to(decision.href)}>{decision.title}</a>
+        </h2>
+        <Ratify visit={visit} decision={decision} />
+      </>
+    )}
+  </MandateList>
+);

@@ -1,0 +1,190 @@
+import { deedInWords, tellersIn, type Entry, type Minutes, type SessionRow } from '#governance';
+import { compareNames } from '#web/kit/order.ts';
+import { Written } from '#web/kit/written.tsx';
+import { PrintedSeal, type Seal } from '#history/proofs/pages/seal.tsx';
+import type { Visit } from '#web/visit.ts';
+import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
+
+/** Something that was on the agenda, or was decided besides. */
+export interface Dealt {
+  readonly title: string;
+  readonly proposal?: string;
+  readonly note?: string;
+  readonly entries: readonly Entry[];
+}
+
+export interface MinutesSeen {
+  readonly row: SessionRow;
+  /** undefined where nobody has opened the session. */
+  readonly minutes: Minutes | undefined;
+  readonly agenda: readonly Dealt[];
+  readonly besides: readonly Dealt[];
+  readonly address: string;
+  readonly seal: Seal;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: MinutesSeen;
+}
+
+/** What came of each. */
+function Items({
+  visit,
+  dealt,
+  day,
+}: {
+  readonly visit: Visit;
+  readonly dealt: readonly Dealt[];
+  readonly day: string;
+}) {
+  const {
+    words: {
+      sessions: { minutes, hands },
+    },
+    say,
+  } = visit;
+  return dealt.map(({ title, proposal, note, entries }) => (
+    <li>
+      {proposal === undefined ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}
+      {note !== undefined && <Written class="noted">{note}</Written>}
+      {entries.length > 0 && (
+        <ul class="deeds">
+          {entries.map(({ position, time, what }) => (
+            <li>
+              {say.day(time) === day ? say.time(time) : say.dayAndTime(time)} <b>{deedInWords(say.language, what)}</b>{' '}
+              {tellersIn(what).length > 0 &&
+                visit.viewer.member &&
+                `${hands.tellers(say.list(tellersIn(what).map((one) => visit.name(one))))} `}
+              <small>{minutes.entry(say.number(position))}</small>
+            </li>
+          ))}
+        </ul>
+      )}
+    </li>
+  ));
+}
+
+function Course({
+  visit,
+  place,
+  minutes: { opened, closed },
+}: {
+  readonly visit: Visit;
+  readonly place: string;
+  readonly minutes: Minutes;
+}) {
+  const {
+    words: {
+      sessions: { minutes: words },
+    },
+    say,
+  } = visit;
+  const isOneDay = closed !== undefined && say.day(opened.time) === say.day(closed.time);
+  const names = [
+    words.openedBy(visit.name(opened.by)),
+    ...(closed?.by === undefined ? [] : [words.closedBy(visit.name(closed.by))]),
+  ];
+  return (
+    <>
+      <p class="big">
+        {say.full(opened.time)},{' '}
+        {closed
+          ? words.lasted(say.time(opened.time), isOneDay ? say.time(closed.time) : say.dayAndTime(closed.time))
+          : words.since(say.time(opened.time))}
+        <br />
+        {place}
+      </p>
+      {!closed && (
+        <p>
+          <b>{words.soFar}</b>
+        </p>
+      )}
+      <p class="soft">{say.list(names)}</p>
+    </>
+  );
+}
+
+function Present({ visit, present }: { readonly visit: Visit } & Pick<Minutes, 'present'>) {
+  const {
+    words: {
+      sessions: { minutes },
+    },
+    say,
+  } = visit;
+  const names = present.flatMap((person) => visit.nameOf(person) ?? []).toSorted(compareNames);
+  return (
+    <section>
+      <h2>{minutes.present}</h2>
+      <p>{present.length === 0 ? minutes.nobody : minutes.counted(present.length)}</p>
+      {names.length > 0 && <p>{say.list(names)}</p>}
+    </section>
+  );
+}
+
+/** Lines to sign on. */
+const Signatures = ({
+  visit: {
+    words: {
+      sessions: { minutes },
+    },
+  },
+}: {
+  readonly visit: Visit;
+}) => (
+  <p class="on-paper signing">
+    <span>{minutes.chair}</span>
+    <span>{minutes.writer}</span>
+  </p>
+);
+
+export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, address, seal } }: Props) {
+  const { sessions } = visit.words;
+  return (
+    <div class="paper">
+      <PaperHead visit={visit} what={sessions.minutes.title} />
+      <a class="back" href={visit.to('/sessions')}>
+        {sessions.back}
+      </a>
+      <h1>
+        {sessions.minutes.of} <b>{row.title}</b>
+      </h1>
+      {!minutes ? (
+        <p class="big">{sessions.minutes.none}</p>
+      ) : (
+        <>
+          <Course visit={visit} place={row.place} minutes={minutes} />
+          <div class="two">
+            <div>
+              <section class="long">
+                <h2>{sessions.agenda}</h2>
+                {agenda.length === 0 ? (
+                  <p>{sessions.minutes.nothing}</p>
+                ) : (
+                  <ol class="news agenda">
+                    <Items visit={visit} dealt={agenda} day={visit.say.day(minutes.opened.time)} />
+                  </ol>
+                )}
+              </section>
+              {besides.length > 0 && (
+                <section class="long">
+                  <h2>{sessions.minutes.besides}</h2>
+                  <ul class="news">
+                    <Items visit={visit} dealt={besides} day={visit.say.day(minutes.opened.time)} />
+                  </ul>
+                </section>
+              )}
+            </div>
+            <Present visit={visit} present={minutes.present} />
+          </div>
+          {minutes.closed && <Signatures visit={visit} />}
+          <p class="acts no-print">
+            <PrintButton visit={visit} /> <a href={visit.to(`/sessions/${row.key}`)}>{sessions.seeAgenda}</a>
+          </p>
+        </>
+      )}
+      <PrintedSeal visit={visit} seal={seal} />
+      <PaperFoot visit={visit} address={address} />
+    </div>
+  );
+}

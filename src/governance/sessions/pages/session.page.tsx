@@ -1,0 +1,309 @@
+import { emergencyIn, type PossibleWithSession, type SessionKind, type SessionRow } from '#governance';
+import { Editing } from '#web/kit/editing.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { ItemSeen } from './agenda.ts';
+import { callPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
+import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
+
+export interface SessionSeen {
+  readonly row: SessionRow;
+  readonly present: number;
+  readonly items: readonly ItemSeen[];
+  readonly possible: PossibleWithSession;
+  /** Of this page, as others reach it. */
+  readonly address: string;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: SessionSeen;
+}
+
+/** `Under way since 18:04`. */
+export function runningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
+  const since = openedAt ?? beginsAt;
+  return sessions.state.open(say.daysFromNow(since) === 0 ? say.time(since) : say.dayAndTime(since));
+}
+
+/** Whether it runs, and who is there. */
+function statusOf(visit: Visit, { row, present }: SessionSeen): string | undefined {
+  const {
+    words: { sessions },
+    say,
+    now,
+  } = visit;
+  const { state, beginsAt, closedAt } = row;
+  const shown = say.number(present);
+  if (state === 'open') return `${runningSince(visit, row)}. ${sessions.there(present, shown)}`;
+  if (state === 'closed')
+    return `${sessions.state.closed(visit.when(closedAt ?? beginsAt))}. ${sessions.wereThere(present, shown)}`;
+  if (state === 'convened')
+    return now < beginsAt ? undefined : `${sessions.state.waits} ${sessions.there(present, shown)}`;
+  return `${sessions.state[state as 'called-off' | 'never-opened']}.`;
+}
+
+function Title({ visit, seen }: Props) {
+  const {
+    words: { sessions },
+    say,
+  } = visit;
+  const { row, possible } = seen;
+  const at = `/sessions/${row.key}`;
+  const status = statusOf(visit, seen);
+  return (
+    <>
+      <a class="back" href={visit.to('/sessions')}>
+        {sessions.back}
+      </a>
+      <p class="when">{sessions.kind[row.kind as SessionKind]}</p>
+      <h1>
+        <b>{row.title}</b>
+      </h1>
+      <p class="big">
+        {say.full(row.beginsAt)}, {say.time(row.beginsAt)}
+        <br />
+        {row.place}
+      </p>
+      {status !== undefined && (
+        <p class={row.state === 'called-off' ? undefined : 'no-print'}>
+          <b>{status}</b> {row.calledOffBecause}
+        </p>
+      )}
+      {row.reasons !== null && <Written>{row.reasons}</Written>}
+      <p class="soft">{sessions.calledBy(visit.name(row.convenedBy), say.day(row.convenedAt))}</p>
+      <p class="foot no-print">
+        {(row.state === 'open' || row.state === 'closed') && (
+          <a href={visit.to(`${at}/minutes`)}>{sessions.minutes.read}</a>
+        )}
+        {row.state === 'convened' && <a href={`${at}/calendar`}>{sessions.calendar}</a>}
+        {possible.revise && !visit.isPast && <a href={`${at}/agenda/revision`}>{sessions.revise}</a>}
+      </p>
+    </>
+  );
+}
+
+/** Who leads the session writes it down while the session is open. */
+function NoteForm({
+  visit,
+  at,
+  item: { number, note, proposal },
+}: {
+  readonly visit: Visit;
+  readonly at: string;
+  readonly item: ItemSeen;
+}) {
+  const { note: words } = visit.words.sessions;
+  const typed =
+    visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
+  // The list of things to correct links to the field by its name.
+  const id = typed === undefined ? `note-${number}` : 'note';
+  return (
+    <details class="reply no-print" open={typed !== undefined}>
+      <summary>{note === undefined ? words.write : words.change}</summary>
+      <PostForm action={`${at}/notes`}>
+        <input type="hidden" name="item:number" value={number} />
+        <Editing visit={visit} saved={note} cameBack={typed !== undefined}>
+          <Written>{note}</Written>
+        </Editing>
+        <label for={id}>{words.label}</label>
+        {proposal && <p class="hint">{words.decidesNothing}</p>}
+        <textarea class="f" id={id} name="note" rows={3} required>
+          {typed ?? note ?? ''}
+        </textarea>
+        <button class="btn">{words.save}</button>
+      </PostForm>
+    </details>
+  );
+}
+
+/** Says beforehand whether enough people have checked in, since the vote would not open otherwise. */
+function PutToVote({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
+  const {
+    community,
+    people,
+    say,
+    words: { sessions },
+  } = visit;
+  const { n = 0, d = 1 } = (community && emergencyIn(community))?.presence ?? {};
+  const needed = Math.max(1, Math.ceil((people.member.count({ status: 'member' }) * n) / d));
+  return (
+    <PostForm action={`/sessions/${row.key}/votes`}>
+      <input type="hidden" name="proposal" value={proposal} />
+      <p>{present < needed ? <b>{sessions.tooFew(say.number(needed))}</b> : sessions.voteHint}</p>
+      <button class={present < needed ? 'btn line' : 'btn'}>{sessions.vote}</button>
+    </PostForm>
+  );
+}
+
+/** Whether this session will decide a proposal by a show of hands, or only discuss it. */
+function HandsOnItem({
+  visit,
+  seen: { row, possible },
+  item: { proposal, hands, handsCallable },
+}: Props & { readonly item: ItemSeen }) {
+  const words = visit.words.sessions.hands;
+  if (hands) return <HandsProgress visit={visit} seen={hands} />;
+  if (!proposal || handsCallable === undefined) return null;
+  if (!handsCallable) return <p class="soft">{words.tooLate}</p>;
+  return (
+    <div class="no-print">
+      <p class="soft">{words.notCalled}</p>
+      {possible.revise && !visit.isPast && (
+        <a class="btn" href={callPath(proposal.key, row)}>
+          {words.call.title}
+        </a>
+      )}
+    </div>
+  );
+}
+
+function Item({ visit, seen, item }: Props & { readonly item: ItemSeen }) {
+  const {
+    words: { sessions, decisions },
+    isPast,
+  } = visit;
+  const { row, possible } = seen;
+  const { proposal, words, note, hasChanged, wasRejected, isUnratified, isAwaited, number } = item;
+  const at = `/sessions/${row.key}`;
+  return (
+    <li id={`item-${number}`}>
+      {proposal ? (
+        <>
+          <a href={visit.to(`/proposals/${proposal.key}`)}>{proposal.title}</a>
+          <span>{item.line}</span>
+        </>
+      ) : (
+        <b>{words ?? sessions.unseen}</b>
+      )}
+      {hasChanged && <span>{sessions.changed}</span>}
+      {wasRejected && <p>{sessions.rejected}</p>}
+      {isUnratified && <p>{sessions.unratified}</p>}
+      {isUnratified && !isPast && visit.viewer.member && (
+        <a class="btn line no-print" href={`/proposals/new?kind=ratify-emergency&decision=${proposal?.key}`}>
+          {sessions.ratify}
+        </a>
+      )}
+      <HandsOnItem visit={visit} seen={seen} item={item} />
+      {note !== undefined && <Written class="noted">{note}</Written>}
+      {!isPast && proposal && isAwaited && (
+        <p class="no-print">
+          <a class="btn" href={`/proposals/${proposal.key}`}>
+            {decisions.yourVoteMissing}
+          </a>
+        </p>
+      )}
+      {!isPast && proposal && possible.vote.includes(proposal.key) && (
+        <PutToVote visit={visit} seen={seen} proposal={proposal.key} />
+      )}
+      {!isPast && possible.note && <NoteForm visit={visit} at={at} item={item} />}
+    </li>
+  );
+}
+
+/** What the reader can do now. */
+function Deeds({ visit, seen: { row, possible } }: Props) {
+  const { sessions } = visit.words;
+  const at = `/sessions/${row.key}`;
+  const { checkIn, callOff } = sessions;
+  return (
+    <>
+      {possible.checkIn && (
+        <PostForm action={`${at}/presence`} class="yours">
+          <h2>{checkIn.title}</h2>
+          <p>{row.kind === 'emergency' ? checkIn.emergency : checkIn.hint}</p>
+          <div class="acts">
+            <button class="btn">{checkIn.act}</button>
+          </div>
+        </PostForm>
+      )}
+      {possible.open && (
+        <PostForm action={`${at}/opening`} class="yours">
+          <p>{sessions.open.hint}</p>
+          <div class="acts">
+            <button class="btn">{sessions.open.act}</button>
+          </div>
+        </PostForm>
+      )}
+      {possible.attendance && (
+        <section class="no-print">
+          <p>{sessions.attendance.why}</p>
+          <div class="acts">
+            <a class="btn line" href={`${at}/attendance`}>
+              {sessions.attendance.title}
+            </a>
+          </div>
+        </section>
+      )}
+      {possible.checkOut && (
+        <section class="no-print">
+          <PostForm action={`${at}/departure`}>
+            <p>{sessions.checkedIn}</p>
+            <div class="acts">
+              <button class="btn line">{sessions.checkOut}</button>
+            </div>
+          </PostForm>
+        </section>
+      )}
+      {possible.callOff && (
+        <section class="fold no-print">
+          <details open={visit.refused?.typed.has('reason')}>
+            <summary>{callOff.act}</summary>
+            <PostForm action={`${at}/cancellation`}>
+              <Field visit={visit} name="reason" label={callOff.reason} hint={callOff.hint} rows={2} required />
+              <div class="acts">
+                <button class="btn line">{callOff.act}</button>
+              </div>
+            </PostForm>
+          </details>
+        </section>
+      )}
+    </>
+  );
+}
+
+export function SessionPage({ visit, seen }: Props) {
+  const {
+    words: { sessions },
+    isPast,
+  } = visit;
+  const { items, possible, address } = seen;
+  const hasDeeds =
+    !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance || possible.callOff);
+  return (
+    <div class="paper">
+      <PaperHead visit={visit} what={sessions.agenda} />
+      <Title visit={visit} seen={seen} />
+      <Mend visit={visit} labels={{ note: sessions.note.label, reason: sessions.callOff.reason }} />
+      <div class={hasDeeds ? 'two asks' : 'lead'}>
+        {hasDeeds && (
+          <div class="aside">
+            <Deeds visit={visit} seen={seen} />
+          </div>
+        )}
+        <section>
+          <h2>{sessions.agenda}</h2>
+          {items.length === 0 ? (
+            <p class="soft">{sessions.empty}</p>
+          ) : (
+            <ol class="news agenda">
+              {items.map((item) => (
+                <Item visit={visit} seen={seen} item={item} />
+              ))}
+            </ol>
+          )}
+          <p class="acts no-print">
+            {possible.close && !isPast && (
+              <a class="btn line" href={`/sessions/${seen.row.key}/close`}>
+                {sessions.close.act}
+              </a>
+            )}
+            <PrintButton visit={visit} />
+          </p>
+        </section>
+      </div>
+      <PaperFoot visit={visit} address={address} />
+    </div>
+  );
+}

@@ -1,0 +1,223 @@
+// Pages of sessions: all of them, one with its agenda, its minutes; and what people do there.
+import { Controller } from '@nestjs/common';
+import { admissionsOf, rolesShown } from '#community';
+import {
+  callableBy,
+  minutes,
+  noteKey,
+  possibleWithSession,
+  proposalFor,
+  protocolStatus,
+  sessionsAhead,
+  sessionsOver,
+  sessionsView,
+  type AgendaItem,
+  type GovernanceTables,
+  type Handled,
+  type Minutes,
+  type SessionRow,
+  type SessionTables,
+} from '#governance';
+import { CallOffSession, CheckIn, CheckOut, NoteItem, OpenSession, PutToVote } from '../../commands/index.ts';
+import {
+  Acting,
+  Command,
+  ForLinkedPersons,
+  Inquiries,
+  LogReader,
+  NOBODY,
+  notFound,
+  PublicUrl,
+  type Html,
+  type SeeOther,
+} from '#http';
+import { contentHash } from '#kernel';
+import { Proofs } from '#history/proofs/services';
+import type { Mark } from '#web/frame/core.tsx';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { reachedAt } from '#community/people/pages/reach.ts';
+import { sealOf } from '#history/proofs/pages/seal.tsx';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { itemsOf } from './agenda.ts';
+import { SessionsPage } from './list.page.tsx';
+import { MinutesPage, type Dealt } from './minutes.page.tsx';
+import { SessionPage } from './session.page.tsx';
+
+/** Stewards that an empty list names. */
+const FEW = 5;
+
+@Controller('sessions')
+export class SessionPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly inquiries: Inquiries,
+    private readonly log: LogReader,
+    private readonly pages: Pages,
+    private readonly proofs: Proofs,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Page('')
+  async list(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, people, community, query, say } = visit;
+    const tables = await visit.read(sessionsView);
+    const stewards = rolesShown(people, viewer, visit.open, { role: 'steward', limit: FEW }).rows.flatMap(
+      ({ name }) => name ?? [],
+    );
+    const listed = {
+      ahead: query['after'] === undefined ? sessionsAhead(tables) : [],
+      over: sessionsOver(tables, query['after']),
+      callers: say.list(stewards),
+      canCall: community !== undefined && callableBy(viewer, community.rules).length > 0,
+    };
+    return this.pages.show(visit, {
+      title: visit.words.sessions.title,
+      section: 'decisions',
+      main: SessionsPage({ visit, listed }),
+    });
+  }
+
+  @Page(':session')
+  async session(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, community, now } = visit;
+    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatus)];
+    const row = this.found(visit, sessions);
+    const { rules } = community ?? notFound('community', 'self');
+    const admissions = viewer.person === undefined ? [] : admissionsOf(visit.people, viewer.person);
+    const seen = {
+      row,
+      present: sessions.attendance.get(row.key)?.present ?? 0,
+      items: await itemsOf(visit, row, sessions, governance),
+      address: this.addressOf(visit, row.key),
+      possible: possibleWithSession({ sessions, governance, rules }, viewer, row, admissions, now),
+    };
+    return this.pages.show(visit, {
+      title: row.title,
+      section: 'decisions',
+      scripts: ['print'],
+      marks: this.momentsOf(visit, row),
+      main: SessionPage({ visit, seen }),
+    });
+  }
+
+  /** Where letters lead. */
+  @Page(':session/agenda')
+  agenda(@Visiting() visit: Visit): Promise<Html> {
+    return this.session(visit);
+  }
+
+  @Page(':session/minutes')
+  async minutes(@Visiting() visit: Visit): Promise<Html> {
+    const row = this.found(visit, await visit.read(sessionsView));
+    const found = await this.inquiries.answer(
+      minutes,
+      { session: row.key },
+      { by: visit.viewer.person ?? NOBODY, asOf: visit.position },
+    );
+    const dealt = found ? dealtWith(visit, found, await visit.read(protocolStatus)) : { agenda: [], besides: [] };
+    const seal = await sealOf(this.proofs, visit, reachedAt(visit.origin, this.site));
+    const seen = { row, minutes: found, ...dealt, seal, address: this.addressOf(visit, `${row.key}/minutes`) };
+    return this.pages.show(visit, {
+      title: `${visit.words.sessions.minutes.title}: ${row.title}`,
+      section: 'decisions',
+      scripts: ['print'],
+      marks: this.momentsOf(visit, row),
+      main: MinutesPage({ visit, seen }),
+    });
+  }
+
+  @Form(':session/presence', 'session')
+  @ForLinkedPersons()
+  checkIn(@Command(CheckIn) command: CheckIn, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.done(command, acting);
+  }
+
+  @Form(':session/departure', 'session')
+  @ForLinkedPersons()
+  checkOut(@Command(CheckOut) command: CheckOut, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.done(command, acting);
+  }
+
+  @Form(':session/opening', 'session')
+  @ForLinkedPersons()
+  open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.done(command, acting);
+  }
+
+  @Form(':session/notes', 'session')
+  @ForLinkedPersons()
+  async note(
+    @Command(NoteItem) command: NoteItem,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const { session, note } = await visit.read(sessionsView);
+    const item = (session.get(command.session)?.agenda as readonly AgendaItem[] | undefined)?.[command.item - 1];
+    const saved = item && note.get(noteKey(command.session, item))?.note;
+    return this.forms.edit(command, acting, `/sessions/${command.session}#item-${command.item}`, { visit, saved });
+  }
+
+  @Form(':session/votes', 'session')
+  @ForLinkedPersons()
+  vote(@Command(PutToVote) command: PutToVote, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.done(command, acting);
+  }
+
+  @Form(':session/cancellation', 'session')
+  @ForLinkedPersons()
+  callOff(@Command(CallOffSession) command: CallOffSession, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.done(command, acting);
+  }
+
+  private done(command: { readonly session: string }, acting: Acting, where = ''): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/sessions/${command.session}${where}`);
+  }
+
+  private found({ params: { session = '' } }: Visit, tables: SessionTables): SessionRow {
+    return tables.session.get(session) ?? notFound('session', session);
+  }
+
+  private addressOf({ origin }: Visit, of: string): string {
+    return `${reachedAt(origin, this.site)}/sessions/${of}`;
+  }
+
+  private momentsOf(
+    {
+      words: {
+        sessions: { marks },
+      },
+    }: Visit,
+    { convenedAt, openedAt, closedAt }: SessionRow,
+  ): Mark[] {
+    const mark = (time: string | null, title: string): Mark[] =>
+      time === null ? [] : [{ at: this.log.positionAt(Date.parse(time)), title, time }];
+    return [...mark(convenedAt, marks.called), ...mark(openedAt, marks.opened), ...mark(closedAt, marks.closed)];
+  }
+}
+
+/** What was done, by the agenda; and what was decided besides. */
+function dealtWith(
+  { viewer, words: { sessions } }: Visit,
+  { agenda, notes, handled }: Minutes,
+  governance: GovernanceTables,
+): { readonly agenda: readonly Dealt[]; readonly besides: readonly Handled[] } {
+  const listed = agenda.map((item): Dealt => {
+    const note = notes.find((one) => contentHash(one.item) === contentHash(item))?.note;
+    const common = note === undefined ? {} : { note };
+    if ('words' in item) return { ...common, title: item.words, entries: [] };
+    const title = proposalFor(governance, viewer, item.proposal)?.title;
+    if (title === undefined) return { ...common, title: sessions.unseen, entries: [] };
+    return {
+      ...common,
+      title,
+      proposal: item.proposal,
+      entries: handled.find(({ proposal }) => proposal === item.proposal)?.entries ?? [],
+    };
+  });
+  return {
+    agenda: listed,
+    besides: handled.filter(({ proposal }) => !listed.some((one) => one.proposal === proposal)),
+  };
+}

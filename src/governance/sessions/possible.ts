@@ -1,0 +1,120 @@
+// What somebody can do with sessions as they stand: which forms make sense for them. Whether it is done, the decisions alone say.
+import { hasSuffrage, type Admission, type EmergencyRule, type Rules } from '#community';
+import { after, type Instant, type Viewer } from '#kernel';
+import type { GovernanceTables } from '../proposals/queries.ts';
+import { presenceKey } from './presence.rows.ts';
+import { isPresent, type Presence } from './present.ts';
+import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
+import { leadersOf } from './session.ts';
+import type { SessionRow, SessionTables } from './sessions.queries.ts';
+
+export interface PossibleWithSession {
+  readonly checkIn: boolean;
+  readonly checkOut: boolean;
+  /** Tick off who is present. */
+  readonly attendance: boolean;
+  readonly open: boolean;
+  /** Write down what came of an item. */
+  readonly note: boolean;
+  /** Proposals of its agenda that those present can vote on at once. */
+  readonly vote: readonly string[];
+  readonly revise: boolean;
+  readonly callOff: boolean;
+  readonly close: boolean;
+}
+
+/** Kinds of sessions that somebody may call. */
+export const callableBy = ({ roles }: Viewer, rules: Rules): readonly SessionKind[] =>
+  SESSION_KINDS.filter((kind) => leadersOf(kind, { rules }).some((role) => roles.includes(role)));
+
+/** What keeps an emergency session of somebody's away. */
+export interface KeptAway {
+  /** SessionId of another one: under way, or called by the same person. */
+  readonly by?: string;
+  /** It cannot begin before, as the last one was too short a time ago. */
+  readonly until?: Instant;
+}
+
+/** `but`: SessionId of one that does not count. */
+export function keptAway(
+  { session }: SessionTables,
+  convener: string,
+  { every }: EmergencyRule,
+  but?: string,
+): KeptAway {
+  const rows = session
+    .list({ where: { kind: 'emergency' }, order: 'newest', limit: 100 })
+    .rows.filter(({ key }) => key !== but);
+  const other = rows.find(
+    ({ state, convenedBy }) => state === 'open' || (state === 'convened' && convenedBy === convener),
+  );
+  const last = rows
+    .filter(({ state, idle, convenedBy }) => state === 'closed' && (!idle || convenedBy === convener))
+    .map(({ beginsAt }) => beginsAt)
+    .toSorted()
+    .at(-1);
+  return { ...(other ? { by: other.key } : {}), ...(last === undefined ? {} : { until: after(last, every) }) };
+}
+
+interface Asked {
+  readonly sessions: SessionTables;
+  readonly governance: GovernanceTables;
+  readonly rules: Rules;
+}
+
+/** Whether a vote on a proposal was certified while the session was open. */
+export function wasDecidedAt(
+  { milestone }: GovernanceTables,
+  { openedAt, closedAt }: SessionRow,
+  proposal: string,
+): boolean {
+  return [...milestone.scan({ about: proposal })].some(
+    ({ what, at }) => what === 'vote-decided' && openedAt !== null && at >= openedAt && at <= (closedAt ?? at),
+  );
+}
+
+/** Proposals with the text that the call of an emergency session named, while they wait for a vote. */
+const votable = ({ governance }: Asked, row: SessionRow): string[] =>
+  (row.agenda as readonly AgendaItem[]).flatMap((item) => {
+    const proposal = 'proposal' in item ? governance.proposal.get(item.proposal) : undefined;
+    return proposal?.state === 'deliberation' &&
+      'proposal' in item &&
+      proposal.textRevision === item.textRevision &&
+      !wasDecidedAt(governance, row, proposal.key)
+      ? proposal.key
+      : [];
+  });
+
+const isFree = ({ sessions, rules }: Asked, { key, kind, convenedBy, beginsAt }: SessionRow): boolean => {
+  if (kind === 'ordinary' || !rules.emergency) return true;
+  const { by, until = beginsAt } = keptAway(sessions, convenedBy, rules.emergency, key);
+  return by === undefined && until <= beginsAt;
+};
+
+export function possibleWithSession(
+  asked: Asked,
+  viewer: Viewer,
+  row: SessionRow,
+  admissions: readonly Admission[],
+  now: Instant,
+): PossibleWithSession {
+  const { person = '' } = viewer;
+  const kind = row.kind as SessionKind;
+  const [isCalled, isOpen] = [row.state === 'convened', row.state === 'open'];
+  const isRunning = (isCalled || isOpen) && now >= row.beginsAt && now < row.endsAt;
+  const isThere = isPresent((asked.governance.presence.get(presenceKey(row.key, person))?.turns ?? []) as Presence);
+  const leads = callableBy(viewer, asked.rules).includes(kind);
+  // Who would rather have no emergency session cannot end another's.
+  const ends = leads && (kind === 'ordinary' || row.convenedBy === person);
+  return {
+    checkIn: isRunning && !isThere && hasSuffrage(admissions),
+    checkOut: (isCalled || isOpen) && isThere,
+    attendance: leads && isRunning && kind === 'ordinary',
+    open: leads && isCalled && isRunning && isFree(asked, row),
+    note: leads && isOpen,
+    vote: leads && isOpen && isRunning && kind === 'emergency' ? votable(asked, row) : [],
+    revise: leads && (isCalled || isOpen) && kind === 'ordinary',
+    callOff: ends && isCalled,
+    close: ends && isOpen,
+  };
+}

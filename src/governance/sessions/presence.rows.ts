@@ -1,0 +1,38 @@
+// Presence as views keep it: who came to a session, and when.
+import type { Recorded } from '#kernel';
+import { temporal, type ReaderOf, type RowsOf } from '#runtime';
+import { presence, wasPresentAt, type Presence, type PresenceEvent } from './present.ts';
+
+export const presenceTables = {
+  /** By `presenceKey`. `turns`: positions at which somebody came, went, came again …, in order. */
+  presence: temporal({ session: 'text', person: 'text', turns: 'json' }, [['session']]),
+};
+
+export const presenceKey = (session: string, person: string): string => `${session}/${person}`;
+
+/** Puts on record that somebody came or went. */
+export function turned(event: Recorded<PresenceEvent>, rows: RowsOf<typeof presenceTables>): void {
+  const { session, person } = event.data;
+  const key = presenceKey(session, person);
+  const before = rows.presence.current(key);
+  const turns = presence.evolve((before?.turns ?? []) as Presence, event);
+  if (before) rows.presence.change(key, { turns });
+  else rows.presence.open(key, { session, person, turns });
+}
+
+export type PresenceTables = ReaderOf<typeof presenceTables>;
+
+export const wasThere = (
+  { presence: of }: PresenceTables,
+  session: string,
+  person: string,
+  position: number,
+): boolean => wasPresentAt((of.get(presenceKey(session, person))?.turns ?? []) as Presence, position);
+
+/** Persons who were at a session right after the event at a position. */
+export function presentIn({ presence: of }: PresenceTables, session: string, position: number): ReadonlySet<string> {
+  const present = new Set<string>();
+  for (const { person, turns } of of.scan({ session }))
+    if (wasPresentAt(turns as Presence, position)) present.add(person);
+  return present;
+}

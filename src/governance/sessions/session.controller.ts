@@ -1,0 +1,363 @@
+// Routes of sessions: their call, their course, who is there, and their papers.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { IsIn } from 'class-validator';
+import { communityShown, communityView, eachShown, languageOf, listing, localeOf, nameOf } from '#community';
+import {
+  Acting,
+  Answers,
+  answer,
+  CALENDAR,
+  calendarOf,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  Inquiries,
+  Listing,
+  LogReader,
+  NOBODY,
+  notFound,
+  Paging,
+  PathId,
+  Public,
+  PublicUrl,
+  Reading,
+  Rejects,
+  rowOf,
+  Secrets,
+  timeOfPosition,
+  Viewing,
+  Views,
+} from '#http';
+import { instantOf, msOf, timeInWords, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import { calendarEntries } from '../proposals/deadline.words.ts';
+import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { proposalFor } from '../proposals/queries.ts';
+import { MARKDOWN } from './markdown.ts';
+import { minutes } from './minutes.ts';
+import { agendaPaper, minutesPaper, type Paper } from './record.ts';
+import {
+  CallOffSession,
+  CheckIn,
+  CheckOut,
+  CloseSession,
+  ConveneSession,
+  MarkAbsent,
+  MarkPresent,
+  NoteItem,
+  OpenSession,
+  PutToVote,
+  ReviseAgenda,
+} from './session.commands.ts';
+import { beginningOf } from './session.deadlines.ts';
+import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
+import type { SessionTables } from './sessions.queries.ts';
+import { SESSION_STATES, sessionsView, type SessionState } from './sessions.view.ts';
+
+class SessionFilter extends Paging {
+  @Doc('Only sessions in this state.')
+  @Optional()
+  @IsIn(SESSION_STATES)
+  readonly state?: SessionState;
+
+  @Doc('Only sessions of this kind.')
+  @Optional()
+  @IsIn(SESSION_KINDS)
+  readonly kind?: SessionKind;
+}
+
+const text = { type: 'string' };
+const item = {
+  oneOf: [
+    {
+      type: 'object',
+      properties: {
+        proposal: { ...text, format: 'uuid' },
+        textRevision: {
+          type: 'integer',
+          minimum: 1,
+          description: 'The proposal’s revision when the session was convened.',
+        },
+      },
+      required: ['proposal', 'textRevision'],
+    },
+    { type: 'object', properties: { words: { ...text, description: 'The subject to discuss.' } }, required: ['words'] },
+  ],
+};
+const sessionRow = rowOf(
+  sessionsView.tables.session,
+  {
+    key: { format: 'uuid', description: 'The session’s id.' },
+    state: { enum: SESSION_STATES, description: 'The status of the session.' },
+    kind: { enum: SESSION_KINDS, description: 'Whether it is an ordinary or an emergency session.' },
+    endsAt: 'When it ends, unless it is closed earlier.',
+    agenda: { type: 'array', items: item, description: 'The proposals and other items, in order.' },
+    title: 'The session’s title.',
+    place: 'Where people meet: a venue or a web address.',
+    reasons: 'Why the session is being held, if the agenda does not make that clear.',
+    convenedBy: 'Id of the person who convened it.',
+    convenedAt: 'When it was announced.',
+    beginsAt: 'When it is scheduled to begin.',
+    openedAt: 'When it was opened, if it was.',
+    closedAt: 'When it was closed, if it was.',
+    calledOffBecause: 'Why it was cancelled, if it was.',
+    idle: 'Whether it was an emergency session that closed without a vote. Such a session does not delay other conveners.',
+  },
+  { present: { type: 'integer', minimum: 0, description: 'How many members are present, or were when it ended.' } },
+);
+
+/** A session with how many are there. */
+function withPresent({ session, attendance }: SessionTables, id: string) {
+  const row = session.get(id);
+  return row && { ...row, present: attendance.get(id)?.present ?? 0 };
+}
+
+@Controller('sessions')
+export class SessionController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly inquiries: Inquiries,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Convene a session',
+    'Stewards convene ordinary sessions. The charter says who may convene an emergency session, how often and with what notice. ' +
+      'It can decide only the admitted proposals on its agenda, as they read now.',
+  )
+  @Rejects(
+    'CommunityNotInForce',
+    'MayNotConvene',
+    'NoticeTooShort',
+    'InvalidSessionTime',
+    'NoSuchProposal',
+    'NoEmergencySessions',
+    'EmergencyTooSoon',
+    'NothingToDecide',
+    'WrongPhase',
+    'NotForEmergency',
+    'AwaitsRatification',
+  )
+  convene(@Command(ConveneSession) command: ConveneSession, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':session/agenda')
+  @ForLinkedPersons()
+  @Describes(
+    'Revise the agenda of an ordinary session',
+    'Replaces the whole agenda. Any steward can do this until the session closes.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'AgendaIsCalled', 'AwaitsShowOfHands', 'AgendaUnchanged', 'NoSuchProposal')
+  revise(@Command(ReviseAgenda) command: ReviseAgenda, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/cancellation')
+  @ForLinkedPersons()
+  @Describes(
+    'Cancel a session before it opens',
+    'Any steward can cancel an ordinary session. Only its convener can cancel an emergency session.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'NotTheConvener', 'SessionIsOpen')
+  callOff(@Command(CallOffSession) command: CallOffSession, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/opening')
+  @ForLinkedPersons()
+  @Describes('Open a session', 'Anyone who may convene this kind of session can open it, once it is due to begin.')
+  @Rejects('NoSuchSession', 'MayNotConvene', 'SessionIsOpen', 'SessionNotBegun', 'EmergencyTooSoon')
+  open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/notes')
+  @ForLinkedPersons()
+  @Describes(
+    'Record the outcome of an agenda item',
+    'For anyone who may convene this kind of session, while it is open. ' +
+      'The note goes in the minutes, replacing any earlier note on the item.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'NoSuchItem')
+  note(@Command(NoteItem) command: NoteItem, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/close')
+  @ForLinkedPersons()
+  @Describes(
+    'Close a session',
+    'Any steward can close an ordinary session. Only its convener can close an emergency session. ' +
+      'Open votes continue until their deadline.',
+  )
+  @Rejects('NoSuchSession', 'MayNotConvene', 'NotTheConvener', 'SessionNotOpen', 'WrongPhase')
+  close(@Command(CloseSession) command: CloseSession, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':session/presence')
+  @ForLinkedPersons()
+  @Describes(
+    'Check in at a session',
+    'Members only. The roll of an emergency vote consists of those present when it opens.',
+  )
+  @Rejects('MembersOnly', 'NoSuchSession', 'SessionNotBegun', 'PresentAlready', 'CameTooOften')
+  checkIn(@Command(CheckIn) command: CheckIn, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':session/presence')
+  @ForLinkedPersons()
+  @Describes('Check out of a session')
+  @Rejects('NoSuchSession', 'NotPresent')
+  checkOut(@Command(CheckOut) command: CheckOut, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put(':session/attendance/:person')
+  @ForLinkedPersons()
+  @Describes('Record a member as present', 'For stewards, at an ordinary session that has begun.')
+  @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun', 'NoVoteHere', 'CameTooOften')
+  markPresent(@Command(MarkPresent) command: MarkPresent, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':session/attendance/:person')
+  @ForLinkedPersons()
+  @Describes('Remove somebody who was recorded as present by mistake', 'For stewards. The minutes will not list them.')
+  @Rejects('StewardRequired', 'NoSuchSession', 'OwnCheckInOnly', 'SessionNotBegun')
+  markAbsent(@Command(MarkAbsent) command: MarkAbsent, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':session/votes')
+  @ForLinkedPersons()
+  @Describes(
+    'Put a proposal to a vote in an emergency session',
+    'The vote opens at once for those present. If it passes, it takes effect immediately, but expires unless an ordinary vote ratifies it.',
+  )
+  @Rejects(
+    'NoSuchProposal',
+    'WrongPhase',
+    'NoSuchSession',
+    'NoEmergencySessions',
+    'MayNotConvene',
+    'SessionNotOpen',
+    'NotOnAgenda',
+    'VotedOnHere',
+    'NeedsRebase',
+    'NotForEmergency',
+    'AwaitsRatification',
+    'SunsetTooEarly',
+    'RegisterBeingEntered',
+  )
+  vote(@Command(PutToVote) command: PutToVote, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @Public()
+  @Describes('Council sessions, most recently convened first')
+  @Answers(sessionRow, 'page')
+  async list(@Reading() at: Reading, @Listing(SessionFilter) { state, kind, ...paging }: SessionFilter) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    const where = { ...(state === undefined ? {} : { state }), ...(kind === undefined ? {} : { kind }) };
+    const page = tables.session.list({
+      ...listing(paging),
+      order: 'newest',
+      ...(Object.keys(where).length > 0 ? { where } : {}),
+    });
+    return answer(
+      position,
+      eachShown(page, (row) => ({ ...row, present: tables.attendance.get(row.key)?.present ?? 0 })),
+    );
+  }
+
+  @Get(':session')
+  @Public()
+  @Describes('One session')
+  @Answers(sessionRow)
+  async one(@PathId('session') session: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    return answer(position, withPresent(tables, session) ?? notFound('session', session));
+  }
+
+  @Get(':session/agenda')
+  @Public()
+  @Describes('A session’s agenda, as Markdown')
+  @Answers(text, 'one', { mediaType: 'text/markdown' })
+  async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, row, paper } = await this.paperOf(session, at, viewer);
+    const [convened, begins, ends] = [row.convenedAt, row.beginsAt, row.endsAt].map(msOf) as [number, number, number];
+    return answer(position, agendaPaper(paper, { convened, begins, ends, convenedBy: row.convenedBy }), MARKDOWN);
+  }
+
+  @Get(':session/minutes')
+  @Public()
+  @Describes(
+    'A session’s minutes, as Markdown',
+    'Attendance, business and results, each with its position in the log. Only members see names.',
+  )
+  @Answers(text, 'one', { mediaType: 'text/markdown' })
+  @Rejects('TooMuchContention', 'ShuttingDown')
+  async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, paper } = await this.paperOf(session, at, viewer);
+    const found =
+      (await this.inquiries.answer(minutes, { session }, { by: viewer.person ?? NOBODY, asOf: position })) ??
+      notFound('minutes', session);
+    return answer(position, minutesPaper(paper, found), MARKDOWN);
+  }
+
+  @Get(':session/calendar')
+  @Public()
+  @Describes(
+    'A session as a calendar entry',
+    'One iCalendar event, marked CANCELLED if the session is cancelled. Subscribe to `/calendar` for all sessions.',
+  )
+  @Answers(text, 'one', { mediaType: 'text/calendar' })
+  async calendar(@PathId('session') session: string, @Reading() at: Reading) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    const row = tables.session.get(session) ?? notFound('session', session);
+    const community =
+      communityShown((await this.views.read(communityView, { asOf: position, waitFor: position })).tables) ??
+      notFound('community', 'self');
+    const entries = calendarEntries(beginningOf(row), community, this.site.url);
+    return answer(
+      position,
+      calendarOf({ ...community, language: localeOf(community.language), entries, timeOf: timeOfPosition(this.log) }),
+      CALENDAR,
+    );
+  }
+
+  /** What a session's papers have in common, for who reads them, all as of one position. */
+  private async paperOf(session: string, at: Reading, viewer: Viewer) {
+    const { position, tables } = await this.views.read(sessionsView, at);
+    const row = tables.session.get(session) ?? notFound('session', session);
+    const same = { asOf: position, waitFor: position };
+    const [community, governance] = await Promise.all([
+      this.views.read(communityView, same),
+      this.views.read(protocolStatus, same),
+    ]);
+    const { name, timeZone, language } = communityShown(community.tables) ?? notFound('community', 'self');
+    const paper: Paper = {
+      language: languageOf(language),
+      community: name,
+      kind: row.kind,
+      title: row.title,
+      place: row.place,
+      reasons: row.reasons,
+      agenda: row.agenda as readonly AgendaItem[],
+      titleOf: (proposal) => proposalFor(governance.tables, viewer, proposal)?.title,
+      nameOf: (person) => nameOf(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
+      when: (time) => timeInWords(instantOf(time), timeZone, localeOf(language)),
+    };
+    return { position, row, paper };
+  }
+}

@@ -1,0 +1,56 @@
+// Deadlines of sessions and mandates, as calendars show them.
+import type { ReaderOf } from '#runtime';
+import type { Deadline } from '../proposals/deadline.words.ts';
+import type { mandatesView } from './mandates.view.ts';
+import type { SessionRow, SessionTables } from './sessions.queries.ts';
+
+/** Sessions, barriers and rallies that are looked at: the newest. */
+const MOST = 100;
+const newest = { order: 'newest', limit: MOST } as const;
+
+/** When a session begins. One that was called off stays, so that calendars which imported it learn of that. */
+export const beginningOf = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] => [
+  {
+    id: `${key}.begins`,
+    at: beginsAt,
+    what: kind === 'emergency' ? 'emergency' : 'session',
+    title,
+    fact: place,
+    path: `/sessions/${key}`,
+    since,
+    isCalledOff: state === 'called-off',
+  },
+];
+
+interface Ending {
+  readonly key: string;
+  readonly title: string;
+  readonly until: string;
+  readonly ifRatified: string | null;
+  readonly since: number;
+}
+
+/** When sessions begin, and until when barriers and rallies hold. */
+export function councilDeadlines(
+  { session }: SessionTables,
+  { barrier, rally }: ReaderOf<typeof mandatesView.tables>,
+): Deadline[] {
+  const ends =
+    (what: Deadline['what'], pathOf: (key: string) => string) =>
+    ({ key, title, until, ifRatified, since }: Ending): Deadline => ({
+      id: `${key}.until`,
+      at: until,
+      what,
+      title,
+      path: pathOf(key),
+      since,
+      ...(ifRatified === null ? {} : { fact: ifRatified }),
+    });
+  return [
+    ...session.list(newest).rows.flatMap(beginningOf),
+    ...barrier
+      .list({ ...newest, where: { state: 'raised' } })
+      .rows.map(ends('barrier-ends', (key) => `/barriers/${key}`)),
+    ...rally.list(newest).rows.map(ends('rally-ends', () => '/rallies')),
+  ];
+}

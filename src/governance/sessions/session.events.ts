@@ -1,0 +1,117 @@
+// Sessions of the council: what happens to them, and the fold that knows those that are to come or in progress. One stream, as sessions are few, and an
+// emergency session is judged by when the last one was.
+import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
+
+export const SESSIONS_STREAM = 'sessions-self';
+
+export const SESSION_KINDS = ['ordinary', 'emergency'] as const;
+export type SessionKind = (typeof SESSION_KINDS)[number];
+
+/** What is on the agenda: a proposal, with the text that it had when the session was convened, or words. */
+export type AgendaItem = { readonly proposal: string; readonly textRevision: number } | { readonly words: string };
+
+/** The proposals that were still waiting for a session's show of hands when it ended. */
+export type Undecided = { readonly undecided?: readonly string[] };
+
+export type SessionEvent =
+  | Event<
+      'SessionConvened',
+      {
+        readonly session: string;
+        readonly kind: SessionKind;
+        readonly by: string;
+        readonly title: string;
+        readonly place: string;
+        readonly reasons?: string;
+        readonly beginsAt: Instant;
+        readonly endsAt: Instant;
+        readonly agenda: readonly AgendaItem[];
+      }
+    >
+  | Event<'AgendaRevised', { readonly session: string; readonly by: string; readonly agenda: readonly AgendaItem[] }>
+  /** With what had been told of it: those who were called are told otherwise. */
+  | Event<
+      'SessionCalledOff',
+      {
+        readonly session: string;
+        readonly by: string;
+        readonly reason: string;
+        readonly title: string;
+        readonly beginsAt: Instant;
+        readonly endsAt: Instant;
+      } & Undecided
+    >
+  | Event<'SessionOpened', { readonly session: string; readonly by: string }>
+  /** What came of an item of the agenda; the last one said of it holds. */
+  | Event<
+      'ItemNoted',
+      { readonly session: string; readonly by: string; readonly item: AgendaItem; readonly note: string }
+    >
+  /** `NeverOpened`: its time was over before anybody opened it. `idle`: in an emergency, no vote was opened in it. */
+  | Event<
+      'SessionClosed',
+      {
+        readonly session: string;
+        readonly reason: 'Closed' | 'TimeOver' | 'NeverOpened';
+        readonly by?: string;
+        readonly idle?: true;
+      } & Undecided
+    >;
+
+export const sessionEvents = describeEvents<SessionEvent>({
+  SessionConvened: { wire: 'governance.session-convened.v1', visibility: 'public' },
+  AgendaRevised: { wire: 'governance.agenda-revised.v1', visibility: 'public' },
+  SessionCalledOff: { wire: 'governance.session-called-off.v1', visibility: 'public' },
+  SessionOpened: { wire: 'governance.session-opened.v1', visibility: 'public' },
+  ItemNoted: { wire: 'governance.item-noted.v1', visibility: 'public' },
+  SessionClosed: { wire: 'governance.session-closed.v1', visibility: 'public' },
+});
+
+export interface Session {
+  readonly session: string;
+  readonly kind: SessionKind;
+  readonly by: string;
+  readonly title: string;
+  readonly beginsAt: Instant;
+  readonly endsAt: Instant;
+  readonly agenda: readonly AgendaItem[];
+  readonly open: boolean;
+}
+
+export interface Sessions {
+  /** Those that are to come or in progress, in the order of their calls. */
+  readonly present: readonly Session[];
+  /** When the last emergency session began that is over. */
+  readonly lastEmergency?: Instant;
+  /** By convener: when the last one began that was idle. It counts for nobody else. */
+  readonly idle?: Readonly<Record<string, Instant>>;
+}
+
+function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
+  if (event.type === 'SessionConvened') {
+    const { session, kind, by, title, beginsAt, endsAt, agenda } = event.data;
+    return {
+      ...state,
+      present: [...state.present, { session, kind, by, title, beginsAt, endsAt, agenda, open: false }],
+    };
+  }
+  if (event.type === 'ItemNoted') return state;
+  const { session: id } = event.data;
+  if (event.type === 'AgendaRevised') {
+    const { agenda } = event.data;
+    return { ...state, present: state.present.map((one) => (one.session === id ? { ...one, agenda } : one)) };
+  }
+  if (event.type === 'SessionOpened')
+    return { ...state, present: state.present.map((one) => (one.session === id ? { ...one, open: true } : one)) };
+  const over = sessionIn(state, id);
+  const others = { ...state, present: state.present.filter(({ session }) => session !== id) };
+  if (event.type === 'SessionCalledOff' || !over?.open || over.kind === 'ordinary') return others;
+  return event.data.idle
+    ? { ...others, idle: { ...state.idle, [over.by]: over.beginsAt } }
+    : { ...others, lastEmergency: over.beginsAt };
+}
+
+export const sessions: Fold<SessionEvent, Sessions> = { name: 'sessions', initial: { present: [] }, evolve };
+
+export const sessionIn = ({ present }: Sessions, id: string): Session | undefined =>
+  present.find(({ session }) => session === id);

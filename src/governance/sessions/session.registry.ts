@@ -1,0 +1,14 @@
+// Event types, views and processes of sessions and of what they may call for, for the registry and the module alike.
+import { concludingShowsOfHands } from '../show-of-hands/show-of-hands.ts';
+import { barriersEnding } from './barrier.ts';
+import { mandatesView } from './mandates.view.ts';
+import { presenceEvents } from './present.ts';
+import { sessionEvents } from './session.events.ts';
+import { sessionsEnding } from './session.ts';
+import { sessionsView } from './sessions.view.ts';
+
+export const councilEvents = [sessionEvents, presenceEvents] as const;
+
+export const sessionViews = [mandatesView, sessionsView] as const;
+
+export const sessionProcesses = [barriersEnding, sessionsEnding, concludingShowsOfHands] as const;

@@ -1,0 +1,297 @@
+// Sessions: who convenes and leads them, when, and with what on the agenda.
+import {
+  accept,
+  after,
+  contentHash,
+  decider,
+  instantOf,
+  msOf,
+  refuse,
+  SYSTEM_ACTOR,
+  type Act,
+  type Decision,
+  type Instant,
+  type Rejection,
+} from '#kernel';
+import {
+  communityRejections,
+  holdsRole,
+  isInForce,
+  type Charter,
+  type CharterInForce,
+  type EmergencyRule,
+  type Membership,
+  type Office,
+} from '#community';
+import { owes, process } from '#runtime';
+import type { Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { faultInEmergency } from './limits.ts';
+import type {
+  CallOffSession,
+  CloseSession,
+  ConveneSession,
+  EndSession,
+  NoteItem,
+  OpenSession,
+  ReviseAgenda,
+} from './session.commands.ts';
+import {
+  sessionIn,
+  sessions,
+  type AgendaItem,
+  type Session,
+  type SessionEvent,
+  type SessionKind,
+  type Sessions,
+  type Undecided,
+} from './session.events.ts';
+import { sessionRejections } from './session.rejections.ts';
+import type { Frozen } from '../voting/certificate.ts';
+
+/** How long a session lasts at the most, and how far ahead it can be convened: who holds an emergency session cannot keep the next one away for long. */
+const LONGEST = { ordinary: { days: 7 }, emergency: { days: 1 } };
+const FARTHEST = { ordinary: { days: 365 }, emergency: { days: 14 } };
+
+type Closed = Extract<SessionEvent, { type: 'SessionClosed' }>['data'];
+
+export interface SessionContext extends Act {
+  readonly charter: Charter;
+  readonly membership: Membership;
+  /** Of an agenda, in its order; also when a session ends or is called off. */
+  readonly proposals: readonly Proposal[];
+  /** Those that a revision would take off the agenda. */
+  readonly dropped?: readonly Proposal[];
+}
+
+/** The charter's limits of emergencies; undefined where it has none. */
+export const emergencyIn = ({ rules: { emergency } }: Pick<CharterInForce, 'rules'>): EmergencyRule | undefined =>
+  emergency && emergency.conveners.length > 0 ? emergency : undefined;
+
+/** Who may convene and lead a session of a kind, by their roles. */
+export const leadersOf = (kind: SessionKind, charter: Pick<CharterInForce, 'rules'>): readonly Office[] =>
+  kind === 'ordinary' ? ['steward'] : (emergencyIn(charter)?.conveners ?? []);
+
+export const leads = (kind: SessionKind, charter: CharterInForce, membership: Membership): boolean =>
+  leadersOf(kind, charter).some((role) => holdsRole(membership, role));
+
+/** Decides on a session that is to come or in progress, by who may lead it. */
+function leading(
+  state: Sessions,
+  id: string,
+  { charter, membership, onBehalfOf }: SessionContext,
+  decide: (session: Session) => Decision<SessionEvent>,
+): Decision<SessionEvent> {
+  const session = sessionIn(state, id);
+  if (!session) return refuse(sessionRejections.NoSuchSession());
+  if (!isInForce(charter) || onBehalfOf !== undefined || !leads(session.kind, charter, membership))
+    return refuse(sessionRejections.MayNotConvene());
+  return decide(session);
+}
+
+/** When a session is to be; or what is wrong with that. `earliest`: when it may begin. */
+function timeOf(
+  { kind, beginsAt, endsAt }: ConveneSession,
+  earliest: Instant,
+  now: Instant,
+): { readonly beginsAt: Instant; readonly endsAt: Instant } | Rejection {
+  const begins = beginsAt === undefined ? earliest : instantOf(msOf(beginsAt));
+  if (begins < earliest) return sessionRejections.NoticeTooShort({ earliest });
+  const ends = endsAt === undefined ? after(begins, { hours: 12 }) : instantOf(msOf(endsAt));
+  if (ends <= begins || ends > after(begins, LONGEST[kind]) || begins > after(now, FARTHEST[kind]))
+    return sessionRejections.InvalidSessionTime({ beginsAt: begins, endsAt: ends });
+  return { beginsAt: begins, endsAt: ends };
+}
+
+/** Why an emergency session cannot be then; undefined when it can. `isBar`: what of others stands in its way. */
+function tooSoon(
+  { present, lastEmergency, idle = {} }: Sessions,
+  { by, beginsAt }: Pick<Session, 'by' | 'beginsAt'>,
+  { every }: EmergencyRule,
+  isBar: (other: Session) => boolean,
+): Rejection | undefined {
+  const other = present.find((one) => one.kind === 'emergency' && isBar(one));
+  if (other) return sessionRejections.EmergencyTooSoon({ session: other.session });
+  const earliest = [lastEmergency, idle[by]]
+    .map((last) => (last === undefined ? beginsAt : after(last, every)))
+    .reduce((a, b) => (a > b ? a : b));
+  return beginsAt < earliest ? sessionRejections.EmergencyTooSoon({ earliest }) : undefined;
+}
+
+/** The agenda with the texts as they are; or why it cannot be one. What an emergency is convened for has been admitted, and is within its limits. */
+function agendaOf(
+  kind: SessionKind,
+  { items }: Pick<ConveneSession, 'items'>,
+  proposals: readonly Proposal[],
+  charter: CharterInForce,
+): readonly AgendaItem[] | Rejection {
+  const listed: AgendaItem[] = [];
+  for (const proposal of proposals) {
+    if (proposal.status === 'absent') return proposalRejections.NoSuchProposal();
+    if (kind === 'emergency') {
+      if (proposal.status !== 'deliberation')
+        return proposalRejections.WrongPhase({
+          proposal: proposal.proposal,
+          phase: proposal.status,
+          needed: 'deliberation',
+        });
+      const fault = faultInEmergency(proposal.text.measure, charter);
+      if (fault) return fault;
+    }
+    listed.push({ proposal: proposal.proposal, textRevision: proposal.textRevision });
+  }
+  if (kind === 'emergency' && listed.length === 0) return sessionRejections.NothingToDecide();
+  return [...listed, ...items.map(({ words }) => ({ words }))];
+}
+
+const isRejection = (found: object): found is Rejection => found instanceof Error;
+
+const isVotedOnIn = (session: string, vote: Pick<Frozen, 'emergency'> | undefined): boolean =>
+  vote?.emergency?.session === session;
+
+function undecidedIn(session: string, proposals: readonly Proposal[]): Undecided {
+  const undecided = proposals.flatMap((one) =>
+    one.status === 'frozen' && one.frozen?.meeting === session ? one.proposal : [],
+  );
+  return undecided.length > 0 ? { undecided } : {};
+}
+
+/** The end of a session, when no vote is on the point of being opened in it: whether any was says whom it counts for. */
+function closing(
+  { session, kind, open }: Session,
+  proposals: readonly Proposal[],
+  how: Omit<Closed, 'session' | 'idle'>,
+): Decision<SessionEvent> {
+  const votes = proposals.flatMap((one) =>
+    one.status !== 'absent' && [one.frozen, one.lastVote?.frozen].some((vote) => isVotedOnIn(session, vote)) ? one : [],
+  );
+  const next = votes.find(({ status, frozen }) => status === 'frozen' && isVotedOnIn(session, frozen));
+  if (next) return refuse(proposalRejections.WrongPhase({ proposal: next.proposal, phase: next.status }));
+  return accept({
+    type: 'SessionClosed',
+    data: {
+      session,
+      ...how,
+      ...undecidedIn(session, proposals),
+      ...(open && kind === 'emergency' && votes.length === 0 ? { idle: true as const } : {}),
+    },
+  });
+}
+
+/** Who would rather have no emergency session cannot end another's: it ends by itself. */
+const isAnothers = ({ kind, by }: Session, actor: string): boolean => kind === 'emergency' && by !== actor;
+
+export const convening = decider<SessionEvent, Sessions>()({
+  ...sessions,
+  name: 'convening',
+  decide: {
+    ConveneSession(command: ConveneSession, state, context: SessionContext): Decision<SessionEvent> {
+      const { charter, membership, proposals, actor, now, newId, onBehalfOf } = context;
+      const { kind, title, place, reasons } = command;
+      if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+      const limits = kind === 'emergency' ? emergencyIn(charter) : undefined;
+      if (kind === 'emergency' && !limits) return refuse(sessionRejections.NoEmergencySessions());
+      if (onBehalfOf !== undefined || !leads(kind, charter, membership))
+        return refuse(sessionRejections.MayNotConvene());
+      const time = timeOf(command, limits ? after(now, limits.notice) : now, now);
+      if (isRejection(time)) return refuse(time);
+      // Who only calls one, and calls it off again, keeps away nobody else's.
+      const another = limits && tooSoon(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
+      if (another) return refuse(another);
+      const agenda = agendaOf(kind, command, proposals, charter);
+      if (isRejection(agenda)) return refuse(agenda);
+      return accept({
+        type: 'SessionConvened',
+        data: {
+          session: newId(),
+          kind,
+          by: actor,
+          title,
+          place,
+          ...(reasons === undefined ? {} : { reasons }),
+          ...time,
+          agenda,
+        },
+      });
+    },
+
+    /** Of an ordinary session, until it is closed: what an emergency is called for is what it decides. */
+    ReviseAgenda(command: ReviseAgenda, state, context: SessionContext): Decision<SessionEvent> {
+      const { session: id } = command;
+      const { charter, proposals, dropped = [], actor } = context;
+      return leading(state, id, context, ({ kind, agenda: before }) => {
+        if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
+        const { undecided } = undecidedIn(id, dropped);
+        if (undecided) return refuse(sessionRejections.AwaitsShowOfHands({ proposals: undecided }));
+        const agenda = agendaOf(kind, command, proposals, charter as CharterInForce);
+        if (isRejection(agenda)) return refuse(agenda);
+        if (contentHash(agenda) === contentHash(before)) return refuse(sessionRejections.AgendaUnchanged());
+        return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda } });
+      });
+    },
+
+    CallOffSession({ session: id, reason }: CallOffSession, state, context: SessionContext): Decision<SessionEvent> {
+      const { actor, proposals } = context;
+      return leading(state, id, context, (session) => {
+        const { open, title, beginsAt, endsAt } = session;
+        if (isAnothers(session, actor)) return refuse(sessionRejections.NotTheConvener());
+        return open
+          ? refuse(sessionRejections.SessionIsOpen())
+          : accept({
+              type: 'SessionCalledOff',
+              data: { session: id, by: actor, reason, title, beginsAt, endsAt, ...undecidedIn(id, proposals) },
+            });
+      });
+    },
+
+    OpenSession({ session: id }: OpenSession, state, context: SessionContext): Decision<SessionEvent> {
+      return leading(state, id, context, (session) => {
+        const { kind, open, beginsAt, endsAt } = session;
+        if (open) return refuse(sessionRejections.SessionIsOpen());
+        if (context.now < beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt }));
+        if (context.now >= endsAt) return refuse(sessionRejections.NoSuchSession({ endsAt }));
+        const limits = kind === 'emergency' ? emergencyIn(context.charter as CharterInForce) : undefined;
+        const another = limits && tooSoon(state, session, limits, (one) => one.open);
+        if (another) return refuse(another);
+        return accept({ type: 'SessionOpened', data: { session: id, by: context.actor } });
+      });
+    },
+
+    /** What is voted on says for itself what came of it; of what is talked about the minutes know nothing else. */
+    NoteItem({ session: id, item: number, note }: NoteItem, state, context: SessionContext): Decision<SessionEvent> {
+      return leading(state, id, context, ({ open, agenda }) => {
+        if (!open) return refuse(sessionRejections.SessionNotOpen());
+        const item = agenda[number - 1];
+        return item
+          ? accept({ type: 'ItemNoted', data: { session: id, by: context.actor, item, note } })
+          : refuse(sessionRejections.NoSuchItem({ items: agenda.length }));
+      });
+    },
+
+    CloseSession({ session: id }: CloseSession, state, context: SessionContext): Decision<SessionEvent> {
+      const { actor, proposals } = context;
+      return leading(state, id, context, (session) => {
+        if (isAnothers(session, actor)) return refuse(sessionRejections.NotTheConvener());
+        return session.open
+          ? closing(session, proposals, { reason: 'Closed', by: actor })
+          : refuse(sessionRejections.SessionNotOpen());
+      });
+    },
+
+    EndSession({ session: id }: EndSession, state, { proposals, actor, now }: SessionContext): Decision<SessionEvent> {
+      const session = sessionIn(state, id);
+      if (!session) return refuse(sessionRejections.NoSuchSession());
+      if (actor !== SYSTEM_ACTOR || now < session.endsAt)
+        return refuse(proposalRejections.NotYetDue({ due: session.endsAt }));
+      return closing(session, proposals, { reason: session.open ? 'TimeOver' : 'NeverOpened' });
+    },
+  },
+});
+
+export const sessionsEnding = process<SessionEvent>()({
+  name: 'sessions-ending',
+  version: 1,
+  opens: { SessionConvened: ({ data: { session, endsAt } }) => ({ key: session, due: endsAt }) },
+  discharges: { SessionCalledOff: ({ data }) => data.session, SessionClosed: ({ data }) => data.session },
+  run: ({ key }) => owes<EndSession>('EndSession', { session: key }),
+});

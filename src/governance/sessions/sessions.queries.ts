@@ -1,0 +1,49 @@
+// What people ask of sessions: those to come, those that are over, and those that wait for them.
+import type { Instant } from '#kernel';
+import type { Page, Read, ReaderOf } from '#runtime';
+import { presenceKey, type PresenceTables } from './presence.rows.ts';
+import { isPresent, type Presence } from './present.ts';
+import type { SessionKind } from './session.events.ts';
+import type { sessionsView, SessionState } from './sessions.view.ts';
+
+export type SessionTables = ReaderOf<typeof sessionsView.tables>;
+export type SessionRow = Read<(typeof sessionsView.tables.session)['columns']>;
+
+/** A session that somebody can go to. */
+export interface AwaitedSession {
+  readonly session: string;
+  readonly kind: SessionKind;
+  readonly title: string;
+  readonly place: string;
+  readonly beginsAt: Instant;
+}
+
+const AHEAD: readonly SessionState[] = ['open', 'convened'];
+
+const isAhead = ({ state }: SessionRow): boolean => (AHEAD as readonly string[]).includes(state);
+
+/** Sessions in progress and to come, the soonest first. */
+export const sessionsAhead = ({ session }: SessionTables): readonly SessionRow[] =>
+  AHEAD.flatMap((state) => session.list({ where: { state }, limit: 100 }).rows).toSorted((a, b) =>
+    a.beginsAt < b.beginsAt ? -1 : 1,
+  );
+
+/** A page of those that are over or were called off, the last one called first. */
+export function sessionsOver({ session }: SessionTables, after?: string): Page<SessionRow> {
+  const { rows, ...next } = session.list({ order: 'newest', limit: 30, ...(after === undefined ? {} : { after }) });
+  return { rows: rows.filter((row) => !isAhead(row)), ...next };
+}
+
+/** Sessions in progress at which somebody is not checked in, and those to come; at most so many of each. */
+export const sessionsAwaiting = (
+  { session }: SessionTables,
+  { presence }: PresenceTables,
+  person: string,
+  limit: number,
+): AwaitedSession[] =>
+  AHEAD.flatMap((state) => session.list({ where: { state }, limit }).rows).flatMap(
+    ({ key, kind, title, place, beginsAt }): AwaitedSession[] =>
+      isPresent((presence.get(presenceKey(key, person))?.turns ?? []) as Presence)
+        ? []
+        : [{ session: key, kind: kind as SessionKind, title, place, beginsAt }],
+  );

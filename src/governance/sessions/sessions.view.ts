@@ -1,0 +1,86 @@
+// Sessions of the council: when and where, with what on the agenda and what came of it, and how many are there.
+import { contentHash, instantOf } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { PresenceEvent } from './present.ts';
+import type { AgendaItem, SessionEvent } from './session.events.ts';
+
+export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'never-opened'] as const;
+export type SessionState = (typeof SESSION_STATES)[number];
+
+const tables = {
+  /** By SessionId. */
+  session: temporal(
+    {
+      state: 'text',
+      kind: 'text',
+      title: 'text',
+      place: 'text',
+      reasons: 'text?',
+      convenedBy: 'text',
+      convenedAt: 'instant',
+      beginsAt: 'instant',
+      endsAt: 'instant',
+      openedAt: 'instant?',
+      closedAt: 'instant?',
+      /** `[{ proposal, textRevision } | { words }]` */
+      agenda: 'json',
+      calledOffBecause: 'text?',
+      /** In an emergency: no vote was opened in it, so it keeps away nobody else's. */
+      idle: 'boolean',
+    },
+    [['state'], ['kind'], ['state', 'kind']],
+    { ordered: ['beginsAt'] },
+  ),
+  /** By SessionId: apart, as a session's row is long and people come and go. */
+  attendance: temporal({ present: 'integer' }),
+  /** By `noteKey`: what came of an item, as it was noted last. */
+  note: temporal({ session: 'text', note: 'text' }),
+};
+
+export const noteKey = (session: string, item: AgendaItem): string => `${session}/${contentHash(item)}`;
+
+const come =
+  (by: 1 | -1) =>
+  ({ data: { session } }: PresenceEvent, { attendance }: RowsOf<typeof tables>) =>
+    attendance.change(session, { present: (attendance.current(session)?.present ?? 0) + by });
+
+export const sessionsView = view<SessionEvent | PresenceEvent>()({
+  name: 'sessions',
+  version: 3,
+  tables,
+  project: {
+    SessionConvened({ data: { session, by, reasons = null, ...convened }, time }, rows) {
+      rows.session.open(session, {
+        ...convened,
+        reasons,
+        convenedBy: by,
+        convenedAt: instantOf(time),
+        state: 'convened',
+        openedAt: null,
+        closedAt: null,
+        calledOffBecause: null,
+        idle: false,
+      });
+      rows.attendance.open(session, { present: 0 });
+    },
+    AgendaRevised: ({ data: { session, agenda } }, rows) => rows.session.change(session, { agenda }),
+    SessionCalledOff: ({ data: { session, reason } }, rows) =>
+      rows.session.change(session, { state: 'called-off', calledOffBecause: reason }),
+    SessionOpened: ({ data: { session }, time }, rows) =>
+      rows.session.change(session, { state: 'open', openedAt: instantOf(time) }),
+    ItemNoted({ data: { session, item, note } }, rows) {
+      const key = noteKey(session, item);
+      if (rows.note.current(key)) rows.note.change(key, { note });
+      else rows.note.open(key, { session, note });
+    },
+    SessionClosed: ({ data: { session, reason, idle = false }, time }, rows) =>
+      rows.session.change(
+        session,
+        reason === 'NeverOpened' ? { state: 'never-opened' } : { state: 'closed', closedAt: instantOf(time), idle },
+      ),
+    CheckedIn: come(1),
+    CheckedOut: come(-1),
+    MarkedPresent: come(1),
+    MarkedAbsent: come(-1),
+  },
+});

@@ -1,0 +1,240 @@
+// Sessions: their list, one of them with its agenda, its minutes, and how they are called.
+import { count, first, spelled } from '#web/words/en/grammar.ts';
+
+export const sessions = {
+  acts: {
+    PollsClosed: 'Closed a vote early',
+    MarkedPresent: 'Marked somebody as present',
+    MarkedAbsent: 'Corrected who was present',
+  },
+  title: 'Sessions',
+  back: 'All sessions',
+  headline: {
+    running: ['A session', 'is under way.'],
+    next: (when: string) => ['The next session is', `${when}.`],
+    none: ['No session', 'is scheduled.'],
+  },
+  ahead: 'Next',
+  over: 'Before',
+  older: 'Older ones',
+  /** `names`: of stewards, for members. */
+  callers: (names: string) =>
+    names === ''
+      ? 'Stewards call sessions. Everybody can read the agenda here.'
+      : `${names} can call one. Everybody can read the agenda here.`,
+  nextOne: (title: string, when: string, isOpen: boolean) =>
+    isOpen ? `Under way: ${title}` : `Next session: ${title}, ${when}`,
+  call: 'Call a session',
+  kind: { ordinary: 'Session', emergency: 'Emergency session' },
+  calledBy: (name: string, day: string) => `Called by ${name}, ${day}`,
+  state: {
+    waits: 'It is time. A steward still has to open it.',
+    open: (since: string) => `Under way since ${since}`,
+    closed: (when: string) => `It ended ${when}`,
+    'called-off': 'Called off',
+    'never-opened': 'It was called, but never opened',
+  },
+  there: (n: number, shown: string) =>
+    n === 0 ? 'Nobody has checked in.' : `${shown} ${count(n, 'person has', 'people have')} checked in.`,
+  wereThere: (n: number, shown: string) =>
+    n === 0 ? 'Nobody checked in.' : `${shown} ${count(n, 'person was', 'people were')} there.`,
+
+  calendar: 'Add it to your calendar',
+  agenda: 'Agenda',
+  seeAgenda: 'Back to the session',
+  empty: 'Nothing is on the agenda yet.',
+  unseen: 'A proposal that is not public yet',
+  changed: 'Its text has changed since the call, so this session cannot decide it.',
+  print: 'Print',
+  source: (address: string, entry: string) => `${address}, as of entry ${entry} of the log`,
+
+  checkIn: {
+    title: 'Are you there?',
+    hint: 'Check in, so that the minutes count you.',
+    emergency: 'Check in: only those who are there can vote.',
+    act: 'I am here',
+  },
+  checkedIn: 'You are checked in.',
+  checkOut: 'I am leaving',
+  open: { act: 'Open the session', hint: 'Once the session is open, you can write down what comes of each item.' },
+  close: {
+    act: 'Close the session',
+    undecided: (title: string) => `“${title}” has not been decided. If you close the session now, it stays undecided.`,
+    unnoted: (item: string) => `Nothing has been written down about “${item}”.`,
+    nobody: 'Nobody is recorded as present.',
+    form: {
+      title: 'Close the session?',
+      fields: {},
+      consequence: 'Closing the session finishes the minutes. Nothing can be added to them afterwards.',
+      submit: 'Yes, close the session',
+    },
+  },
+  note: {
+    decidesNothing: 'This goes in the minutes. It does not decide the proposal.',
+    write: 'Write down what came of it',
+    change: 'Change it',
+    label: 'What came of it?',
+    save: 'Save',
+  },
+  vote: 'Put it to the vote',
+  voteHint: 'Only those who have checked in by then can vote.',
+  tooFew: (needed: string) => `Too few have checked in. The vote opens only with at least ${needed}.`,
+  unratified: 'An emergency decision is temporary unless an ordinary vote ratifies it.',
+  ratify: 'Propose ratifying it',
+  rejected: 'It did not pass at this session. It can still go to an ordinary vote.',
+  callOff: { act: 'Call it off', reason: 'Why?', hint: 'Everybody who was notified of the session will be told.' },
+  revise: 'Change the agenda',
+
+  calling: {
+    headline: { ordinary: ['Call', 'a session'], emergency: ['Call', 'an emergency session'] },
+    toEmergency: 'Is it urgent? Call an emergency session',
+    toOrdinary: 'Call an ordinary session instead',
+    notYours: {
+      ordinary: 'Stewards call sessions.',
+      emergency: (roles: string) =>
+        roles === ''
+          ? 'The community’s rules have no emergency sessions.'
+          : `Only a ${roles} can call an emergency session.`,
+    },
+    title: 'What is it called?',
+    when: 'When does it begin?',
+    whenHint: (place: string) => `${place} time.`,
+    soonest: (place: string, notice: string) =>
+      `${place} time. Leave it empty, and it begins as soon as it may: ${notice} after your call.`,
+    place: 'Where?',
+    placeHint: 'A room, or a link to an online meeting.',
+    reasons: 'Why can it not wait?',
+    proposals: 'Which proposals are on the agenda?',
+    proposalsHint: 'Each of them is linked there, with how it stands.',
+    handsHint: 'If the session is more than three days away, you can then have it decide them by a show of hands.',
+    propose: 'Make a proposal',
+    admit: 'See what is waiting to be admitted',
+    urgent: 'What is to be decided?',
+    urgentHint: 'Barriers, rallies, and protocols that end by themselves. Nothing else can be decided in an emergency.',
+    noneUrgent:
+      'There is no proposal that an emergency session could decide: a barrier, a rally, or a protocol that ends by itself. It has to be proposed and admitted first.',
+    items: 'What else is there to talk about?',
+    itemsHint: 'One item on each line.',
+    rules: 'What the rules say',
+    ordinary:
+      'You can call it for any time within a year, even for right now. Members see it on Today as soon as you call it. You can change the agenda until it closes.',
+    emergency: {
+      notice: (time: string) =>
+        `Between your call and the session there ${time === 'no time' ? 'is no waiting period' : `must be ${time}`}.`,
+      voters: (share: string, time: string) =>
+        `Only those who are there vote, and at least ${share} of all members have to be there. Each vote takes ${time}.`,
+      effect: (time: string) =>
+        `What passes takes effect at once, and ends after ${time} unless an ordinary vote ratifies it.`,
+      fixed: 'The agenda cannot be changed once you have called it.',
+      every: (time: string) => `There is at most one emergency session in ${time}.`,
+    },
+    until: (when: string) => `After the last one, the next can begin ${when} at the earliest.`,
+    another: 'Another emergency session is called or under way. You can call one when that is over.',
+    act: { ordinary: 'Call the session', emergency: 'Call the emergency session' },
+    revising: ['Change', 'the agenda'],
+    fixed: 'Only stewards can change the agenda, and only until the session closes.',
+    save: 'Save the agenda',
+  },
+
+  minutes: {
+    title: 'Minutes',
+    read: 'Read the minutes',
+    of: 'Minutes of',
+    soFar: 'The session is still open. These are the minutes so far.',
+    none: 'There are no minutes: nobody has opened this session.',
+    lasted: (from: string, to: string) => `${from} to ${to}`,
+    since: (from: string) => `since ${from}`,
+    openedBy: (name: string) => `Opened by ${name}`,
+    closedBy: (name: string) => `closed by ${name}`,
+    present: 'Who was there',
+    nobody: 'Nobody checked in.',
+    counted: (n: number) => `${first(spelled(n))} ${count(n, 'member was', 'members were')} there.`,
+    nothing: 'Nothing was on the agenda.',
+    besides: 'Also decided during the session',
+    entry: (n: string) => `Entry ${n}`,
+    chair: 'Chair',
+    writer: 'Minutes taken by',
+  },
+  attendance: {
+    title: 'Tick off who is here',
+    why: 'Not everybody has to check in on a phone.',
+    legend: 'Who is here?',
+    hint: 'The minutes list everybody you tick. If somebody leaves early, keep their tick.',
+    save: 'Save the list',
+    notYours: 'Stewards can mark people as present while an ordinary session is under way.',
+  },
+  hands: {
+    offer: 'Decide it at a session',
+    canDecide: (session: string, when: string) =>
+      `Instead of an online vote, a show of hands can decide it at “${session}”, ${when}.`,
+    needsSession: (when: string) =>
+      `Instead of an online vote, a show of hands can decide it at a session that begins after ${when}.`,
+    toAgenda: 'Put it on the agenda',
+    notCalled: 'For discussion only, unless a steward calls a show of hands at least three days ahead.',
+    tooLate: 'For discussion only. It is too late to call a show of hands for this session.',
+    title: 'A show of hands will decide',
+    noBallots: 'There is no online vote, so come if you want a say.',
+    quorum: (needed: string, roll: string) => `At least ${needed} of the ${roll} members must vote yes or no.`,
+    tellers: (names: string) => `Tellers: ${names}.`,
+    noTellers: 'It needs two tellers to count the hands.',
+    proposed: (steward: string, names: string) => `${steward} has named ${names}, and a second steward must agree.`,
+    waitsFor: (names: string) => `${names} can do this.`,
+    tooFew: 'Too few members are free to do this, so it will need an online vote after the session.',
+    agree: 'Agree to the tellers',
+    rename: 'Change the tellers',
+    notOpen: 'They can enter their counts once the session is open.',
+    awaited: (names: string) => `Waiting for the count from ${names}.`,
+    differ: 'The tellers’ figures or lists of people differ. Count again, and enter the new count.',
+    countAgain: 'Enter a new count',
+    nameTask: (title: string) => `“${title}” needs two tellers`,
+    countTask: (title: string) => `Count the hands on “${title}”`,
+    call: {
+      title: 'Decide it by a show of hands',
+      fields: { session: { label: 'At which session?' } },
+      consequence:
+        'This fixes the text and who may vote. There will be no online vote. If no hands are counted, the proposal goes back to discussion.',
+      submit: 'Call the show of hands',
+    },
+    name: {
+      title: 'Name the tellers',
+      fields: {
+        tellers: {
+          label: 'Who will count the hands?',
+          hint: 'Choose two members who will be there. You cannot name yourself, an arbiter, the proposer or anybody the proposal is about.',
+        },
+      },
+      consequence: 'A second steward must agree, unless all the other stewards are tellers. Tellers can vote too.',
+      submit: 'Name these two',
+    },
+    count: {
+      title: 'Enter the count',
+      fields: {
+        present: {
+          label: 'Who is in the room?',
+          hint: 'Untick anybody who is not. If somebody is missing here, ask a steward to mark them as present.',
+        },
+        yes: { label: 'Hands for' },
+        no: { label: 'Hands against' },
+        abstain: { label: 'Abstentions', hint: 'Enter 0 if there are none.' },
+      },
+      consequence:
+        'Count by yourself. The result is final once the other teller enters the same people and figures, unless it is disputed.',
+      submit: 'Save my count',
+    },
+  },
+  earlyClose: {
+    missing: (n: number, shown: string) =>
+      `${shown} ${count(n, 'person has', 'people have')} not voted yet. Once everybody has, a steward can close the vote early.`,
+    from: (when: string) => `Everybody has voted. If no ballot changes, a steward can close the vote from ${when}.`,
+    bySteward: 'Everybody has voted. A steward can close the vote now.',
+    complete: 'Everybody has voted',
+    task: (title: string) => `Everybody has voted on “${title}”`,
+    form: {
+      title: 'Close the vote',
+      fields: {},
+      consequence: 'You need not wait for the deadline. Once you close the vote, nobody can change their ballot.',
+      submit: 'Close the vote now',
+    },
+  },
+  marks: { called: 'Called', opened: 'Opened', closed: 'Closed' },
+};

@@ -1,0 +1,38 @@
+// What pages and tasks ask about shows of hands.
+import type { Rules } from '#community';
+import { stationKey, type PollingTables, type StationProposal } from '../polling/polling.view.ts';
+import type { ProposedText } from '../proposals/measure.ts';
+import { presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import { isForShowOfHands } from './show-of-hands.ts';
+import { TELLERS } from './tellers.ts';
+
+/** Whether a proposal could still be frozen for a show of hands. */
+export const isOpenToHands = ({ state, title, prose, measure, privacy }: ProposalRow, rules: Rules): boolean =>
+  rules.showOfHands === true &&
+  state === 'deliberation' &&
+  isForShowOfHands({ title, prose, measure, ...(privacy === null ? {} : { privacy }) } as ProposedText, rules);
+
+export const awaitsHands = ({ state, meeting }: ProposalRow): boolean => state === 'frozen' && meeting !== null;
+
+export const showsOfHandsAhead = ({ proposal }: GovernanceTables): ProposalRow[] =>
+  [...proposal.scan({ state: 'frozen' })].filter(awaitsHands);
+
+export interface Tellers {
+  /** Empty until they have been named. */
+  readonly tellers: readonly string[];
+  /** The latest naming that waits for a second steward. */
+  readonly proposed: StationProposal | undefined;
+  /** The tellers who have entered a count. If both have, their counts differ. */
+  readonly entered: readonly string[];
+}
+
+export function tellersOf({ station, proposedStation, counting }: PollingTables, row: ProposalRow): Tellers {
+  const key = stationKey(presentVote(row), TELLERS.station);
+  const tellers = (station.get(key)?.officers ?? []) as readonly string[];
+  const entered = (counting.get(`${key}/${TELLERS.batch}`)?.officers ?? []) as readonly string[];
+  return {
+    tellers,
+    proposed: ((proposedStation.get(key)?.proposals ?? []) as readonly StationProposal[]).at(-1),
+    entered: entered.filter((one) => tellers.includes(one)),
+  };
+}

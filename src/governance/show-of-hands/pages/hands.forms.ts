@@ -1,0 +1,73 @@
+// The forms of a show of hands: calling it, naming its tellers, and entering their counts.
+import { CallShowOfHands, CountHands, NameTellers } from '../../commands/index.ts';
+import { pollingView, sessionsAhead, sessionsView, tellersOf } from '#governance';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { theProposal } from '../../proposals/pages/subjects.ts';
+import { membersNamed, namedLike } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+import { barredFor, isInTime, isOnAgenda, votersPresent } from './hands.ts';
+
+async function withSessions(visit: Visit) {
+  const subject = await theProposal(visit);
+  const listing = sessionsAhead(await visit.read(sessionsView)).filter((one) => isOnAgenda(one, subject.row.key));
+  return { ...subject, listing, inTime: listing.filter((one) => isInTime(visit, one)) };
+}
+
+const callForm = commandForm(CallShowOfHands, {
+  path: 'proposals/:proposal/show-of-hands',
+  section: 'decisions',
+  subject: withSessions,
+  hidden: ({ row }) => ({ textRevision: row.textRevision }),
+  text: (words) => words.sessions.hands.call,
+  pickers: {
+    session: (visit, _, { inTime }) =>
+      inTime.map(({ key, title, beginsAt }) => ({ id: key, name: `${title}, ${visit.when(beginsAt)}` })),
+  },
+  initial: ({ inTime }, { query }) => ({ session: query['session'] ?? inTime[0]?.key ?? '' }),
+  sample: ({ inTime, listing }) => ({ session: (inTime[0] ?? listing[0])?.key ?? '' }),
+});
+
+async function withTellers(visit: Visit) {
+  const subject = await theProposal(visit);
+  const barred = barredFor(visit, subject.row, visit.viewer.person ?? '');
+  const { proposed, tellers } = tellersOf(await visit.read(pollingView), subject.row);
+  return { ...subject, barred, named: (proposed?.officers ?? tellers).filter((one) => !barred.has(one)) };
+}
+
+const tellersForm = commandForm(NameTellers, {
+  path: 'proposals/:proposal/tellers',
+  section: 'decisions',
+  subject: withTellers,
+  text: (words) => words.sessions.hands.name,
+  pickers: {
+    tellers: async (visit, search, { barred }) =>
+      (await membersNamed(visit, search)).filter(({ id }) => !barred.has(id)),
+  },
+  saved: ({ named }) => ({ tellers: named }),
+  sample: () => ({ tellers: [] }),
+});
+
+/** Tellers come from the session's page, and go back there. */
+async function withVoters(visit: Visit) {
+  const subject = await theProposal(visit);
+  const { row } = subject;
+  return {
+    ...subject,
+    ...(row.meeting !== null && { href: `/sessions/${row.meeting}` }),
+    voters: await votersPresent(visit, row),
+  };
+}
+
+const countForm = commandForm(CountHands, {
+  path: 'proposals/:proposal/hands',
+  section: 'decisions',
+  subject: withVoters,
+  text: (words) => words.sessions.hands.count,
+  pickers: {
+    present: (_, search, { voters }) => namedLike(voters, search),
+  },
+  initial: ({ voters }) => ({ present: voters.map(({ id }) => id) }),
+  sample: ({ voters }) => ({ present: voters.map(({ id }) => id), yes: 0, no: 0, abstain: 1 }),
+});
+
+export const handsForms = [callForm, tellersForm, countForm];

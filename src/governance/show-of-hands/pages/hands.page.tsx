@@ -1,0 +1,141 @@
+// A show of hands, on the pages of its proposal and of its session: how to call one, and what it is waiting for.
+import { quorumOf, type DecisionRule } from '#community';
+import { earliestMeeting, sessionsAhead, sessionsView, type ProposalRow, type SessionRow } from '#governance';
+import type { Visit } from '#web/visit.ts';
+import { handsSeen, isInTime, isOnAgenda, tasksIn, type HandsSeen } from './hands.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: HandsSeen;
+}
+
+const namesOf = (visit: Visit, people: readonly string[], type?: 'disjunction'): string =>
+  visit.say.list(
+    people.map((one) => visit.name(one)),
+    type,
+  );
+
+function TellersNamed({ visit, seen: { row, tellers, proposed, namers, mayName } }: Props) {
+  const { hands } = visit.words.sessions;
+  const form = `/proposals/${row.key}/tellers`;
+  const isWaiting = tellers.length === 0 || proposed !== undefined;
+  const isAsked = isWaiting && mayName && namers.includes(visit.viewer.person ?? '');
+  return (
+    <>
+      <p>
+        {tellers.length > 0 ? hands.tellers(namesOf(visit, tellers)) : hands.noTellers}{' '}
+        {proposed && hands.proposed(visit.name(proposed.steward), namesOf(visit, proposed.officers))}{' '}
+        {isWaiting &&
+          !isAsked &&
+          (namers.length === 0 ? hands.tooFew : hands.waitsFor(namesOf(visit, namers, 'disjunction')))}{' '}
+        {mayName && !isAsked && (
+          <a class="minor" href={form}>
+            {hands.rename}
+          </a>
+        )}
+      </p>
+      {isAsked && (
+        <div class="acts">
+          <a class="btn" href={form}>
+            {proposed ? hands.agree : hands.name.title}
+          </a>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Counts({ visit, seen: { row, session, tellers, entered, mayCount } }: Props) {
+  const { hands } = visit.words.sessions;
+  if (tellers.length === 0) return null;
+  if (session.state !== 'open') return <p>{hands.notOpen}</p>;
+  const missing = tellers.filter((one) => !entered.includes(one));
+  const hasEntered = entered.includes(visit.viewer.person ?? '');
+  return (
+    <>
+      {missing.length === 0 ? (
+        <p>
+          <b>{hands.differ}</b>
+        </p>
+      ) : (
+        <p>{hands.awaited(namesOf(visit, missing))}</p>
+      )}
+      {mayCount && (
+        <div class="acts">
+          <a class={hasEntered && missing.length > 0 ? 'btn line' : 'btn'} href={`/proposals/${row.key}/hands`}>
+            {hasEntered ? hands.countAgain : hands.count.title}
+          </a>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** What the vote needs and whom it is waiting for. Only members learn the names. */
+export function HandsProgress({ visit, seen }: Props) {
+  const { rule, rollSize } = seen.row;
+  const { say, viewer, words } = visit;
+  return (
+    <>
+      {rollSize !== null && (
+        <p>{words.sessions.hands.quorum(say.number(quorumOf(rule as DecisionRule, rollSize)), say.number(rollSize))}</p>
+      )}
+      {viewer.member && (
+        <div class="no-print">
+          <TellersNamed visit={visit} seen={seen} />
+          <Counts visit={visit} seen={seen} />
+        </div>
+      )}
+    </>
+  );
+}
+
+export async function handsAwaited(visit: Visit, row: ProposalRow) {
+  const { hands } = visit.words.sessions;
+  const seen = await handsSeen(visit, row);
+  const { key, title, beginsAt, place } = seen.session;
+  return (
+    <section class={tasksIn(visit, seen).length > 0 ? 'yours hands' : 'hands'}>
+      <h2>{hands.title}</h2>
+      <p>
+        <a href={visit.to(`/sessions/${key}`)}>{title}</a>, {visit.when(beginsAt)}, {place}
+      </p>
+      <p>{hands.noBallots}</p>
+      <HandsProgress visit={visit} seen={seen} />
+    </section>
+  );
+}
+
+export const callPath = (proposal: string, { key }: SessionRow): string =>
+  `/proposals/${proposal}/show-of-hands?session=${key}`;
+
+/** For a steward: the next step towards deciding a proposal at a session. */
+export async function handsOffered(visit: Visit, { key: proposal }: ProposalRow) {
+  const { community, now, words } = visit;
+  const { hands } = words.sessions;
+  if (!community) return null;
+  const ahead = sessionsAhead(await visit.read(sessionsView)).filter((session) => isInTime(visit, session));
+  const listing = ahead.find((session) => isOnAgenda(session, proposal));
+  const [next] = ahead;
+  const [href, act] = listing
+    ? [callPath(proposal, listing), hands.call.title]
+    : next
+      ? [`/sessions/${next.key}/agenda/revision?proposal=${proposal}`, hands.toAgenda]
+      : [`/sessions/new?kind=ordinary&proposal=${proposal}`, words.sessions.call];
+  const session = listing ?? next;
+  return (
+    <section>
+      <h2>{hands.offer}</h2>
+      <p>
+        {session
+          ? hands.canDecide(session.title, visit.when(session.beginsAt))
+          : hands.needsSession(visit.when(earliestMeeting(community.rules, now)))}
+      </p>
+      <div class="acts">
+        <a class="btn line" href={href}>
+          {act}
+        </a>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,128 @@
+// A show of hands as one reader finds it, and the tasks that it gives them.
+import { admissionsOf } from '#community';
+import {
+  earliestMeeting,
+  isOnItsRoll,
+  isOpenToHands,
+  personsConcernedBy,
+  pollingView,
+  presentIn,
+  protocolStatus,
+  sessionsView,
+  showsOfHandsAhead,
+  tellersOf,
+  type AgendaItem,
+  type Measure,
+  type ProposalRow,
+  type SessionRow,
+  type Tellers,
+} from '#governance';
+import type { Task } from '#personal/my-page';
+import type { Named } from '#web/kit/members.ts';
+import { compareNames } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+
+export const isOnAgenda = ({ agenda }: SessionRow, proposal: string): boolean =>
+  (agenda as readonly AgendaItem[]).some((item) => 'proposal' in item && item.proposal === proposal);
+
+/** Whether members would have enough notice of a show of hands at this session. */
+export const isInTime = ({ community, now }: Visit, { kind, state, beginsAt }: SessionRow): boolean =>
+  community !== undefined &&
+  kind === 'ordinary' &&
+  state === 'convened' &&
+  beginsAt >= earliestMeeting(community.rules, now);
+
+/** Those whom a steward cannot name as tellers. */
+export const barredFor = (
+  { people }: Visit,
+  { proposer, measure }: ProposalRow,
+  steward: string,
+): ReadonlySet<string> =>
+  new Set([
+    steward,
+    proposer,
+    ...personsConcernedBy(measure as Measure),
+    ...[...people.role.scan({ role: 'arbiter' })].map(({ person }) => person),
+  ]);
+
+/** The stewards who have two members to choose from. Among three founders, that is only the proposer. */
+function namersOf(visit: Visit, row: ProposalRow): string[] {
+  const { member, role } = visit.people;
+  const members = member.count({ status: 'member' });
+  const choiceOf = (steward: string): number =>
+    members - [...barredFor(visit, row, steward)].filter((one) => member.get(one)?.status === 'member').length;
+  return [...role.scan({ role: 'steward' })].flatMap(({ person, resting }) =>
+    !resting && choiceOf(person) >= 2 ? person : [],
+  );
+}
+
+/** Whether a show of hands could decide a proposal, and two tellers could be found for it. */
+export const handsCouldDecide = (visit: Visit, row: ProposalRow): boolean =>
+  visit.community !== undefined && isOpenToHands(row, visit.community.rules) && namersOf(visit, row).length > 0;
+
+export interface HandsSeen extends Tellers {
+  readonly row: ProposalRow;
+  readonly session: SessionRow;
+  /** The stewards who can name tellers or, if some are proposed, agree to them. */
+  readonly namers: readonly string[];
+  readonly mayName: boolean;
+  readonly mayCount: boolean;
+}
+
+/** For a proposal that awaits its show of hands. */
+export async function handsSeen(visit: Visit, row: ProposalRow): Promise<HandsSeen> {
+  const session = (await visit.read(sessionsView)).session.get(row.meeting as string) as SessionRow;
+  const named = tellersOf(await visit.read(pollingView), row);
+  const { tellers, proposed } = named;
+  const reader = visit.isPast ? '' : (visit.viewer.person ?? '');
+  const all = namersOf(visit, row);
+  return {
+    ...named,
+    row,
+    session,
+    namers: all.filter((one) => one !== proposed?.steward && !proposed?.officers.includes(one)),
+    mayName: all.includes(reader),
+    mayCount: session.state === 'open' && tellers.includes(reader),
+  };
+}
+
+/** The people on the roll who are recorded as present. */
+export async function votersPresent(visit: Visit, row: ProposalRow): Promise<Named[]> {
+  return [...presentIn(await visit.read(protocolStatus), row.meeting ?? '', visit.position)]
+    .filter((person) => isOnItsRoll(row, person, admissionsOf(visit.people, person)))
+    .map((id) => ({ id, name: visit.name(id) }))
+    .toSorted((a, b) => compareNames(a.name, b.name));
+}
+
+export function tasksIn({ viewer: { person = '' }, words }: Visit, seen: HandsSeen): Task[] {
+  const { row, session, tellers, proposed, entered, namers, mayCount } = seen;
+  const { hands } = words.sessions;
+  const at = `/proposals/${row.key}`;
+  if (mayCount && (!entered.includes(person) || entered.length > 1))
+    return [
+      {
+        kind: 'hands',
+        urgency: 'high',
+        title: hands.countTask(row.title),
+        action: hands.count.title,
+        href: `${at}/hands`,
+      },
+    ];
+  if (!namers.includes(person) || (tellers.length > 0 && !proposed)) return [];
+  const action = proposed ? hands.agree : hands.name.title;
+  return [
+    {
+      kind: 'tellers',
+      urgency: 'normal',
+      title: hands.nameTask(row.title),
+      action,
+      href: `${at}/tellers`,
+      deadline: session.beginsAt,
+    },
+  ];
+}
+
+export async function handsTasks(visit: Visit): Promise<Task[]> {
+  const rows = showsOfHandsAhead(await visit.read(protocolStatus));
+  return (await Promise.all(rows.map((row) => handsSeen(visit, row)))).flatMap((seen) => tasksIn(visit, seen));
+}

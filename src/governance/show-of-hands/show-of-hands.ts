@@ -1,0 +1,131 @@
+// A show of hands: a proposal is frozen for a session and stays frozen, so no ballots are taken. It is certified once
+// its tellers agree, and goes back to deliberation if the session ends first.
+import { accept, after, decider, defineRejections, refuse, type Act, type Decision, type Instant } from '#kernel';
+import type { Rules } from '#community';
+import { owes, process } from '#runtime';
+import type { PollingEvent } from '../polling/polling.events.ts';
+import { privacyOf } from '../privacy/privacy.ts';
+import { freeze, type FreezeContext } from '../proposals/freezing.ts';
+import { decisionClassOf, isElection, type ProposedText } from '../proposals/measure.ts';
+import { proposalIdOf } from '../proposals/proposal-id.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { sessionIn, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
+import { sessionRejections } from '../sessions/session.rejections.ts';
+import type { CallShowOfHands, ConcludeShowOfHands } from './meeting.commands.ts';
+
+export const meetingRejections = defineRejections({
+  NoShowOfHands: [
+    409,
+    'the charter does not let a show of hands decide',
+    'Put the proposal to an online vote, or propose changing the rules.',
+  ],
+  NotForShowOfHands: [
+    422,
+    'a show of hands cannot decide this proposal',
+    'It can only decide an open yes-or-no vote that leaves the charter’s rules as they are. Put this one to an online vote.',
+  ],
+  NotOnSessionAgenda: [
+    409,
+    'the proposal is not on the agenda of this ordinary session',
+    'Put it on the agenda first.',
+  ],
+  SessionTooSoon: [
+    422,
+    'the session begins too soon to decide this',
+    'Members need three days’ notice of a show of hands, and the charter’s reading time. Choose a later session.',
+  ],
+  NoHandsAwaited: [409, 'this proposal is not waiting for a show of hands', 'Open it to see where it stands.'],
+  NotATeller: [403, 'you are not a teller for this proposal', 'Its page says who is. Stewards name the tellers.'],
+  TellerIsParty: [
+    422,
+    'someone you named cannot be a teller',
+    'Choose two members other than yourself who are not arbiters, did not make the proposal and are not its subject.',
+  ],
+  NotAllPresent: [
+    422,
+    'someone you listed is not recorded as present, or is not on the roll',
+    'Check the list again. A steward can tick off anybody who is missing.',
+  ],
+  HandsDoNotFit: [
+    422,
+    'there must be at least one hand, and no more hands than people present',
+    'Count again, or ask a steward to tick off anybody who is missing.',
+  ],
+  HandsCounted: [409, 'the tellers have already agreed on the count', 'If it is wrong, dispute the result.'],
+});
+
+/** How long members know of a show of hands beforehand, at least. */
+export const HANDS_NOTICE = { days: 3 };
+
+/** When a session can begin at the earliest, to decide a text that is frozen now. */
+export function earliestMeeting({ reading }: Rules, now: Instant): Instant {
+  const [announced, read] = [after(now, HANDS_NOTICE), after(now, reading)];
+  return announced > read ? announced : read;
+}
+
+export const isForShowOfHands = (text: ProposedText, rules: Rules): boolean =>
+  decisionClassOf(text.measure) === 'ordinary' && !isElection(text.measure) && privacyOf(text, rules) === 'open';
+
+interface Context extends Act {
+  readonly sessions: Sessions;
+}
+
+export const showOfHands = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    CallShowOfHands(command: CallShowOfHands, state, context: Context & FreezeContext): Decision<ProposalEvent> {
+      const { sessions, now } = context;
+      return freeze(command, state, context, ({ present, rules, leeway }) => {
+        if (!rules.showOfHands) return meetingRejections.NoShowOfHands();
+        if (!isForShowOfHands(present.text, rules)) return meetingRejections.NotForShowOfHands();
+        const session = sessionIn(sessions, command.session);
+        if (!session) return sessionRejections.NoSuchSession();
+        const { kind, agenda, beginsAt: opensAt, endsAt: closesAt } = session;
+        const isListed = agenda.some((item) => 'proposal' in item && item.proposal === present.proposal);
+        if (kind !== 'ordinary' || !isListed) return meetingRejections.NotOnSessionAgenda();
+        const earliest = earliestMeeting(rules, now);
+        if (opensAt < earliest) return meetingRejections.SessionTooSoon({ earliest });
+        const latest = after(earliest, leeway);
+        if (opensAt > latest) return proposalRejections.VotingTooFar({ latest, opensAt });
+        return { opensAt, closesAt, meeting: session.session };
+      });
+    },
+  },
+});
+
+export const concludingHands = decider<ProposalEvent, Proposal>()({
+  ...proposal,
+  decide: {
+    ConcludeShowOfHands(
+      _: ConcludeShowOfHands,
+      state,
+      { sessions, isCounted }: Context & { readonly isCounted: boolean },
+    ): Decision<ProposalEvent> {
+      return inPhase(state, 'frozen', ({ proposal: id, frozen, roll }) => {
+        if (frozen?.meeting === undefined) return refuse(meetingRejections.NoHandsAwaited());
+        if (!roll) return refuse(proposalRejections.RollNotSealed());
+        if (isCounted) return accept({ type: 'PollsClosed', data: { proposal: id } });
+        return sessionIn(sessions, frozen.meeting)
+          ? refuse(proposalRejections.NotYetDue({ due: frozen.closesAt }))
+          : accept({ type: 'ProposalReturned', data: { proposal: id, reason: 'NotCounted' } });
+      });
+    },
+  },
+});
+
+const undecidedIn = ({ data }: { readonly data: { readonly undecided?: readonly string[] } }) =>
+  data.undecided?.map((key) => ({ key }));
+
+export const concludingShowsOfHands = process<PollingEvent | ProposalEvent | SessionEvent>()({
+  name: 'concluding-shows-of-hands',
+  version: 1,
+  opens: {
+    BatchAgreed: ({ data }) => data.hands && { key: data.proposal },
+    SessionClosed: undecidedIn,
+    SessionCalledOff: undecidedIn,
+  },
+  discharges: { PollsClosed: proposalIdOf, ProposalReturned: proposalIdOf },
+  run: ({ key }) => owes<ConcludeShowOfHands>('ConcludeShowOfHands', { proposal: key }),
+});

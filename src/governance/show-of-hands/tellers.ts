@@ -1,0 +1,98 @@
+// The tellers of a show of hands. They are the officers of a polling station, and their count is its only batch.
+import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
+import { communityRejections, holdsRole } from '#community';
+import type { PollingEvent } from '../polling/polling.events.ts';
+import { pollingRejections } from '../polling/polling.rejections.ts';
+import {
+  enteredAlike,
+  naming,
+  officerAt,
+  polling,
+  stationAt,
+  unfitOfficers,
+  type Polling,
+  type Staffing,
+  type Station,
+} from '../polling/polling.ts';
+import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { sessionIn, type Sessions } from '../sessions/session.events.ts';
+import { sessionRejections } from '../sessions/session.rejections.ts';
+import type { CountHands, NameTellers } from './meeting.commands.ts';
+import { meetingRejections } from './show-of-hands.ts';
+
+/** The codes of the tellers' station and batch. */
+export const TELLERS = { station: 'meeting', batch: 'hands' } as const;
+
+export const areHandsCounted = (state: Polling, round: number): boolean =>
+  stationAt(state, round, TELLERS.station)?.batches[TELLERS.batch]?.agreed !== undefined;
+
+function awaitingHands(
+  state: Polling,
+  proposal: Proposal,
+  decide: (present: PresentProposal, session: string) => Decision<PollingEvent>,
+): Decision<PollingEvent> {
+  if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+  const session = proposal.frozen?.meeting;
+  if (session === undefined) return refuse(meetingRejections.NoHandsAwaited());
+  if (areHandsCounted(state, proposal.round)) return refuse(meetingRejections.HandsCounted());
+  return decide(proposal, session);
+}
+
+export const namingTellers = decider<PollingEvent, Polling>()({
+  ...polling,
+  decide: {
+    NameTellers({ tellers }: NameTellers, state, context: Staffing & Act): Decision<PollingEvent> {
+      return awaitingHands(state, context.proposal, (present) => {
+        if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
+        const unfit = unfitOfficers(present, tellers, [], context);
+        if (unfit.length > 0) return refuse(meetingRejections.TellerIsParty({ tellers: unfit }));
+        // Tellers cannot agree to their own naming, so three founders would wait for a second steward for ever.
+        const stewards =
+          context.stewards - Object.values(context.officers).filter((one) => holdsRole(one, 'steward')).length;
+        const { proposal, round } = present;
+        const named = { proposal, round, station: TELLERS.station, name: 'Show of hands', officers: tellers };
+        return naming(state, named, { ...context, stewards });
+      });
+    },
+  },
+});
+
+interface Counting extends Pick<Staffing, 'proposal' | 'membership'>, Act {
+  readonly sessions: Sessions;
+  /** For each person listed, the log position of their arrival. Undefined if they are absent, or not on the roll. */
+  readonly arrivals: readonly (number | undefined)[];
+}
+
+export const countingHands = decider<PollingEvent, Polling>()({
+  ...polling,
+  decide: {
+    CountHands({ yes, no, abstain }: CountHands, state, context: Counting): Decision<PollingEvent> {
+      const { sessions, membership, actor, now, rehearsed } = context;
+      return awaitingHands(state, context.proposal, ({ proposal, round }, session) => {
+        if (officerAt(state, { round, station: TELLERS.station }, actor, membership))
+          return refuse(meetingRejections.NotATeller());
+        const held = sessionIn(sessions, session);
+        if (!held?.open || now >= held.endsAt) return refuse(sessionRejections.SessionNotOpen());
+        const arrivals = context.arrivals.filter((one) => one !== undefined).toSorted((a, b) => a - b);
+        if (arrivals.length < context.arrivals.length) return refuse(meetingRejections.NotAllPresent());
+        const raised = yes + no + abstain;
+        if (raised === 0 || raised > arrivals.length)
+          return refuse(meetingRejections.HandsDoNotFit({ hands: raised, present: arrivals.length }));
+        const counted = Object.entries({ abstain, no, yes }).flatMap(([choice, papers]) =>
+          papers > 0 ? { choice, papers } : [],
+        );
+        // The attendance takes the place of the scan, so two tellers agree only if they see the same people.
+        const hands = { session, arrivals };
+        const batch = { proposal, round, ...TELLERS, counted, invalid: 0, drawn: 0, scan: contentHash(hands), hands };
+        const same = enteredAlike(stationAt(state, round, TELLERS.station) as Station, batch);
+        if (same.some(({ officer }) => officer === actor)) return refuse(pollingRejections.SecondOfficerNeeded());
+        // A dry run does not reveal what the other teller counted.
+        const first = rehearsed ? undefined : same[0];
+        return first
+          ? accept({ type: 'BatchAgreed', data: { ...batch, officers: [first.officer, actor] } })
+          : accept({ type: 'BatchEntered', data: { ...batch, officer: actor } });
+      });
+    },
+  },
+});

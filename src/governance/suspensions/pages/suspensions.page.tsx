@@ -1,0 +1,77 @@
+// On a protocol's page: its suspended clauses, and a guardian's links to suspend one.
+import type { Clause } from '#community';
+import type { SuspendedClause } from '#governance';
+import { clauseInWords } from '#web/kit/clause.ts';
+import type { Visit } from '#web/visit.ts';
+import { actsAsGuardian, mayPropose, proposing } from '../../enactment/pages/guardian.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** A protocol in force. */
+  readonly row: { readonly key: string; readonly clauses: unknown; readonly suspended: unknown };
+}
+
+function Suspended({
+  visit,
+  row,
+  clause,
+  suspension,
+}: Props & { readonly clause: Clause; readonly suspension: SuspendedClause }) {
+  const { suspend, suspensions } = visit.words.guardians;
+  const { until, by, ground } = suspension;
+  return (
+    <section>
+      <h2>{suspensions.until(visit.deadline(until))}</h2>
+      <p class="big">{clauseInWords(visit, clause)}</p>
+      <p>
+        {suspend.fields.ground.options[ground]}. {suspensions.by(visit.name(by))}
+      </p>
+      {mayPropose(visit) && (
+        <div class="acts">
+          <a class="btn line" href={proposing({ kind: 'ratify-suspension', protocol: row.key, clause: clause.id })}>
+            {suspensions.extend}
+          </a>
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function Suspensions({ visit, row }: Props) {
+  const { suspend, suspensions } = visit.words.guardians;
+  const clauses = (row.clauses as readonly Clause[]).map((clause) => ({
+    clause,
+    suspension: (row.suspended as readonly SuspendedClause[]).find((one) => one.clause === clause.id),
+  }));
+  const binding = clauses.filter(({ suspension }) => !suspension);
+  return (
+    <>
+      {clauses.map(
+        ({ clause, suspension }) =>
+          suspension && <Suspended visit={visit} row={row} clause={clause} suspension={suspension} />,
+      )}
+      {binding.length > 0 && mayPropose(visit) && (
+        <section class="fold">
+          <details>
+            <summary>{suspensions.question}</summary>
+            <p>{suspensions.who}</p>
+            {actsAsGuardian(visit) && (
+              <ul class="news">
+                {binding.map(({ clause }) => (
+                  <li>
+                    {clauseInWords(visit, clause)}
+                    <div class="acts">
+                      <a class="btn line" href={`/protocols/${row.key}/clauses/${clause.id}/suspension`}>
+                        {suspend.title}
+                      </a>
+                    </div>
+                  </li>
+                ))}
+              </ul>
+            )}
+          </details>
+        </section>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,210 @@
+// The ballot: one screen, nothing chosen beforehand, one button, and no "are you sure", since a ballot can be changed.
+import {
+  isBetweenOptions,
+  isOpen,
+  presentVote,
+  type ChooseOne,
+  type PossibleWithProposal,
+  type ProposalRow,
+  type Sealing,
+} from '#governance';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+const CHOICES = ['yes', 'no', 'abstain'] as const;
+const LOOK = {
+  yes: { class: 'f-verdigris' },
+  no: { fill: 'url(#p-no)' },
+  abstain: { fill: 'url(#p-abstain)' },
+} as const;
+/** For whom nothing should change. */
+const STATUS_QUO = 'status-quo';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly possible: PossibleWithProposal;
+}
+
+function YesOrNo({ visit, chosen }: { readonly visit: Visit; readonly chosen: string | null | undefined }) {
+  const { decisions } = visit.words;
+  return (
+    <>
+      {CHOICES.map((choice) => (
+        <label class="c">
+          <svg aria-hidden="true">
+            <rect width="100%" height="100%" {...LOOK[choice]} />
+          </svg>
+          <span>{decisions.choice[choice]}</span>
+          <input type="radio" name="choice" value={choice} required checked={choice === chosen} />
+        </label>
+      ))}
+    </>
+  );
+}
+
+/** As many as one likes; none of them is an answer, too. */
+function Approval({
+  visit,
+  options,
+  chosen,
+}: {
+  readonly visit: Visit;
+  readonly options: ChooseOne['options'];
+  readonly chosen: string | null | undefined;
+}) {
+  const approved = chosen?.split(',') ?? [];
+  return (
+    <>
+      <input type="hidden" name="method" value="approval" />
+      <p>{visit.words.decisions.approveHint}</p>
+      {options.map(({ option, title }) => (
+        <label class="c plain">
+          <span>{title}</span>
+          <input type="checkbox" name="approved[]" value={option} checked={approved.includes(option)} />
+        </label>
+      ))}
+    </>
+  );
+}
+
+/** Places from 1 on. Two options may share one. */
+function Ranked({
+  visit,
+  options,
+  chosen,
+}: {
+  readonly visit: Visit;
+  readonly options: ChooseOne['options'];
+  readonly chosen: string | null | undefined;
+}) {
+  const { decisions } = visit.words;
+  const groups = (chosen ?? '').split('>').map((group) => group.split('='));
+  const all = [
+    ...options.map(({ option, title }) => [option, title] as const),
+    [STATUS_QUO, decisions.statusQuo] as const,
+  ];
+  return (
+    <>
+      <input type="hidden" name="method" value="ranked" />
+      <p>{decisions.rankHint}</p>
+      {all.map(([option, title]) => {
+        const place = groups.findIndex((group) => group.includes(option)) + 1;
+        return (
+          <label class="c rank">
+            <span>{title}</span>
+            <select name={`rank.${option}`}>
+              <option value="">–</option>
+              {all.map((_, i) => (
+                <option value={i + 1} selected={i + 1 === place}>
+                  {i + 1}
+                </option>
+              ))}
+            </select>
+          </label>
+        );
+      })}
+    </>
+  );
+}
+
+export function BallotFields({
+  visit,
+  row,
+  chosen,
+}: {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly chosen: string | null | undefined;
+}) {
+  if (!isBetweenOptions(row)) return <YesOrNo visit={visit} chosen={chosen} />;
+  const { method, options } = row.measure as ChooseOne;
+  return method === 'approval' ? (
+    <Approval visit={visit} options={options} chosen={chosen} />
+  ) : (
+    <Ranked visit={visit} options={options} chosen={chosen} />
+  );
+}
+
+/** What the browser needs to encrypt the ballot, so that nobody can read it before the close. */
+function sealingOf({ viewer }: Visit, row: ProposalRow): string | undefined {
+  if (row.privacy !== 'sealed' || row.sealing === null) return undefined;
+  const { length, threshold, trustees } = row.sealing as Sealing;
+  return JSON.stringify({
+    sealing: { length, threshold, trustees: trustees.map(({ key }) => ({ key })) },
+    whose: { vote: presentVote(row), voter: viewer.person },
+  });
+}
+
+function whyNone({ words: { decisions } }: Visit, row: ProposalRow, { ballot }: PossibleWithProposal): string {
+  return ballot && isOpen(row) ? decisions.whyNot[ballot.standing] : '';
+}
+
+export function Ballot({ visit, row, possible }: Props) {
+  const {
+    words: { decisions },
+    refused,
+  } = visit;
+  const { vote, ballot } = possible;
+  if (isOpen(row) && visit.viewer.person === undefined)
+    return (
+      <section>
+        <p>{decisions.whyNot['no-member']}</p>
+        <div class="acts">
+          <a class="btn" href={visit.signInPath}>
+            {decisions.signInToVote}
+          </a>
+        </div>
+      </section>
+    );
+  if (!vote) {
+    const why = whyNone(visit, row, possible);
+    return why === '' ? null : (
+      <section>
+        <p>{why}</p>
+      </section>
+    );
+  }
+  const privacy = (row.privacy ?? 'open') as keyof typeof decisions.seen;
+  const has = ballot !== undefined && ballot.castAt !== null;
+  const sealing = sealingOf(visit, row);
+  return (
+    <PostForm
+      action={`/proposals/${row.key}/ballot`}
+      class={has ? 'ballot has' : 'ballot yours'}
+      id="ballot"
+      data-sealing={sealing}
+    >
+      <fieldset>
+        <legend>{has ? decisions.change : decisions.yourVote}</legend>
+        <BallotFields visit={visit} row={row} chosen={refused?.typed.get('choice') ?? ballot?.choice} />
+      </fieldset>
+      {sealing !== undefined && (
+        <>
+          <noscript>
+            <p>
+              <b>{decisions.needsScript}</b>
+            </p>
+          </noscript>
+          <p data-cannot hidden>
+            <b>{decisions.needsScript}</b>
+          </p>
+        </>
+      )}
+      <button class="btn wide tall" disabled={sealing !== undefined}>
+        {decisions.cast}
+      </button>
+      <p>{decisions.seen[privacy](row.closesAt === null ? '' : visit.deadline(row.closesAt))}</p>
+      {has && (
+        <p>
+          <a href={`/proposals/${row.key}/ballot/withdrawal`}>{decisions.forms.unvote.title}</a>
+        </p>
+      )}
+      {!has && row.delegation !== null && (
+        <p>
+          <a href={`/delegations?proposal=${row.key}`}>{decisions.delegating.link}</a>
+        </p>
+      )}
+    </PostForm>
+  );
+}

@@ -1,0 +1,44 @@
+// Checking the count of a closed vote: members have it counted once more from the log, everybody reads how it was counted.
+import { Controller } from '@nestjs/common';
+import { BALLOTS_KEY, proposalFor, protocolStatus, recount, type Certificate } from '#governance';
+import { Inquiries, notFound, Secrets, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CountPage } from './count.page.tsx';
+import { standingOf } from '../../proposals/pages/proposal.ts';
+
+@Controller('proposals/:proposal/recount')
+export class CountPages {
+  constructor(
+    private readonly inquiries: Inquiries,
+    private readonly secrets: Secrets,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async count(@Visiting() visit: Visit): Promise<Html> {
+    const {
+      viewer,
+      position,
+      params: { proposal = '' },
+    } = visit;
+    const tables = await visit.read(protocolStatus);
+    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const certificate = (row.certificate as Certificate | null) ?? undefined;
+    const counted =
+      certificate && viewer.member && viewer.person !== undefined
+        ? await this.inquiries.answer(
+            recount,
+            { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) },
+            { by: viewer.person, asOf: position },
+          )
+        : undefined;
+    const seen = { visit, row, certificate, recount: counted, standing: certificate && standingOf(visit, tables, row) };
+    return this.pages.show(visit, {
+      title: visit.words.decisions.count.title,
+      section: 'decisions',
+      main: CountPage(seen),
+    });
+  }
+}

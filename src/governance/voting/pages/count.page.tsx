@@ -1,0 +1,196 @@
+// The count of a closed vote, made once more before the reader's eyes: step by step, and held against what was announced.
+import type { Certificate, ProposalRow, Recount } from '#governance';
+import { Roll } from '#web/kit/roll.tsx';
+import type { Visit } from '#web/visit.ts';
+import { countSteps, figures, isCircle, MOST_COMPARED, pairsOf, titlesOf } from './count.ts';
+import type { Standing } from '../../proposals/pages/proposal.ts';
+
+export interface CountSeen {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  /** undefined before the close. */
+  readonly certificate: Certificate | undefined;
+  /** undefined for who is no member: they read what was announced. */
+  readonly recount: Recount | undefined;
+  readonly standing: Standing | undefined;
+}
+
+export function Figures({
+  visit,
+  row,
+  certificate,
+  recount,
+}: Omit<CountSeen, 'standing'> & { readonly certificate: Certificate }) {
+  const {
+    words: {
+      decisions: { count: words },
+    },
+    say,
+  } = visit;
+  const again = recount && new Map(figures(visit, row, recount.recounted));
+  return (
+    <div class="wide">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{words.what}</th>
+            <th scope="col" class="n">
+              {words.announced}
+            </th>
+            {again && (
+              <th scope="col" class="n">
+                {words.again}
+              </th>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {figures(visit, row, certificate).map(([what, votes]) => {
+            const found = again?.get(what);
+            return (
+              <tr>
+                <th scope="row">{what}</th>
+                <td class="n">{say.number(votes)}</td>
+                {again && (
+                  <td class="n">
+                    {found === votes ? (
+                      say.number(votes)
+                    ) : (
+                      <b class="differs">{found === undefined ? '–' : say.number(found)}</b>
+                    )}
+                  </td>
+                )}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** Of a ranking: how many put one option above another, two by two. */
+function Pairs({
+  visit,
+  row,
+  vote,
+}: {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly vote: Certificate | Recount['recounted'];
+}) {
+  if (!('election' in vote) || vote.election.method !== 'ranked') return null;
+  const {
+    words: {
+      decisions: { count: words },
+    },
+    say,
+  } = visit;
+  const titleOf = titlesOf(visit, row);
+  const pairs = pairsOf(vote.election);
+  return (
+    <section>
+      <h2>{words.pairs}</h2>
+      <p class="soft">
+        {words.pairsHow}
+        {vote.election.options.length > MOST_COMPARED && ` ${words.firstOnes(say.number(MOST_COMPARED))}`}
+      </p>
+      <ul class="news pairs">
+        {pairs.map(({ ahead, behind, votes, against }) => (
+          <li>
+            <b>{titleOf(ahead)}</b>
+            <b class="n">{say.number(votes)}</b>
+            <span>{titleOf(behind)}</span>
+            <span class="n">{say.number(against)}</span>
+          </li>
+        ))}
+      </ul>
+      {isCircle(vote.election, pairs) && <p>{words.circle}</p>}
+    </section>
+  );
+}
+
+function Checked(seen: CountSeen & { readonly certificate: Certificate }) {
+  const { visit, row, certificate, recount, standing } = seen;
+  const { count: words } = visit.words.decisions;
+  const vote = recount?.recounted ?? certificate;
+  return (
+    <div class="two">
+      <div>
+        <section>
+          <h2>{words.steps}</h2>
+          <ol class="steps">
+            {countSteps(visit, row, certificate, vote).map(({ title, sentences }) => (
+              <li>
+                <b>{title}</b>
+                {sentences.map((text) => (
+                  <p>{text}</p>
+                ))}
+              </li>
+            ))}
+          </ol>
+        </section>
+        <Pairs visit={visit} row={row} vote={vote} />
+      </div>
+      <div>
+        <section>
+          <h2>{words.figures}</h2>
+          {standing?.count && <Roll visit={visit} vote={standing.count} />}
+          <Figures {...seen} />
+          {recount?.leftOut && (
+            <p>
+              <b>{words.leftOut(recount.leftOut.length)}</b>
+            </p>
+          )}
+        </section>
+        {recount && (
+          <section class="fold">
+            <details>
+              <summary>{words.elsewhere}</summary>
+              <p>{words.elsewhereHow}</p>
+              <p>
+                <code>biolithic recount {row.key}</code>
+              </p>
+              <dl class="prints">
+                <dt>{words.ballots}</dt>
+                <dd>
+                  <code>{recount.recounted.ballotsHash}</code>
+                </dd>
+                <dt>{words.certificate}</dt>
+                <dd>
+                  <code>{recount.certificateHash}</code>
+                </dd>
+              </dl>
+            </details>
+          </section>
+        )}
+      </div>
+    </div>
+  );
+}
+
+export function CountPage(seen: CountSeen) {
+  const { visit, row, certificate, recount } = seen;
+  const { count: words } = visit.words.decisions;
+  const [first, rest] =
+    certificate === undefined
+      ? words.notYet
+      : recount === undefined
+        ? words.told
+        : recount.agrees
+          ? words.right
+          : words.wrong;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+      </p>
+      <h1>
+        {first} <b>{rest}</b>
+      </h1>
+      {certificate && !recount && <p class="soft">{words.membersOnly}</p>}
+      {recount && <p class="soft">{words.how}</p>}
+      {certificate && <Checked {...seen} certificate={certificate} />}
+    </>
+  );
+}

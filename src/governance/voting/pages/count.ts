@@ -1,0 +1,174 @@
+// How a closed vote was counted, step by step: who could vote, what is in the log, what it says, what it takes. Pure.
+import { quorumOf, type DecisionRule, type Fraction } from '#community';
+import type { Certificate, ChooseOne, Election, ProposalRow, RecountedVote } from '#governance';
+import type { Visit } from '#web/visit.ts';
+
+export interface CountStep {
+  readonly title: string;
+  readonly sentences: readonly string[];
+}
+
+/** Votes of yes and no, or ballots that mark options: what a quorum is asked of; and of all of them, those that speak for what is decided. */
+interface Weighed {
+  readonly decisive: number;
+  readonly all: number;
+  /** undefined between options, each of which is weighed for itself. */
+  readonly yes: number | undefined;
+}
+
+function weighed(vote: RecountedVote | Certificate): Weighed | undefined {
+  if ('unopened' in vote) return undefined;
+  if ('election' in vote) return { decisive: vote.ballots, all: vote.ballots + vote.abstain, yes: undefined };
+  return { decisive: vote.yes + vote.no, all: vote.yes + vote.no + vote.abstain, yes: vote.yes };
+}
+
+/** Where the votes came from. */
+function cast(
+  {
+    words: {
+      decisions: { count: words },
+    },
+    say,
+  }: Visit,
+  vote: RecountedVote | Certificate,
+): string[] {
+  const { delegation, paper, provisional, spoiled = 0 } = vote;
+  const found = weighed(vote);
+  if (!found) return [words.unopened('unopened' in vote ? say.number(vote.unopened) : '')];
+  const n = (of: number): string => say.number(of);
+  return [
+    words.votes(found.all, n(found.all)),
+    ...(delegation && delegation.carried > 0 ? [words.carried(delegation.carried, n(delegation.carried))] : []),
+    ...(paper ? [words.paper(n(paper.papers), n(paper.marked), n(paper.invalid))] : []),
+    ...(provisional && provisional.claimed > 0
+      ? [words.provisional(n(provisional.claimed), n(provisional.upheld))]
+      : []),
+    ...(spoiled > 0 ? [words.spoiled(spoiled, n(spoiled))] : []),
+  ];
+}
+
+function byHands(visit: Visit, { hands }: Certificate): string[] {
+  if (!hands) return [];
+  const tellers = visit.say.list(hands.tellers.map((one) => visit.name(one)));
+  return [visit.words.decisions.count.hands(visit.say.number(hands.present), tellers)];
+}
+
+/** What the rule asks for, and what there was. */
+function asked(
+  {
+    words: {
+      decisions: { count: words },
+    },
+    say,
+  }: Visit,
+  rule: DecisionRule,
+  roll: number,
+  { decisive, all, yes }: Weighed,
+): string[] {
+  const n = (of: number): string => say.number(of);
+  const least = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
+  const { turnout, threshold, floor } = rule;
+  const share = words.share(threshold.n, threshold.d);
+  return [
+    words.quorum(n(quorumOf(rule, roll)), n(decisive), yes !== undefined),
+    ...(turnout && turnout.n > 0 ? [words.turnout(n(least(turnout)), n(all))] : []),
+    yes === undefined
+      ? words.each(share, threshold.strict)
+      : words.threshold(share, threshold.strict, n(yes), n(decisive)),
+    ...(floor.n > 0 ? [words.floor(n(least(floor)), yes === undefined ? undefined : n(yes))] : []),
+  ];
+}
+
+export function countSteps(
+  visit: Visit,
+  row: ProposalRow,
+  certificate: Certificate,
+  vote: RecountedVote | Certificate,
+): readonly CountStep[] {
+  const {
+    words: {
+      decisions: { count: words, outcome, elected },
+    },
+    say,
+  } = visit;
+  const found = weighed(vote);
+  const chosen = 'election' in vote ? vote.election.elected : undefined;
+  const result =
+    chosen === undefined || !('election' in vote)
+      ? outcome[vote.outcome]
+      : elected[vote.election.method](titlesOf(visit, row)(chosen));
+  return [
+    {
+      title: words.roll,
+      sentences: [
+        words.onRoll(say.number(vote.roll)),
+        ...(certificate.extended === undefined ? [] : [words.extended[certificate.extended]]),
+        ...(certificate.closedEarly ? [words.closedEarly] : []),
+      ],
+    },
+    { title: words.cast, sentences: [...cast(visit, vote), ...byHands(visit, certificate)] },
+    ...(found ? [{ title: words.takes, sentences: asked(visit, certificate.rule, vote.roll, found) }] : []),
+    { title: words.result, sentences: [result] },
+  ];
+}
+
+/** Options by their codes; that everything stays as it is, is one of them. */
+export function titlesOf({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
+  const titles = new Map((measure as ChooseOne).options.map(({ option, title }) => [option, title]));
+  return (code) => titles.get(code) ?? decisions.statusQuo;
+}
+
+/** What was counted, line by line: of options how many approve of each. */
+export function figures(
+  visit: Visit,
+  row: ProposalRow,
+  vote: RecountedVote | Certificate,
+): readonly (readonly [what: string, votes: number])[] {
+  const {
+    roll,
+    decisions: { count: words },
+  } = visit.words;
+  const all = [words.members, vote.roll] as const;
+  if ('unopened' in vote) return [all];
+  if (!('election' in vote)) return [[roll.yes, vote.yes], [roll.no, vote.no], [roll.abstain, vote.abstain], all];
+  const { election, ballots, abstain } = vote;
+  const titleOf = titlesOf(visit, row);
+  const approvals =
+    election.method === 'approval'
+      ? election.approvals.map((votes, i) => [titleOf(election.options[i] as string), votes] as const)
+      : [];
+  return [...approvals, [words.marked, ballots], [roll.abstain, abstain], all];
+}
+
+/** Two options, the one that more people put above the other first. */
+export interface Pair {
+  readonly ahead: string;
+  readonly behind: string;
+  readonly votes: number;
+  readonly against: number;
+}
+
+/** So many options are held against each other on a page: the first ones. */
+export const MOST_COMPARED = 8;
+
+/** In the order of the result: the chosen one against all others first. */
+export function pairsOf(election: Extract<Election, { readonly method: 'ranked' }>): readonly Pair[] {
+  const { order, options, pairwise } = election;
+  const placed = order.flat().slice(0, MOST_COMPARED);
+  const votes = (a: string, b: string): number => pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
+  return placed.flatMap((a, i) =>
+    placed.slice(i + 1).map((b) => {
+      const [ahead, behind] = votes(a, b) >= votes(b, a) ? [a, b] : [b, a];
+      return { ahead, behind, votes: votes(ahead, behind), against: votes(behind, ahead) };
+    }),
+  );
+}
+
+/** Whether more people prefer another one to what came first: then preferences go round in a circle, and the strongest of them decide. */
+export const isCircle = (
+  { order: [first = []] }: Pick<Extract<Election, { readonly method: 'ranked' }>, 'order'>,
+  pairs: readonly Pair[],
+): boolean =>
+  pairs.some(
+    ({ ahead, behind, votes, against }) => votes > against && first.includes(behind) && !first.includes(ahead),
+  );

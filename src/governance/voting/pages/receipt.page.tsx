@@ -1,0 +1,146 @@
+// After a vote: that it counts, a receipt that does not say how one voted, and what comes next.
+import type { ComponentChildren } from 'preact';
+import { isBetweenOptions, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
+import type { Statement } from '#history/proofs';
+import { Steps, type Step } from '#web/kit/steps.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly ballot: OwnBallot | undefined;
+  readonly statement: Statement | undefined;
+  readonly steps: readonly Step[];
+  /** For the last voter: the vote may be ready to close. */
+  readonly earlyClose: ComponentChildren;
+}
+
+/** `4f2a 91c0 7be3 d518`: enough to compare two by eye. */
+const proofOf = (hash: string): string => (hash.slice(0, 16).match(/.{4}/g) ?? []).join(' ');
+
+const Layers = () => (
+  <svg aria-hidden="true">
+    <rect width="100%" height="8" class="f-lichen" />
+    {(
+      [
+        ['governance', 8, 20],
+        ['custody', 28, 30],
+        ['community', 58, 14],
+      ] as const
+    ).map(([kind, y, height]) => (
+      <>
+        <rect y={y} width="100%" height={height} class={`k-${kind}`} />
+        <rect y={y} width="100%" height={height} fill={`url(#c-${kind})`} />
+      </>
+    ))}
+  </svg>
+);
+
+function Slip({
+  visit,
+  row,
+  statement: { time, position, hash },
+}: Pick<Props, 'visit' | 'row'> & { readonly statement: Statement }) {
+  const {
+    words: {
+      decisions: { receipt },
+    },
+    say,
+  } = visit;
+  return (
+    <div class="slip">
+      <Layers />
+      <div>
+        <h2>{receipt.ballotOn(row.title)}</h2>
+        <dl>
+          <dt>{receipt.cast}</dt>
+          <dd>{say.dayAndTime(time)}</dd>
+          <dt>{receipt.entry}</dt>
+          <dd>{receipt.entryOf(say.number(position))}</dd>
+          <dt>{receipt.proof}</dt>
+          <dd>{proofOf(hash)}</dd>
+        </dl>
+      </div>
+    </div>
+  );
+}
+
+/** What one said, where others can read it, too; else that they cannot. */
+function said({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }: OwnBallot): string {
+  const { receipt } = decisions;
+  if (choice === null || row.privacy !== 'open') return receipt.secret;
+  if (choice in decisions.choice)
+    return receipt.youSaid(decisions.choice[choice as keyof typeof decisions.choice].toLowerCase());
+  if (!isBetweenOptions(row)) return '';
+  const { method, options } = row.measure as ChooseOne;
+  if (method === 'approval') {
+    const ticked = options.filter(({ option }) => choice.split(',').includes(option)).map(({ title }) => title);
+    return ticked.length === 0 ? decisions.approvedNone : decisions.approved(say.list(ticked));
+  }
+  const titles = new Map(options.map(({ option, title }) => [option, title]));
+  return decisions.order(
+    choice
+      .split('>')
+      .map((group) => say.list(group.split('=').map((code) => titles.get(code) ?? decisions.statusQuo)))
+      .join(' · '),
+  );
+}
+
+export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }: Props) {
+  const {
+    words: { decisions },
+    say,
+    isPast,
+  } = visit;
+  const { receipt } = decisions;
+  const at = `/proposals/${row.key}`;
+  if (!ballot || !statement)
+    return (
+      <>
+        <h1>
+          <b>{receipt.none}</b>
+        </h1>
+        <p>
+          <a href={at}>{row.title}</a>
+        </p>
+      </>
+    );
+  const isOpen = !isPast && row.closesAt !== null && row.closesAt > visit.now && row.outcome === null;
+  return (
+    <>
+      <h1>
+        <b>{receipt.title}</b>
+      </h1>
+      <p class="big">{said(visit, row, ballot)}</p>
+      {earlyClose}
+      <Slip visit={visit} row={row} statement={statement} />
+      <p>
+        <a class="btn" href={`/receipts/${statement.position}.json`} download={`receipt-${statement.position}.json`}>
+          {receipt.save}
+        </a>
+      </p>
+      <p class="soft">
+        {receipt.proves}
+        {isOpen && (
+          <>
+            {' '}
+            {receipt.change(visit.deadline(row.closesAt ?? say.now.toString()))}{' '}
+            <a href={`${at}#ballot`}>{receipt.changeLink}</a>
+          </>
+        )}
+      </p>
+      <p class="foot">
+        <a href="/receipts">{receipt.check.title}</a>
+      </p>
+      {steps.length > 0 && (
+        <>
+          <h2 class="lead">{receipt.next}</h2>
+          <Steps visit={visit} steps={steps} />
+        </>
+      )}
+      <p class="lead">
+        <a href="/">{visit.words.refused.toToday}</a>
+      </p>
+    </>
+  );
+}

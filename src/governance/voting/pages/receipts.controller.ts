@@ -1,0 +1,49 @@
+// The page that checks a receipt, for whoever has one.
+import { Controller } from '@nestjs/common';
+import { Command, LogReader, Public, type Html } from '#http';
+import { checkedReceipt, type CheckedReceipt } from '#personal/my-page';
+import { receiptIn } from '#history/proofs';
+import { Proofs } from '#history/proofs/services';
+import { IsText } from '#validation';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CheckingPage } from './receipts.page.tsx';
+
+/** As it was pasted, or as the browser has read it from the file. */
+class ShownReceipt {
+  @IsText(10_000)
+  readonly receipt!: string;
+}
+
+@Controller('receipts')
+export class ReceiptPages {
+  constructor(
+    private readonly log: LogReader,
+    private readonly proofs: Proofs,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  ask(@Visiting() visit: Visit): Promise<Html> {
+    return Promise.resolve(this.shown(visit));
+  }
+
+  /** Changes nothing: the same receipt can be checked again and again. */
+  @Form('', 'ask')
+  @Public()
+  check(@Command(ShownReceipt) { receipt: text }: ShownReceipt, @Visiting() visit: Visit): Html {
+    const receipt = receiptIn(text);
+    const key = visit.community ? this.proofs.key() : undefined;
+    return this.shown(visit, receipt ? checkedReceipt(receipt, this.log, key) : 'unreadable', text);
+  }
+
+  private shown(visit: Visit, checked?: CheckedReceipt | 'unreadable', text = ''): Html {
+    return this.pages.show(visit, {
+      title: visit.words.decisions.receipt.check.title,
+      section: 'decisions',
+      scripts: ['receipt'],
+      main: CheckingPage({ visit, checked, text }),
+    });
+  }
+}

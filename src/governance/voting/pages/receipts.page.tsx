@@ -1,0 +1,92 @@
+// Whether a receipt is genuine: who signed it, and whether the log is still as it was.
+import type { CheckedReceipt } from '#personal/my-page';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** undefined before anything was asked. */
+  readonly checked: CheckedReceipt | 'unreadable' | undefined;
+  readonly text: string;
+}
+
+/** What it comes to, in a few words. */
+function verdict({ signature, isFromHere, isInLog }: CheckedReceipt): 'holds' | 'isChanged' | 'notOurs' | 'unsure' {
+  if (signature === 'not-valid' || !isFromHere) return 'notOurs';
+  if (signature === 'ours') return isInLog ? 'holds' : 'isChanged';
+  return isInLog ? 'unsure' : 'notOurs';
+}
+
+function Checks({ visit, checked }: { readonly visit: Visit; readonly checked: CheckedReceipt }) {
+  const {
+    words: {
+      decisions: {
+        receipt: { check: words },
+      },
+    },
+    say,
+  } = visit;
+  const {
+    statement: { position, time },
+    signature,
+    isFromHere,
+    isInLog,
+  } = checked;
+  // What somebody else has signed says nothing about our log.
+  const isForeign = signature === 'not-valid' || (signature === 'with-another-key' && !isInLog);
+  return (
+    <section class="lead">
+      <h2>{words.signature}</h2>
+      <p>{isForeign && signature !== 'not-valid' ? words.foreign : words[signature]}</p>
+      {!isForeign && (
+        <>
+          <h2 class="apart">{words.log}</h2>
+          <p>
+            {!isFromHere
+              ? words.elsewhere
+              : isInLog
+                ? words.inLog(say.number(position), say.dayAndTime(time))
+                : words.notInLog(say.number(position))}
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+export function CheckingPage({ visit, checked, text }: Props) {
+  const { check: words } = visit.words.decisions.receipt;
+  const [first, rest] =
+    checked === undefined ? words.headline : checked === 'unreadable' ? words.unreadable : words[verdict(checked)];
+  return (
+    <>
+      <h1>
+        {first} <b>{rest}</b>
+      </h1>
+      <Mend visit={visit} labels={{ receipt: words.paste }} />
+      {checked === 'unreadable' && <p class="big">{words.tryAgain}</p>}
+      {checked !== undefined && checked !== 'unreadable' && <Checks visit={visit} checked={checked} />}
+      <PostForm action="/receipts" class="proposing">
+        <Field
+          visit={visit}
+          name="receipt"
+          label={words.paste}
+          hint={words.pasteHint}
+          value={text}
+          rows={5}
+          required
+          spellcheck={false}
+          autocomplete="off"
+        />
+        <div class="field" data-receipt hidden>
+          <label for="file">{words.choose}</label>
+          <input class="f" id="file" type="file" accept="application/json,.json" />
+        </div>
+        <div class="acts">
+          <button class="btn">{words.act}</button>
+        </div>
+        <p class="soft">{words.nobody}</p>
+      </PostForm>
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+// Pages of a vote's roll and ballots, for members.
+import { Controller } from '@nestjs/common';
+import { communityView } from '#community';
+import { membersOnly, protocolStatus, type ProposalRow } from '#governance';
+import { SeeOther, Views, type Html } from '#http';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { theProposal } from '../../proposals/pages/subjects.ts';
+import { VotersPage, type VoterList } from './voters.page.tsx';
+import { ballotsOf, hasOpenBallots, rollOf, type Voters } from './voters.ts';
+
+@Controller('proposals/:proposal')
+export class VoterPages {
+  constructor(
+    private readonly views: Views,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('roll')
+  async roll(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    membersOnly(visit.viewer);
+    const { row, href } = await theProposal(visit);
+    if (row.frozenAt === null) return new SeeOther(visit.to(href));
+    const then = await this.views.read(communityView, { asOf: row.frozenAt, waitFor: row.frozenAt });
+    return this.show(visit, row, 'roll', await rollOf(visit, await visit.read(protocolStatus), row, then.tables));
+  }
+
+  @Page('ballots')
+  async ballots(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    membersOnly(visit.viewer);
+    const { row, href } = await theProposal(visit);
+    if (!hasOpenBallots(row)) return new SeeOther(visit.to(`${href}/roll`));
+    return this.show(visit, row, 'ballots', await ballotsOf(visit, await visit.read(protocolStatus), row));
+  }
+
+  private show(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Html {
+    return this.pages.show(visit, {
+      title: visit.words.decisions.voters[list],
+      section: 'decisions',
+      main: VotersPage({ visit, row, list, voters }),
+    });
+  }
+}

@@ -1,0 +1,71 @@
+// The roll of a vote, or its ballots.
+import type { ProposalRow } from '#governance';
+import { maySee } from '#kernel';
+import { Find } from '#web/kit/find.tsx';
+import type { Visit } from '#web/visit.ts';
+import { hasOpenBallots, type Voters } from './voters.ts';
+
+export type VoterList = 'roll' | 'ballots';
+
+interface Props {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+}
+
+/** Links to the lists that the vote has, and that the reader may see. */
+export function VoterLinks({ visit, row, but }: Props & { readonly but?: VoterList }) {
+  if (row.frozenAt === null || !maySee(visit.viewer, ['community'])) return null;
+  const lists: VoterList[] = hasOpenBallots(row) ? ['roll', 'ballots'] : ['roll'];
+  return (
+    <>
+      {lists
+        .filter((list) => list !== but)
+        .map((list) => (
+          <a href={visit.to(`/proposals/${row.key}/${list}`)}>{visit.words.decisions.voters[list]}</a>
+        ))}
+    </>
+  );
+}
+
+export function VotersPage({
+  visit,
+  row,
+  list,
+  voters,
+}: Props & { readonly list: VoterList; readonly voters: Voters }) {
+  const words = visit.words.decisions.voters;
+  const { search, after } = visit.query;
+  const { rows, next } = voters;
+  const size = row.rollSize === null ? '' : words.size(row.rollSize, visit.say.number(row.rollSize));
+  const more = next && `${visit.path}?${new URLSearchParams({ ...(search && { search }), after: next }).toString()}`;
+  return (
+    <div class="slim voters">
+      <p class="when">
+        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+      </p>
+      <h1>
+        <b>{words[list]}</b>
+      </h1>
+      <p class="soft">{list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}</p>
+      {(more || search || after) && <Find visit={visit} label={words.search} />}
+      {rows.length === 0 ? (
+        <p class="big">{search ? words.nobody : words.noBallots}</p>
+      ) : (
+        <section>
+          <ul class="news">
+            {rows.map(({ person, name, note }) => (
+              <li>
+                <a href={visit.to(`/members/${person}`)}>{name}</a>
+                {note && <span>{note}</span>}
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      <p class="foot">
+        {more && <a href={visit.to(more)}>{words.more}</a>}
+        <VoterLinks visit={visit} row={row} but={list} />
+      </p>
+    </div>
+  );
+}

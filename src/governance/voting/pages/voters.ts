@@ -1,0 +1,93 @@
+// A vote's roll and its ballots, by name and a page at a time.
+import { admissionsOf, type CommunityTables } from '#community';
+import {
+  ballotOf,
+  hasVotedOnPaper,
+  isBetweenOptions,
+  isOnItsRoll,
+  presentVote,
+  wasPresent,
+  type ChooseOne,
+  type GovernanceTables,
+  type ProposalRow,
+} from '#governance';
+import { notFound } from '#http';
+import { inTurns } from '#runtime';
+import { pageOfPeople, peopleOn } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface Voter {
+  readonly person: string;
+  readonly name: string;
+  /** Whether, or how, they voted. */
+  readonly note: string | undefined;
+}
+
+export interface Voters {
+  readonly rows: readonly Voter[];
+  /** The last person listed, if more follow. */
+  readonly next: string | undefined;
+}
+
+const VOTERS_A_PAGE = 100;
+/** Up to this many ballots, reading them all is quicker than asking of everybody whether they voted. */
+const FEW_BALLOTS = 10_000;
+
+/** Sealed ballots can be read once they are counted, secret ones never. */
+export const hasOpenBallots = ({ privacy, state, frozenAt, certificate, meeting }: ProposalRow): boolean =>
+  frozenAt !== null &&
+  meeting === null &&
+  state !== 'frozen' &&
+  (privacy === 'open' || (privacy === 'sealed' && certificate !== null));
+
+async function pageOf(
+  visit: Visit,
+  keep: (person: string) => boolean,
+  noteOn: (person: string) => string | undefined,
+): Promise<Voters> {
+  const { search, after } = visit.query;
+  if (after && !visit.people.member.get(after)) notFound('member', after);
+  const { rows, next } = await pageOfPeople(visit, { search, after: after || undefined, limit: VOTERS_A_PAGE, keep });
+  return { rows: rows.map((person) => ({ person, name: visit.nameFirst(person), note: noteOn(person) })), next };
+}
+
+/** @param then the community as of the freeze, since whoever has left since was on the roll all the same */
+export function rollOf(
+  visit: Visit,
+  tables: GovernanceTables,
+  row: ProposalRow,
+  then: CommunityTables,
+): Promise<Voters> {
+  const { voters } = visit.words.decisions;
+  return pageOf(
+    visit,
+    (person) => isOnItsRoll(row, person, admissionsOf(then, person)) && wasPresent(tables, row, person),
+    (person) => (hasVotedOnPaper(tables, row, person) ? voters.onPaper : ballotOf(tables, row, person) && voters.voted),
+  );
+}
+
+function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, choice: string | null): string {
+  if (choice === null) return decisions.voters.unreadable;
+  if (Object.hasOwn(decisions.choice, choice) || !isBetweenOptions(row))
+    return decisions.choice[choice as keyof typeof decisions.choice];
+  const { method, options } = row.measure as ChooseOne;
+  const titles = (codes: readonly string[]): string =>
+    say.list(codes.map((code) => options.find(({ option }) => option === code)?.title ?? decisions.statusQuo));
+  if (method === 'approval') return choice === 'none' ? decisions.voters.approvedNone : titles(choice.split(','));
+  return choice
+    .split('>')
+    .map((group, i) => `${i + 1}. ${titles(group.split('='))}`)
+    .join(' ');
+}
+
+export async function ballotsOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): Promise<Voters> {
+  const cast = { vote: presentVote(row) };
+  const few =
+    tables.ballot.count(cast) <= FEW_BALLOTS &&
+    (await inTurns(peopleOn(tables.ballot.scan(cast), ({ voter }) => voter)));
+  return pageOf(
+    visit,
+    (person) => (few ? few.has(person) : ballotOf(tables, row, person) !== undefined),
+    (person) => choiceInWords(visit, row, ballotOf(tables, row, person)?.choice ?? null),
+  );
+}

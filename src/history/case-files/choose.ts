@@ -1,0 +1,83 @@
+// Choosing a file's entries: those that tell what happened and those that the outcome rests on, as far as the reader may see them.
+import { caseStream } from '../cases/index.ts';
+import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
+import type { Inquiry } from '#runtime';
+import { findingsOf, subjectOfCase, type Findings } from './findings.ts';
+import { eventsOf, only } from './logs.ts';
+import { chooseHandover, chooseLot, chooseRefusal } from './material.ts';
+import type { Choosing, Chosen, Stated, Subject } from './matter.ts';
+import { caseFileRejections, MOST_ENTRIES } from './rejections.ts';
+import { chooseVote } from './vote.ts';
+
+export interface Selection {
+  /** In log order. */
+  readonly entries: readonly Recorded[];
+  /** Positions of the entries that tell what happened. The others only support the outcome. */
+  readonly story: readonly number[];
+  /** How many entries of the story the reader may not see. */
+  readonly hidden: number;
+  readonly stated: Stated;
+  readonly findings: Findings;
+}
+
+/** A file is made to be passed on, so it never has more than any member sees: nothing for officers, and nothing of the reader's own. */
+function readerOf({ person, linked, member, roles, parties }: Viewer): Viewer {
+  if (member || roles.includes('auditor')) return { linked, member: true, roles: [], parties: [] };
+  return { ...defined({ person }), linked, member, roles: [], parties };
+}
+
+/** An entry is shown whole or not at all. A withheld field, such as a trustee's key, would open replaced ballots. */
+function isShownTo(reader: Viewer, catalogue: EventCatalogue, event: Recorded): boolean {
+  const { withheld = [] } = catalogue.describe(event.type);
+  return maySee(reader, catalogue.audienceOf(event)) && !withheld.some((name) => name in (event.data as object));
+}
+
+function choose({ kind, id, lot = '' }: Subject, choosing: Choosing): Chosen {
+  switch (kind) {
+    case 'vote':
+      return chooseVote(id, choosing);
+    case 'lot':
+      return chooseLot(id, choosing);
+    case 'handover':
+      return chooseHandover(id, lot, choosing);
+    case 'refusal':
+      return chooseRefusal(id, choosing);
+    case 'case': {
+      const subject = subjectOfCase(only(choosing.whole, choosing.maySee), id);
+      if (!subject) return { story: [] };
+      const chosen = choose(subject, choosing);
+      return { ...chosen, story: [...chosen.story, ...eventsOf(choosing.whole, caseStream(id))] };
+    }
+  }
+}
+
+/** undefined if there is no such subject, or the reader may see nothing of it. */
+export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly viewer: Viewer }, Selection | undefined> = {
+  name: 'case-file-entries',
+  answer(whole, { subject, viewer }) {
+    const reader = readerOf(viewer);
+    const view = reader.member ? 'member' : 'limited';
+    const isShown = (event: Recorded): boolean => isShownTo(reader, whole.catalogue, event);
+    const taken = new Map<number, Recorded>();
+    function take(event: Recorded): boolean {
+      if (!isShown(event)) return false;
+      if (taken.set(event.position, event).size > MOST_ENTRIES) throw caseFileRejections.TooMuchForOneFile();
+      return true;
+    }
+    const support: Choosing['support'] = (work, concerns) =>
+      void work(only(whole, (one) => concerns(one) && take(one)));
+
+    const chosen = choose(subject, { whole, view, maySee: isShown, support });
+    const story = new Set(chosen.story.filter(take).map(({ position }) => position));
+    if (story.size === 0) return undefined;
+    const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
+    const stated: Stated = { view, ...chosen.stated };
+    return {
+      entries,
+      story: [...story],
+      hidden: new Set(chosen.story.map(({ position }) => position)).size - story.size,
+      stated,
+      findings: findingsOf(whole.catalogue, entries, subject, stated),
+    };
+  },
+};

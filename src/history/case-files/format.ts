@@ -1,0 +1,68 @@
+// The stored form of a case file: a page, a block of data at its end, and a signature over both. docs/formats.md describes it.
+import { hash } from 'node:crypto';
+import { isUuid, type Instant } from '#kernel';
+import { openNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
+import { FILE_KINDS, type Stated, type Subject } from './matter.ts';
+import { caseFileRejections as rejections, LARGEST_FILE } from './rejections.ts';
+
+/** What a file says about itself. All of it is the service's word. */
+export interface Cover extends Subject {
+  readonly title: string;
+  /** The moment that the file describes. It shows no later entry. */
+  readonly position: number;
+  readonly at: Instant;
+  readonly timeZone: string;
+  /** By id or code: the parties and materials of the outcome. People are never named. */
+  readonly names: Readonly<Record<string, string>>;
+  /** How many entries about the subject are left out because the reader may not see them. */
+  readonly hidden: number;
+  readonly stated: Stated;
+}
+
+export type Block = Cover & Excerpt;
+
+const FORMAT = 'biolithic-case-file-1';
+const START = `<!doctype html><!-- ${FORMAT} -->\n`;
+const BLOCK_START = '\n<script type="application/json" id="case-file">';
+const BLOCK_END = '</script>\n';
+const [NOTE_START, NOTE_END] = ['<!--\n', '-->\n'];
+/** Exactly one signature: a note may carry others, but here a second line could end the comment and add to the page. */
+const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
+
+const textFor = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
+
+/** `page` is HTML without a doctype. @throws Rejection TooMuchForOneFile */
+export function sealedFile(page: string, block: Block, signedNote: (text: string) => string): string {
+  const signed = `${START}${page}${BLOCK_START}${JSON.stringify(block).replaceAll('<', '\\u003c')}${BLOCK_END}`;
+  const file = `${signed}${NOTE_START}${signedNote(textFor(signed))}${NOTE_END}`;
+  if (Buffer.byteLength(file) > LARGEST_FILE) throw rejections.TooMuchForOneFile();
+  return file;
+}
+
+function isCover(value: Partial<Cover> | null): boolean {
+  const { kind, id, title, position, at, timeZone, names, hidden, stated } = value ?? {};
+  const hasTexts = [title, at, timeZone, ...Object.values(names ?? [0])].every((text) => typeof text === 'string');
+  const hasCounts = [position, hidden].every(Number.isSafeInteger);
+  const hasView = stated?.view === 'member' || stated?.view === 'limited';
+  return FILE_KINDS.some((one) => one === kind) && isUuid(id) && hasTexts && hasCounts && hasView;
+}
+
+/**
+ * The data of a file that this key signed. Nothing is parsed before the signature holds. The excerpt in it is not checked yet.
+ * @throws Rejection, NotProven, SyntaxError
+ */
+export function blockIn(file: Buffer, key: VerifierKey): Block {
+  if (file.length > LARGEST_FILE) throw rejections.CaseFileTooLarge();
+  if (!file.subarray(0, 256).includes(FORMAT)) throw rejections.NotACaseFile();
+  const end = file.lastIndexOf(NOTE_START);
+  const comment = end < 0 ? '' : file.toString('utf8', end + NOTE_START.length);
+  const note = comment.slice(0, -NOTE_END.length);
+  if (!comment.endsWith(NOTE_END) || !NOTE.test(note)) throw rejections.CaseFileCut();
+  const signed = file.subarray(0, end);
+  if (openNote(note, key) !== textFor(signed)) throw rejections.CaseFileChanged();
+
+  const start = signed.lastIndexOf(BLOCK_START) + BLOCK_START.length;
+  const block = JSON.parse(signed.toString('utf8', start, end - BLOCK_END.length)) as Block;
+  if (!isCover(block)) throw rejections.NotACaseFile();
+  return block;
+}

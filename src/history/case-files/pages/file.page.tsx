@@ -1,0 +1,193 @@
+// What a mediator reads. It stands alone: no script, no links, and nothing that is loaded from anywhere.
+import type { Selection } from '../index.ts';
+import type { Timing } from '#custody/ledger';
+import type { Instant, Recorded } from '#kernel';
+import { repeatedIn } from '../../record/pages/repeats.ts';
+import type { Teller } from '../../record/pages/sentences.ts';
+import { shortId } from '../../record/pages/things.ts';
+import type { Visit } from '#web/visit.ts';
+import { peopleIn } from './people.ts';
+import { Outcome, Proven } from './proven.tsx';
+import type { Report } from './report.ts';
+
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
+
+const STYLE = `
+body { max-width: 44rem; margin: 0 auto; padding: 2rem 1rem; font: 1rem/1.5 system-ui, sans-serif; color: #1c1b19; background: #fff; overflow-wrap: break-word }
+header { border-bottom: 2px solid; padding-bottom: 0.5rem }
+h1 { font: 700 1.75rem/1.2 Georgia, serif; margin: 0.25rem 0 }
+h2 { font: 700 1.2rem/1.3 Georgia, serif; margin: 2rem 0 0.5rem; break-after: avoid }
+summary { margin-top: 2rem; font-weight: 700; cursor: pointer }
+p, ul, blockquote { margin: 0.5rem 0 }
+blockquote { border-left: 3px solid #bbb; padding-left: 0.75rem; white-space: pre-wrap }
+table { width: 100%; border-collapse: collapse }
+th, td { text-align: left; vertical-align: top; padding: 0.3rem 0.75rem 0.3rem 0 }
+th { padding-top: 1rem; border-bottom: 1px solid #bbb }
+tr { break-inside: avoid }
+td.soft { width: 1%; white-space: nowrap }
+.soft { color: #57534e; font-size: 0.875rem }
+code { overflow-wrap: anywhere }
+@media print { body { max-width: none; padding: 0; font-size: 11pt } details:not([open]) { display: none } }
+`;
+
+/** Reasons that are on record as plain text, by event and property. Everything personal is encrypted, and stays so. */
+const QUOTED: Readonly<Record<string, string>> = {
+  OpinionGiven: 'reasons',
+  CaseOpinionGiven: 'reasons',
+  VetoCast: 'reasons',
+  DifferenceExplained: 'explanation',
+  CorrectionMade: 'reason',
+  OfferAccepted: 'reason',
+};
+
+interface Telling {
+  readonly visit: Visit;
+  readonly tell: Teller;
+  readonly timing: (event: Recorded) => Timing | undefined;
+}
+
+function Entry({ visit: { say, words }, tell, timing, event }: Telling & { readonly event: Recorded }) {
+  const sentence = tell(event)
+    .map((part) => (typeof part === 'string' ? part : part.text))
+    .join('');
+  const { arrival, ...data } = event.data as { readonly arrival?: object };
+  const said: Readonly<Record<string, unknown>> = { ...data, ...arrival };
+  const quoted = said[QUOTED[event.type] ?? ''];
+  const evidence = Array.isArray(said['evidence']) ? (said['evidence'] as string[]) : [];
+  const dates = timing(event);
+  const moment = (at: Instant): string => `${say.full(at)}, ${say.time(at)}`;
+  return (
+    <tr>
+      <td class="soft">{say.time(event.time)}</td>
+      <td>
+        {sentence}
+        {dates && (
+          <p class="soft">{words.lateEntries[dates.kind](moment(dates.happenedAt), moment(dates.recordedAt))}</p>
+        )}
+        {typeof quoted === 'string' && !sentence.includes(quoted) && <blockquote>{quoted}</blockquote>}
+        {evidence.map((hash) => (
+          <p class="soft">
+            {words.caseFiles.file.evidence} <code>{hash}</code>
+          </p>
+        ))}
+      </td>
+      <td class="soft">#{event.position}</td>
+    </tr>
+  );
+}
+
+function Entries({ entries, ...telling }: Telling & { readonly entries: readonly Recorded[] }) {
+  return (
+    <table>
+      {[...Map.groupBy(entries, ({ time }) => telling.visit.say.full(time))].map(([day, ofDay]) => (
+        <tbody>
+          <tr>
+            <th colSpan={3} scope="rowgroup">
+              {day}
+            </th>
+          </tr>
+          {ofDay.map((event) => (
+            <Entry {...telling} event={event} />
+          ))}
+        </tbody>
+      ))}
+    </table>
+  );
+}
+
+function People({ visit, entries }: { readonly visit: Visit; readonly entries: readonly Recorded[] }) {
+  const { file: words } = visit.words.caseFiles;
+  const people = peopleIn(entries);
+  if (people.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.people}</h2>
+      <ul>
+        {people.map(([person, parts]) => (
+          <li>
+            <b>{shortId(person)}</b>: {parts.map((part) => words.parts[part]).join('; ')}
+          </li>
+        ))}
+      </ul>
+      {entries.some(({ type }) => type === 'CaseOpened' || type === 'DisputeOpened') && <p>{words.statements}</p>}
+    </section>
+  );
+}
+
+interface Props extends Telling {
+  readonly selection: Selection;
+  readonly report: Report;
+  /** The text of a proposal. */
+  readonly question: string | undefined;
+  /** What the proposal would do, a sentence each. */
+  readonly effect: readonly string[];
+}
+
+/** The end tags of `body` and `html` are optional, and are left out: the file's data and signature follow. */
+export const withoutEndTags = (html: string): string => html.replace(/<\/body><\/html>$/, '');
+
+export function CaseFile({ selection, report, question, effect, ...telling }: Props) {
+  const { visit } = telling;
+  const { file: words, headings } = visit.words.caseFiles;
+  const community = visit.community?.name ?? '';
+  const inStory = new Set(selection.story);
+  const repeated = repeatedIn(selection.entries);
+  const { story = [], support = [] } = Object.groupBy(selection.entries, ({ position }) =>
+    inStory.has(position) && !repeated.has(position) ? 'story' : 'support',
+  );
+  return (
+    <html lang={visit.say.language}>
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta http-equiv="Content-Security-Policy" content={POLICY} />
+        <title>{`${words.from(community)}: ${report.title}`}</title>
+        <style>{STYLE}</style>
+      </head>
+      <body>
+        <header>
+          <p class="soft">{words.from(community)}</p>
+          <h1>{report.title}</h1>
+          <p class="soft">{report.asOf}</p>
+        </header>
+        {question && (
+          <section>
+            <h2>{words.question}</h2>
+            <blockquote>{question}</blockquote>
+          </section>
+        )}
+        {effect.length > 0 && (
+          <section>
+            <h2>{words.effect}</h2>
+            {effect.map((sentence) => (
+              <p>{sentence}</p>
+            ))}
+          </section>
+        )}
+        <Outcome visit={visit} report={report} />
+        <People visit={visit} entries={story} />
+        <section>
+          <h2>{words.history}</h2>
+          <p class="soft">{words.howToRead(visit.say.timeZone)}</p>
+          <Entries {...telling} entries={story} />
+        </section>
+        <Proven visit={visit} report={report} checked={headings.checkable} />
+        <section>
+          <h2>{words.howToCheck}</h2>
+          <p>{words.getKey(community)}</p>
+          <p>{words.check}</p>
+          <p>
+            <code>biolithic verify file FILE --key KEY</code>
+          </p>
+          <p>{words.keep}</p>
+        </section>
+        {support.length > 0 && (
+          <details>
+            <summary>{words.support(visit.say.number(support.length))}</summary>
+            <Entries {...telling} entries={support} />
+          </details>
+        )}
+      </body>
+    </html>
+  );
+}

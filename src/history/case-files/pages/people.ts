@@ -1,0 +1,48 @@
+// Who is who in a case file: the part that each person had, as far as its entries show.
+import { isUuid, type Recorded } from '#kernel';
+import type { Words } from '#web/words';
+
+type Part = keyof Words['caseFiles']['file']['parts'];
+
+/** By event: the part, and the property that names who had it. Voters are left out. */
+const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> = {
+  ProposalDrafted: ['proposer', 'actor'],
+  ProposalFrozen: ['called', 'actor'],
+  PollsClosed: ['closed', 'actor'],
+  VetoCast: ['vetoed', 'guardian'],
+  DisputeOpened: ['complainant', 'by'],
+  DisputeJoined: ['complainant', 'by'],
+  ArbitersDrawn: ['judge', 'arbiters'],
+  ArbiterReplaced: ['judge', 'arbiter'],
+  CaseOpened: ['complainant', 'by'],
+  CaseStatementAdded: ['statement', 'by'],
+  CaseJudgesDrawn: ['judge', 'judges'],
+  LotRegistered: ['intake', 'actor'],
+  CustodyOffered: ['offered', 'actor'],
+  OfferAccepted: ['accepted', 'actor'],
+  DifferenceExplained: ['answered', 'actor'],
+  CorrectionProposed: ['corrected', 'proposedBy'],
+  CorrectionMade: ['corrected', 'proposedBy'],
+  SiphonAttempted: ['refused', 'actor'],
+  OfferDenied: ['refused', 'actor'],
+};
+
+function partsIn({ type, actor, data }: Recorded): (readonly [person: string, part: Part])[] {
+  const said: Readonly<Record<string, unknown>> = { ...(data as object), actor };
+  if (type === 'OfferAccepted' && said['entered']) return [[actor, 'recorded']];
+  if (type === 'CorrectionMade' && said['proposedBy'] !== actor) return [[actor, 'confirmed']];
+  const found = PARTS[type];
+  if (!found) return [];
+  const [part, property] = found;
+  return [said[property]]
+    .flat()
+    .filter(isUuid)
+    .map((person) => [person, part]);
+}
+
+/** In the order in which they first appear. */
+export const peopleIn = (entries: readonly Recorded[]): (readonly [person: string, parts: readonly Part[]])[] =>
+  [...Map.groupBy(entries.flatMap(partsIn), ([person]) => person)].map(([person, had]) => [
+    person,
+    [...new Set(had.map(([, part]) => part))],
+  ]);

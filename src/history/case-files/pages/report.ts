@@ -1,0 +1,164 @@
+// A case file's outcome, and how much of it is proven, in plain words. The file, /verify and the command line all say the same.
+import type { HandoverFound, LotFound, RefusalFound, RulingFound, Summary, VoteFound } from '../index.ts';
+import type { NoticeLanguage } from '#community';
+import type { Quantity } from '#kernel';
+import { Speech } from '#web/speech.ts';
+import { WORDS, type Words } from '#web/words';
+
+export interface Report {
+  readonly title: string;
+  readonly asOf: string;
+  readonly outcome: readonly string[];
+  readonly checked: readonly string[];
+  /** What only the service's signature vouches for. */
+  readonly word: readonly string[];
+  readonly notShown: readonly string[];
+}
+
+/** A false line is one that does not apply. */
+type Lines = { readonly [K in 'outcome' | 'checked' | 'word' | 'notShown']?: readonly (string | false | undefined)[] };
+
+const ALL_DIGITS = 15;
+
+class Reporter {
+  private readonly all: Words;
+  private readonly words: Words['caseFiles'];
+  private readonly say: Speech;
+  private readonly summary: Summary;
+
+  constructor(summary: Summary, language: NoticeLanguage) {
+    this.summary = summary;
+    this.all = WORDS[language];
+    this.words = this.all.caseFiles;
+    this.say = new Speech(language, summary.timeZone, 0);
+  }
+
+  report(): Report {
+    const { words, say } = this;
+    const { title, at, position, shown, hidden, findings } = this.summary;
+    const { votes = [], lot, handover, refusal, rulings = [] } = findings;
+    // A dispute follows the round that it is about.
+    const inOrder = [...votes, ...rulings].toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
+    const parts: Lines[] = [
+      { checked: [words.checked.signed, words.checked.entries(shown, say.number(shown))] },
+      { word: [words.word.complete, words.word.actors, words.word.inEffect, words.word.names] },
+      { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
+      lot ? this.lot(lot) : {},
+      handover ? this.handover(handover) : {},
+      refusal ? this.refusal(refusal) : {},
+      ...inOrder.map((one) => ('certificate' in one ? this.vote(one) : this.ruling(one))),
+      { notShown: [words.notShown.truth, words.notShown.oneHistory, words.notShown.personal, words.notShown.later] },
+      { notShown: [hidden > 0 && words.notShown.hidden(hidden, say.number(hidden))] },
+    ];
+    const gathered = (list: keyof Lines): string[] =>
+      parts.flatMap((part) => part[list] ?? []).filter((line) => typeof line === 'string');
+    return {
+      title,
+      asOf: words.asOf(`${say.full(at)}, ${say.time(at)}`, say.number(position)),
+      outcome: gathered('outcome'),
+      checked: [...new Set(gathered('checked'))],
+      word: [...new Set(gathered('word'))],
+      notShown: gathered('notShown'),
+    };
+  }
+
+  private vote({ time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
+    const { words, say } = this;
+    const n = (count: number): string => say.number(count);
+    const counts =
+      'unopened' in certificate
+        ? words.outcome.unopened(n(certificate.unopened))
+        : 'election' in certificate
+          ? words.outcome.options(n(certificate.ballots), n(certificate.abstain))
+          : words.outcome.yesAndNo(n(certificate.yes), n(certificate.no), n(certificate.abstain));
+    const winner = 'election' in certificate ? (elected ?? certificate.election.elected) : undefined;
+    const sentences = [
+      words.outcome[certificate.override ? 'override' : 'vote'](say.full(time), counts, n(certificate.roll)),
+      winner === undefined ? this.all.decisions.outcome[certificate.outcome] : words.outcome.elected(winner),
+      ...(isAnnulled ? [words.outcome.annulled] : []),
+    ];
+    const hasBallots = checked !== 'certificate';
+    return {
+      outcome: [sentences.join(' '), !agrees && words.outcome.differs],
+      checked: [agrees && hasBallots && words.checked[checked](say.full(time))],
+      word: [
+        checked !== 'ballots' && words.word[checked](say.full(time)),
+        hasBallots && Boolean(certificate.delegation?.carried) && words.word.loads,
+        hasBallots && Boolean(certificate.spoiled) && words.word.spoiled,
+      ],
+    };
+  }
+
+  private lot({ held }: LotFound): Lines {
+    const { outcome, checked } = this.words;
+    if (!held) return { outcome: [outcome.partOfLot] };
+    const { quantity, material, owner, custodian } = held;
+    const sentence =
+      quantity.amount === '0'
+        ? outcome.emptyLot(this.name(owner), this.name(custodian))
+        : outcome.lot(this.what(quantity, material), this.name(owner), this.name(custodian));
+    return { outcome: [sentence], checked: [checked.lot] };
+  }
+
+  private handover(found: HandoverFound): Lines {
+    const { material, from, to, offered, state, arrived, firstRecorded, refused, answer, isOfferChecked } = found;
+    const { outcome, checked, word } = this.words;
+    const sentences = [
+      outcome.offered(this.name(from), this.name(to), this.what(offered, material)),
+      outcome.states[state],
+      arrived &&
+        (firstRecorded
+          ? outcome.corrected(this.amount(firstRecorded), this.amount(arrived))
+          : outcome.arrived(this.amount(arrived))),
+      refused && outcome.refusedPart(this.amount(refused)),
+      answer && outcome.answers[answer],
+    ];
+    return {
+      outcome: [sentences.filter(Boolean).join(' ')],
+      checked: [checked.handover, isOfferChecked && checked.offered],
+      word: [!isOfferChecked && word.offered],
+    };
+  }
+
+  private refusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
+    const { outcome, checked, word } = this.words;
+    return {
+      outcome: [outcome.refusal(this.name(party), this.what(quantity, material)), ...grounds],
+      checked: [isChecked && checked.refusal],
+      word: [!isChecked && word.refusal],
+    };
+  }
+
+  private ruling({ status, votes, remedy, ground, recount, isChecked, agrees }: RulingFound): Lines {
+    const { outcome, checked, word } = this.words;
+    const count = votes && outcome.judges(this.say.number(votes.for), this.say.number(votes.against));
+    const sentences = [
+      remedy && outcome.asked[remedy],
+      ground && outcome.ground(this.all.disputes.open.fields.irregularity.options[ground]),
+      outcome.complaints[status],
+      count,
+      recount && outcome.recounts[recount],
+    ];
+    return {
+      outcome: [sentences.filter(Boolean).join(' ')],
+      checked: [isChecked && agrees && checked.ruling],
+      word: [votes && (isChecked ? word.judges : word.ruling)],
+    };
+  }
+
+  /** Somebody without a name in the file is a person. */
+  private name(id: string): string {
+    return this.summary.names[id] ?? id.slice(0, 8);
+  }
+
+  private amount({ amount, unit }: Quantity): string {
+    return this.all.units[unit](this.say.decimal(amount, ALL_DIGITS), amount !== '1');
+  }
+
+  private what(quantity: Quantity, material: string): string {
+    return this.all.materials.of(this.amount(quantity), this.summary.names[material] ?? material);
+  }
+}
+
+export const reportOf = (summary: Summary, language: NoticeLanguage): Report =>
+  new Reporter(summary, language).report();

@@ -1,0 +1,58 @@
+// Anybody can have a case file checked here, also one from another community. Nothing of it is kept.
+import { Controller, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { caseFileCheck, caseFileRejections, LARGEST_FILE, refusingNonsense } from '../index.ts';
+import { bytesOf, type UploadLimit } from '#community/sheets';
+import { HourlyLimits, Inquiries, Public, SentFile, type FileContent, type Html } from '#http';
+import { keyText } from '../../proofs/index.ts';
+import { Proofs } from '../../proofs/services/index.ts';
+import { Pages } from '#web/pages.ts';
+import { FileForm, Page, Visiting } from '#web/routing.ts';
+import { Visit } from '#web/visit.ts';
+import { reportOf } from './report.ts';
+import { Verified, VerifyForm } from './verify.page.tsx';
+
+const CHECKS_AN_HOUR = 60;
+
+const UPLOAD: UploadLimit = {
+  bytes: LARGEST_FILE,
+  tooLarge: caseFileRejections.CaseFileTooLarge,
+  incomplete: caseFileRejections.CaseFileCut,
+};
+
+@Controller()
+export class VerifyPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly inquiries: Inquiries,
+    private readonly proofs: Proofs,
+    private readonly limits: HourlyLimits,
+  ) {}
+
+  @Page('verify')
+  form(@Visiting() visit: Visit): Html {
+    const main = VerifyForm({ visit, ownKey: this.ownKey(visit) });
+    return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main });
+  }
+
+  @FileForm('verify', 'form')
+  @Public()
+  async check(
+    @Visiting() visit: Visit,
+    @SentFile() sent: FileContent | undefined,
+    @Req() request: FastifyRequest,
+  ): Promise<Html> {
+    this.limits.take('case-file-check', request, CHECKS_AN_HOUR);
+    const file = sent ? (await bytesOf(sent.content, UPLOAD)).toString('base64') : '';
+    const ownKey = this.ownKey(visit);
+    const key = visit.sent('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
+    const summary = await this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position });
+    const report = refusingNonsense(() => reportOf(summary, visit.say.language));
+    const main = Verified({ visit, report, otherKey: key === ownKey ? undefined : key });
+    return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main, refreshesItself: true });
+  }
+
+  private ownKey({ community }: Visit): string | undefined {
+    return community && keyText(this.proofs.key());
+  }
+}

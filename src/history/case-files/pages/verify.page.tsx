@@ -1,0 +1,87 @@
+// Checking a case file without a terminal.
+import { LARGEST_FILE } from '../index.ts';
+import { FileField } from '#web/kit/file.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Outcome, Proven } from './proven.tsx';
+import type { Report } from './report.ts';
+
+/** `ownKey` is absent until the community is founded. */
+export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly ownKey: string | undefined }) {
+  const words = visit.words.caseFiles.verify;
+  const community = visit.community?.name ?? '';
+  return (
+    <>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <Mend visit={visit} labels={{ file: words.file }} />
+      <p>{words.purpose}</p>
+      <PostForm class="verify" action="/verify" enctype="multipart/form-data">
+        <Field
+          visit={visit}
+          name="key"
+          label={words.key}
+          hint={ownKey && words.keyHint(community)}
+          required={ownKey === undefined}
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck={false}
+        />
+        <FileField
+          visit={visit}
+          name="file"
+          label={words.file}
+          limit={LARGEST_FILE}
+          accept=".html,text/html"
+          required
+        />
+        <p class="acts">
+          <button class="btn">{words.submit}</button>
+        </p>
+      </PostForm>
+      {ownKey && (
+        <section>
+          <h2>{words.ownKey(community)}</h2>
+          <p>
+            <code id="community-key" class="public-key">
+              {ownKey}
+            </code>
+          </p>
+          <p class="soft">{words.independent}</p>
+        </section>
+      )}
+    </>
+  );
+}
+
+interface VerifiedProps {
+  readonly visit: Visit;
+  readonly report: Report;
+  /** The key that it was checked with, if that is not this community's. */
+  readonly otherKey: string | undefined;
+}
+
+export function Verified({ visit, report, otherKey }: VerifiedProps) {
+  const { verify: words, headings } = visit.words.caseFiles;
+  return (
+    <>
+      <h1>
+        <b>{words.genuine}</b>
+      </h1>
+      <p>
+        {otherKey === undefined ? words.signedHere(visit.community?.name ?? '') : words.signedElsewhere}{' '}
+        {otherKey && <code class="public-key">{otherKey}</code>}
+      </p>
+      <p class="big">{report.title}</p>
+      <p class="verify soft">{report.asOf}</p>
+      <Outcome visit={visit} report={report} />
+      <Proven visit={visit} report={report} checked={headings.checked} />
+      <p class="no-print">
+        <a class="btn line" href="/verify">
+          {words.another}
+        </a>
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+// Why a case file cannot be made, or does not pass the check.
+import { defineRejections } from '#kernel';
+
+export const MOST_ENTRIES = 20_000;
+/** In bytes. */
+export const LARGEST_FILE = 32 * 1024 * 1024;
+
+export const caseFileRejections = defineRejections({
+  TooMuchForOneFile: [
+    422,
+    'this history is too long for one case file',
+    'An auditor can check it from a backup of the whole record.',
+  ],
+  NotAPublicKey: [
+    422,
+    'this is not a public key, or it has a typing mistake',
+    'Copy all of it, starting with `biolithic/`.',
+  ],
+  NotACaseFile: [
+    422,
+    'this is not a case file that this version can read',
+    'Choose the file exactly as it was downloaded.',
+  ],
+  CaseFileTooLarge: [413, 'this file is larger than any case file', 'Choose the file exactly as it was downloaded.'],
+  CaseFileCut: [
+    422,
+    'the signature at the end of the file is missing or damaged',
+    'The file was cut short, or saved again by a browser or mail program. Ask for the original download.',
+  ],
+  CaseFileOtherKey: [
+    422,
+    'the file was not signed with this key',
+    'Check that the key belongs to the community that the file comes from.',
+  ],
+  CaseFileChanged: [
+    422,
+    'the file was changed after it was signed',
+    'Do not rely on it. Ask for the original download.',
+  ],
+  CaseFileNotInHistory: [
+    422,
+    'the file is signed, but its entries do not match the signed history',
+    'Keep the file and show it to the community’s auditors: their service signed it.',
+  ],
+  CaseFileContradicts: [
+    422,
+    'the file is signed, but its entries do not give the outcome that it states',
+    'An entry is missing, or the outcome is wrong. Keep the file and show it to the community’s auditors.',
+  ],
+});

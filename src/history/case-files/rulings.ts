@@ -1,0 +1,59 @@
+// How complaints ended, held against the opinions of those who judged them.
+import { caseFold, caseStream, verdictOf, type CaseEvent, type CaseState } from '../cases/index.ts';
+import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
+import { defined, type Recorded } from '#kernel';
+import type { WholeLog } from '#runtime';
+import { eventsOf, ofType, until } from './logs.ts';
+import type { Stated } from './matter.ts';
+
+export interface RulingFound {
+  readonly status: CaseState;
+  /** How many judges were for and against the complaint. Absent without a ruling. */
+  readonly votes?: { readonly for: number; readonly against: number };
+  /** Whether the file shows the opinions behind a ruling. */
+  readonly isChecked: boolean;
+  readonly agrees: boolean;
+  /** Of a dispute about a vote: its first entry in the file, what it asked for and why, and what the service's recount gave. */
+  readonly position?: number;
+  readonly remedy?: Remedy;
+  readonly ground?: Irregularity;
+  readonly recount?: 'same' | 'different';
+}
+
+const withoutRuling = (status: CaseState): RulingFound => ({ status, isChecked: false, agrees: true });
+
+function rulingOn(log: WholeLog, events: readonly Recorded<DisputeEvent>[], view: Stated['view']): RulingFound {
+  const [ruled] = ofType(events, 'DisputeRuled');
+  if (!ruled) return withoutRuling(ofType(events, 'DisputeLapsed').length > 0 ? 'lapsed' : 'open');
+  const { proposal, dispute: id, finding: status, for: inFavour, against } = ruled.data;
+  const votes = { for: inFavour, against };
+  if (view === 'limited') return { status, votes, isChecked: false, agrees: true };
+  const heard = until(log, ruled.position).fold(disputes, disputesStream(proposal));
+  const { opinions = [], arbiters = [] } = heard.find(({ dispute }) => dispute === id) ?? {};
+  const upheld = opinions.filter(({ finding }) => finding === 'upheld').length;
+  const hasMajority = upheld > arbiters.length / 2;
+  const agrees = upheld === inFavour && opinions.length - upheld === against && hasMajority === (status === 'upheld');
+  return { status, votes, isChecked: true, agrees };
+}
+
+export function disputesIn(log: WholeLog, proposal: string, { view }: Stated): RulingFound[] {
+  const all = eventsOf<DisputeEvent>(log, disputesStream(proposal));
+  return [...Map.groupBy(all, ({ data }) => data.dispute).values()].map((events) => {
+    const remedy = [...ofType(events, 'DisputeOpened'), ...ofType(events, 'DisputeRuled')][0]?.data.remedy;
+    const ground = ofType(events, 'DisputeOpened')[0]?.data.irregularity;
+    const [recounted] = ofType(events, 'VoteRecounted');
+    const recount = recounted && (recounted.data.agrees ? ('same' as const) : ('different' as const));
+    return { ...rulingOn(log, events, view), ...defined({ position: events[0]?.position, remedy, ground, recount }) };
+  });
+}
+
+export function rulingIn(log: WholeLog, id: string): RulingFound | undefined {
+  const state = log.fold(caseFold, caseStream(id));
+  if (state.status === 'absent') return undefined;
+  const [ruled] = ofType(eventsOf<CaseEvent>(log, caseStream(id)), 'CaseRuled');
+  if (!ruled) return withoutRuling(state.status);
+  const { finding, for: inFavour, against } = ruled.data;
+  const verdict = verdictOf(state);
+  const agrees = verdict.finding === finding && verdict.for === inFavour && verdict.against === against;
+  return { status: finding, votes: { for: inFavour, against }, isChecked: true, agrees };
+}

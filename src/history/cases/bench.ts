@@ -1,0 +1,47 @@
+// Who can judge a case: arbiters, or stewards if no arbiter can.
+import {
+  party,
+  partyStream,
+  representativesOf,
+  type CommunityTables,
+  type DisputeRule,
+  type LoadNow,
+  type PartyId,
+} from '#community';
+import { BENCHES, type Bench } from '#governance';
+import type { Instant } from '#kernel';
+import { holdersOf } from './sides.ts';
+
+/** A charter can switch off disputes about votes, but a buyer must still be heard. */
+const WITHOUT_A_RULE: DisputeRule = { arbiters: 3, ruling: { days: 7 } };
+
+export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
+  rule && rule.arbiters > 0 ? rule : WITHOUT_A_RULE;
+
+export type OfficeHolders = Readonly<Record<Bench, readonly string[]>>;
+
+export const officeHolders = (people: Pick<CommunityTables, 'role'>): OfficeHolders => ({
+  arbiter: holdersOf(people, 'arbiter'),
+  steward: holdersOf(people, 'steward'),
+});
+
+/**
+ * Members who are parties, and the parties' representatives. Holding an office in the community bars nobody: otherwise a
+ * small community could never judge a buyer's complaint.
+ */
+export const partisansOf = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
+  parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]);
+
+export interface Eligible {
+  readonly office: Bench;
+  /** Sorted. Empty if everybody is barred. */
+  readonly candidates: readonly string[];
+}
+
+export function eligibleAmong(holders: OfficeHolders, barred: readonly string[]): Eligible {
+  const benches = BENCHES.map((office) => ({
+    office,
+    candidates: holders[office].filter((person) => !barred.includes(person)).toSorted(),
+  }));
+  return benches.find(({ candidates }) => candidates.length > 0) ?? { office: 'steward', candidates: [] };
+}

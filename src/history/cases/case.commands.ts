@@ -1,0 +1,69 @@
+// Commands on cases. Statements are personal, so they are encrypted before they are decided on.
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
+import { FileEvidence } from '#defence/sabotage/commands';
+import { FINDINGS, type Finding } from '#governance';
+import { Personal } from '#runtime';
+import { Doc, IsText, Optional } from '#validation';
+
+class Statement {
+  @Doc('What happened, and what you ask for. Members and the parties to the case can read it.')
+  @Personal()
+  @IsText(10_000)
+  readonly statement!: string;
+
+  @Doc('SHA-256 hashes of files uploaded with `POST /cases/evidence`. The other parties can then see them.')
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(10)
+  @ArrayUnique()
+  @Matches(/^[0-9a-f]{64}$/, { each: true, message: 'evidence must be hashes of 64 hexadecimal digits' })
+  readonly evidence?: readonly string[];
+}
+
+export class OpenCase extends Statement {
+  @Doc('Id of the lot that the case is about, or whose handover it is about.')
+  @Optional()
+  @IsUUID()
+  readonly lot?: string;
+
+  @Doc('With `lot`: id of the transfer that the case is about.')
+  @Optional()
+  @IsUUID()
+  readonly transfer?: string;
+
+  @Doc('Instead of `lot`: id of a refused request or a denied offer.')
+  @Optional()
+  @IsUUID()
+  readonly refusal?: string;
+}
+
+export class AddCaseStatement extends Statement {
+  @Doc('The case’s id.')
+  @IsUUID()
+  readonly case!: string;
+}
+
+class OnCase {
+  @Doc('The case’s id.')
+  @IsUUID()
+  readonly case!: string;
+}
+
+export class GiveCaseOpinion extends OnCase {
+  @Doc('Whether the complaint is upheld or rejected.')
+  @IsIn(FINDINGS)
+  readonly finding!: Finding;
+
+  @Doc('Why, and what should happen now. Members and the parties to the case can read it.')
+  @IsText(10_000)
+  readonly reasons!: string;
+}
+
+export class WithdrawCase extends OnCase {}
+
+export class DrawCaseJudges extends OnCase {}
+
+export class LapseCase extends OnCase {}
+
+/** Unlike other evidence, it may come from a representative who is not a member. */
+export class FileCaseEvidence extends FileEvidence {}

@@ -1,0 +1,172 @@
+// Routes for cases about a handover, a lot or a refusal.
+import { Controller, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
+import { IsIn, IsUUID } from 'class-validator';
+import type { FastifyReply } from 'fastify';
+import { defenceLog } from '#defence/defence-log';
+import { isCleanable } from '#community';
+import { EvidenceFiles, FiledEvidence } from '#defence/defence-log/services';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  FileContent,
+  ForLinkedPersons,
+  Listing,
+  notFound,
+  Paging,
+  PathId,
+  Reading,
+  Rejects,
+  Secrets,
+  TakesFile,
+  Viewing,
+  Views,
+} from '#http';
+import { defined, type Viewer } from '#kernel';
+import { Doc, Optional } from '#validation';
+import { AddCaseStatement, FileCaseEvidence, GiveCaseOpinion, OpenCase, WithdrawCase } from './case.commands.ts';
+import { CASE_STATES, type CaseState } from './case.ts';
+import { caseById, casesWhere, isEvidenceIn, statementsIn } from './cases.queries.ts';
+import { caseRow, caseWithStatements } from './cases.schemas.ts';
+import { casesView } from './cases.view.ts';
+import { mayFileForCases } from './pleading.ts';
+import { caseRejections } from './rejections.ts';
+
+class CaseListing extends Paging {
+  @Doc('Only cases with this status.')
+  @Optional()
+  @IsIn(CASE_STATES)
+  readonly state?: CaseState;
+
+  @Doc('Only cases about the transfer, lot or refusal with this id.')
+  @Optional()
+  @IsUUID()
+  readonly subject?: string;
+}
+
+const NOT_OPEN = ['NoSuchCase', 'CaseClosed'];
+const BAD_EVIDENCE = ['EvidenceNotFiled', 'EvidenceOfAnother'];
+
+@Controller('cases')
+export class CasesController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly files: EvidenceFiles,
+    private readonly secrets: Secrets,
+    private readonly views: Views,
+  ) {}
+
+  @Post()
+  @ForLinkedPersons()
+  @Describes(
+    'Open a case about a handover, a lot or a refusal',
+    'For the giver, receiver, owner, holder or refused party. Keepers and stewards speak for the community. Judges are then ' +
+      'drawn from the arbiters, or from the stewards if no arbiter can judge. A ruling is final, and moves no material.',
+  )
+  @Rejects('NoSuchSubject', 'MayNotOpenCase', 'CaseOpenAlready', 'CaseRuledAlready', ...BAD_EVIDENCE)
+  open(@Command(OpenCase) command: OpenCase, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('evidence')
+  @ForLinkedPersons()
+  @TakesFile()
+  @Describes(
+    'File evidence for a case',
+    'For members and representatives. Send the file as the body, then name its hash in a statement.',
+  )
+  @Answers(FiledEvidence)
+  @Rejects(
+    'MayNotFileCaseEvidence',
+    'MediaTypeNotTaken',
+    'EvidenceEmpty',
+    'EvidenceIncomplete',
+    'EvidenceStoreUnavailable',
+  )
+  async file(
+    @FileContent() file: FileContent,
+    @Acting() acting: Acting,
+    @Viewing() viewer: Viewer,
+  ): Promise<FiledEvidence> {
+    // Before a byte is stored. The decision checks again.
+    if (!mayFileForCases(viewer)) throw caseRejections.MayNotFileCaseEvidence();
+    return this.files.fileWith(new FileCaseEvidence(), file, acting);
+  }
+
+  @Post(':case/statements')
+  @ForLinkedPersons()
+  @Describes('Give a statement in a case', 'For the parties, and for members who acted in the matter.')
+  @Rejects(...NOT_OPEN, 'NotInTheCase', 'JudgeTakesNoSide', 'TooManyStatements', ...BAD_EVIDENCE)
+  state(@Command(AddCaseStatement) command: AddCaseStatement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':case/opinions')
+  @ForLinkedPersons()
+  @Describes(
+    'Give an opinion on a case',
+    'For its judges, who can change their opinions until a majority agrees. That is the ruling. Unless the case is about ' +
+      'a refusal, they must wait until every party has answered or half of the time has passed.',
+  )
+  @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'OtherSideNotHeard')
+  judge(@Command(GiveCaseOpinion) command: GiveCaseOpinion, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':case/withdrawal')
+  @ForLinkedPersons()
+  @Describes('Withdraw a case', 'For the person who opened it. It stays on record.')
+  @Rejects(...NOT_OPEN, 'NotYourCase')
+  withdraw(@Command(WithdrawCase) command: WithdrawCase, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Cases', 'Newest first. Members see them all. Others see those of the parties they represent.')
+  @Answers(caseRow, 'page')
+  async list(
+    @Reading() at: Reading,
+    @Listing(CaseListing) { cursor, limit, state, subject }: CaseListing,
+    @Viewing() viewer: Viewer,
+  ) {
+    const { position, tables } = await this.views.read(casesView, at);
+    return answer(position, casesWhere(tables, viewer, defined({ state, subject }), { after: cursor, limit }));
+  }
+
+  @Get(':case')
+  @ForLinkedPersons()
+  @Describes('One case, with its statements')
+  @Answers(caseWithStatements)
+  async one(@PathId('case', 'The case’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables } = await this.views.read(casesView, at);
+    const row = caseById(tables, viewer, id) ?? notFound('case', id);
+    return answer(position, { ...row, statements: statementsIn(tables, row, (sealed) => this.secrets.open(sealed)) });
+  }
+
+  @Get(':case/evidence/:hash')
+  @ForLinkedPersons()
+  @Describes('A file attached to a case', 'For everybody who may see the case. Photos come without their GPS position.')
+  @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
+  @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
+  @Header('cache-control', 'private, no-cache')
+  @Header('vary', 'authorization')
+  async evidence(
+    @PathId('case', 'The case’s id.') id: string,
+    @PathId('hash', 'The file’s SHA-256 hash, in hex.') hash: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<StreamableFile> {
+    const { position, tables } = await this.views.read(casesView, at);
+    const row = caseById(tables, viewer, id) ?? notFound('case', id);
+    if (!isEvidenceIn(tables, row, hash)) notFound('evidence', hash);
+    const defence = await this.views.read(defenceLog, { asOf: position, waitFor: position });
+    const file = defence.tables.evidence.get(hash) ?? notFound('evidence', hash);
+    void reply.header('biolithic-position', String(position));
+    return isCleanable(file) ? this.files.picture(file) : this.files.original(file);
+  }
+}

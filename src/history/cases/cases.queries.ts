@@ -1,0 +1,63 @@
+// Reading cases. Members see them all; others see those of a party that they represent.
+import { paging, visiblePage, type PageOf } from '#community';
+import { membersAnd } from '#custody';
+import type { Bench } from '#governance';
+import { maySee, type Viewer } from '#kernel';
+import type { Page, ReaderOf } from '#runtime';
+import type { SubjectKind } from './case.events.ts';
+import type { CaseState } from './case.ts';
+import type { CaseOpinion, casesView } from './cases.view.ts';
+
+export type CaseTables = ReaderOf<typeof casesView.tables>;
+type RowIn<T extends keyof CaseTables> = NonNullable<ReturnType<CaseTables[T]['get']>>;
+
+export type CaseRow = RowIn<'case'> & {
+  readonly about: SubjectKind;
+  readonly state: CaseState;
+  readonly parties: readonly string[];
+  readonly acted: readonly string[];
+  readonly heard: readonly string[];
+  readonly office: Bench | null;
+  readonly opinions: readonly CaseOpinion[];
+};
+
+export type StatementRow = Omit<RowIn<'statement'>, 'statement' | 'evidence'> & {
+  /** null if its author's key was destroyed. */
+  readonly statement: string | null;
+  readonly evidence: readonly string[];
+};
+
+const audienceOf = ({ parties }: CaseRow) => membersAnd(...parties);
+
+export const judgesOf = ({ judges }: RowIn<'case'>): readonly string[] => (judges ?? []) as readonly string[];
+
+export function caseById(tables: CaseTables, viewer: Viewer, id: string): CaseRow | undefined {
+  const row = tables.case.get(id) as CaseRow | undefined;
+  return row && maySee(viewer, audienceOf(row)) ? row : undefined;
+}
+
+/** Newest first. */
+export const casesWhere = (
+  tables: CaseTables,
+  viewer: Viewer,
+  where: { readonly subject?: string; readonly lot?: string; readonly state?: CaseState },
+  asked: PageOf = {},
+): Page<CaseRow> =>
+  visiblePage(
+    viewer,
+    audienceOf,
+    (later) => tables.case.find({ where, order: 'newest', ...paging(asked, later) }) as Page<CaseRow>,
+  );
+
+/** Oldest first, so the complaint leads. */
+export const statementsIn = (
+  tables: CaseTables,
+  { key }: CaseRow,
+  open: (sealed: string) => string | undefined,
+): StatementRow[] =>
+  [...tables.statement.scan({ case: key })]
+    .toSorted((a, b) => a.since - b.since)
+    .map((row) => ({ ...row, statement: open(row.statement) ?? null, evidence: row.evidence as readonly string[] }));
+
+export const isEvidenceIn = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>
+  [...tables.statement.scan({ case: key })].some(({ evidence }) => (evidence as readonly string[]).includes(hash));

@@ -1,0 +1,12 @@
+// What worker threads need for cases.
+import type { Registered } from '#runtime';
+import { caseEvents } from './case.events.ts';
+import { caseDeadline, caseDraw } from './case.process.ts';
+import { casesView } from './cases.view.ts';
+
+export const casesRegistry: Registered = {
+  events: [caseEvents],
+  views: [casesView],
+  processes: [caseDraw, caseDeadline],
+  inquiries: [],
+};

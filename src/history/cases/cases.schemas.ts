@@ -1,0 +1,48 @@
+// Cases as the API describes them.
+import { BENCHES, FINDINGS } from '#governance';
+import { objectOf, rowOf, withProperties } from '#http';
+import { SUBJECT_KINDS } from './case.events.ts';
+import { CASE_STATES } from './case.ts';
+import { casesView, type CaseOpinion } from './cases.view.ts';
+
+const ids = (description: string) => ({ type: 'array', items: { type: 'string', format: 'uuid' }, description });
+
+const opinion = objectOf<CaseOpinion>({
+  judge: { type: 'string', format: 'uuid', description: 'Id of the judge.' },
+  finding: { enum: FINDINGS, description: 'Whether the judge upholds or rejects the complaint.' },
+  reasons: { type: 'string', description: 'The judge’s reasons.' },
+  at: { type: 'string', format: 'date-time', description: 'When it was given.' },
+});
+
+export const caseRow = rowOf(casesView.tables.case, {
+  key: { format: 'uuid', description: 'The case’s id.' },
+  about: { enum: SUBJECT_KINDS, description: 'What kind of thing the case is about.' },
+  subject: 'Id of the transfer, the lot, or the refused request or denied offer.',
+  lot: 'Id of the lot; null if a request for an amount of a material was refused.',
+  parties: ids('Ids of the parties to the case.'),
+  party: 'Id of the party that complains.',
+  by: 'Id of the person who opened the case.',
+  acted: ids('Ids of the people who acted in the handover; empty for a lot or a refusal.'),
+  heard: ids('Ids of the parties that have given a statement.'),
+  state: { enum: CASE_STATES, description: 'The status of the case. It lapses if there is no ruling in time.' },
+  openedAt: 'When it was opened.',
+  until: 'The deadline for a ruling.',
+  closedAt: 'When it was ruled on, was withdrawn or lapsed; null while it is open.',
+  office: { enum: [...BENCHES, null], description: 'The office that the judges hold; null before the draw.' },
+  judges: ids('Ids of the judges: null before the draw, and empty if everybody is barred.'),
+  opinions: { type: 'array', items: opinion, description: 'Each judge’s latest opinion.' },
+});
+
+const statementRow = rowOf(casesView.tables.statement, {
+  key: 'A unique key for this row.',
+  case: 'The case’s id.',
+  by: 'Id of its author.',
+  party: 'Id of the party that it speaks for; null for somebody who only acted in the matter.',
+  statement: { type: ['string', 'null'], description: 'The text; null if its author’s key was destroyed.' },
+  evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
+  at: 'When it was given.',
+});
+
+export const caseWithStatements = withProperties(caseRow, {
+  statements: { type: 'array', items: statementRow, description: 'The complaint, then the other statements in order.' },
+});

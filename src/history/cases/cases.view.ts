@@ -1,0 +1,83 @@
+// Cases with their statements, judges and outcomes.
+import type { Finding } from '#governance';
+import { instantOf, type Instant, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+import type { CaseEvent } from './case.events.ts';
+import type { CaseState } from './case.ts';
+
+export interface CaseOpinion {
+  readonly judge: string;
+  readonly finding: Finding;
+  readonly reasons: string;
+  readonly at: Instant;
+}
+
+const tables = {
+  case: temporal(
+    {
+      about: 'text',
+      subject: 'text',
+      lot: 'text?',
+      material: 'text',
+      parties: 'json',
+      party: 'text',
+      by: 'text',
+      acted: 'json',
+      /** The parties that have given a statement. */
+      heard: 'json',
+      state: 'text',
+      openedAt: 'instant',
+      until: 'instant',
+      closedAt: 'instant?',
+      office: 'text?',
+      judges: 'json?',
+      opinions: 'json',
+    },
+    [['subject'], ['lot'], ['state']],
+  ),
+  /** By position. The text is encrypted. */
+  statement: temporal(
+    { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: 'json', at: 'instant' },
+    [['case']],
+  ),
+};
+
+type Rows = RowsOf<typeof tables>;
+type Stated = Recorded<Extract<CaseEvent, { type: 'CaseOpened' | 'CaseStatementAdded' }>>;
+
+function addStatement({ data, position, time }: Stated, rows: Rows): void {
+  const { by, party = null, statement, evidence } = data;
+  rows.statement.open(String(position), { case: data.case, by, party, statement, evidence, at: instantOf(time) });
+}
+
+const close = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseState): void =>
+  rows.case.change(data.case, { state, closedAt: instantOf(time) });
+
+export const casesView = view<CaseEvent>()({
+  name: 'cases',
+  version: 2,
+  tables,
+  project: {
+    CaseOpened(event, rows) {
+      const { about, subject, lot = null, material, parties, party, by, until, acted = [] } = event.data;
+      const terms = { about, subject, lot, material, parties, party, by, until, openedAt: instantOf(event.time) };
+      const undecided = { state: 'open', closedAt: null, office: null, judges: null, opinions: [] };
+      rows.case.open(event.data.case, { ...terms, ...undecided, acted, heard: [party] });
+      addStatement(event, rows);
+    },
+    CaseStatementAdded(event, rows) {
+      const { case: id, party } = event.data;
+      const heard = rows.case.cell(id, 'heard') as readonly string[];
+      if (party !== undefined && !heard.includes(party)) rows.case.change(id, { heard: [...heard, party] });
+      addStatement(event, rows);
+    },
+    CaseJudgesDrawn: ({ data }, rows) => rows.case.change(data.case, { office: data.office, judges: data.judges }),
+    CaseOpinionGiven({ data: { case: id, judge, finding, reasons }, time }, rows) {
+      const others = (rows.case.cell(id, 'opinions') as readonly CaseOpinion[]).filter((one) => one.judge !== judge);
+      rows.case.change(id, { opinions: [...others, { judge, finding, reasons, at: instantOf(time) }] });
+    },
+    CaseRuled: (event, rows) => close(event, rows, event.data.finding),
+    CaseWithdrawn: (event, rows) => close(event, rows, 'withdrawn'),
+    CaseLapsed: (event, rows) => close(event, rows, 'lapsed'),
+  },
+});

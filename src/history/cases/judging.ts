@@ -1,0 +1,63 @@
+// The judges' part in a case: the draw, their opinions, and the deadline. A ruling moves no material.
+import { holdsRole, lotOf, type Membership } from '#community';
+import { placesFor } from '#governance';
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { eligibleAmong, type OfficeHolders } from './bench.ts';
+import type { DrawCaseJudges, GiveCaseOpinion, LapseCase } from './case.commands.ts';
+import type { CaseEvent } from './case.events.ts';
+import { awaitedIn, caseFold, verdictOf, type Case } from './case.ts';
+import { ofCase, whileOpen } from './pleading.ts';
+import { caseRejections as rejections } from './rejections.ts';
+
+interface DrawContext extends Act {
+  /** When the case was opened. */
+  readonly holders: OfficeHolders;
+  /** Everybody who acted in the matter, is a party or represents one. */
+  readonly barred: readonly string[];
+  /** Depends on the subject alone, so that withdrawing a case and opening it again brings the same judges. */
+  readonly seed: string;
+}
+
+export const drawing = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    DrawCaseJudges(_: DrawCaseJudges, state, { holders, barred, seed }: DrawContext): Decision<CaseEvent> {
+      if (state.status !== 'open' || state.bench) return refuse(rejections.CaseStepNotDue());
+      const { office, candidates } = eligibleAmong(holders, [...barred, ...state.speakers]);
+      const judges = lotOf(seed, candidates, placesFor(state.panel, candidates.length));
+      return accept({ type: 'CaseJudgesDrawn', data: { ...ofCase(state), office, seed, candidates, judges } });
+    },
+  },
+});
+
+export const judging = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    GiveCaseOpinion: (
+      { finding, reasons }: GiveCaseOpinion,
+      state,
+      { membership, actor: judge, now }: Act & { readonly membership: Membership },
+    ) =>
+      whileOpen(state, now, (open) => {
+        const { bench, opinions } = open;
+        if (!bench?.judges.includes(judge) || !holdsRole(membership, bench.office))
+          return refuse(rejections.NotAJudgeOfTheCase());
+        const awaited = awaitedIn(open, open.answerBy, now);
+        if (awaited.length > 0) return refuse(rejections.OtherSideNotHeard({ awaited, until: open.answerBy }));
+        const given: CaseEvent = { type: 'CaseOpinionGiven', data: { ...ofCase(open), judge, finding, reasons } };
+        const { finding: ruled, ...votes } = verdictOf({ bench, opinions: { ...opinions, [judge]: finding } });
+        if (!ruled) return accept(given);
+        return accept<CaseEvent>(given, { type: 'CaseRuled', data: { ...ofCase(open), finding: ruled, ...votes } });
+      }),
+  },
+});
+
+export const lapsing = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    LapseCase: (_: LapseCase, state, { now }: Act): Decision<CaseEvent> =>
+      state.status === 'open' && now >= state.until
+        ? accept({ type: 'CaseLapsed', data: ofCase(state) })
+        : refuse(rejections.CaseStepNotDue()),
+  },
+});

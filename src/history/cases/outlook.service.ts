@@ -1,0 +1,33 @@
+// Tells somebody who is about to open a case who would judge it.
+import { Injectable } from '@nestjs/common';
+import { charter, CHARTER_STREAM, type CommunityTables, type LoadNow } from '#community';
+import { placesFor, type Bench } from '#governance';
+import { after, type Instant } from '#kernel';
+import { CommandExecutor } from '#runtime';
+import { eligibleAmong, officeHolders, partisansOf, ruleForCases } from './bench.ts';
+import { loadMatter, type Matter, type NamedSubject } from './matter.ts';
+
+export interface CaseOutlook {
+  readonly matter: Matter;
+  readonly office: Bench;
+  /** How many would be drawn; 0 if everybody is barred. */
+  readonly judges: number;
+  readonly until: Instant;
+}
+
+@Injectable()
+export class CaseOutlooks {
+  constructor(private readonly executor: CommandExecutor) {}
+
+  /** undefined if there is no such subject. */
+  of(named: NamedSubject, opener: string, people: CommunityTables, now: Instant): CaseOutlook | undefined {
+    const load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
+    const [matter, ours] = [loadMatter(named, load), load(charter, CHARTER_STREAM)];
+    if (!matter || ours.status === 'absent') return undefined;
+    const barred = [opener, ...matter.acted, ...partisansOf(matter.parties, load, now)];
+    const { office, candidates } = eligibleAmong(officeHolders(people), barred);
+    const { arbiters, ruling } = ruleForCases(ours.rules.disputes);
+    const judges = Math.min(candidates.length, placesFor(arbiters, candidates.length));
+    return { matter, office, judges, until: after(now, ruling) };
+  }
+}

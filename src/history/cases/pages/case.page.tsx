@@ -1,0 +1,243 @@
+// One case: the outcome, what each side says, and beside it what the record says.
+import { answerDue, awaitedIn, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
+import { FINDINGS } from '#governance';
+import { msOf } from '#kernel';
+import { CaseFileLink } from '../../case-files/pages/link.tsx';
+import { EvidenceList } from '#web/kit/evidence.tsx';
+import { Field, Mend, PostForm, Radios } from '#web/kit/form.tsx';
+import { Written } from '#web/kit/written.tsx';
+import type { Told } from '../../record/pages/histories.ts';
+import { History } from '../../record/pages/history.tsx';
+import type { Visit } from '#web/visit.ts';
+import { StatementFields, Uninvited } from './parts.tsx';
+import type { Remedy } from './remedy.ts';
+import { subjectShown, type SubjectTables } from './subject.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly tables: SubjectTables;
+  readonly row: CaseRow;
+  readonly statements: readonly StatementRow[];
+  readonly history: Told;
+  readonly remedy: Remedy | undefined;
+  readonly mayJudge: boolean;
+  readonly maySpeak: boolean;
+}
+
+const unheardIn = ({ parties, heard }: CaseRow): readonly string[] => parties.filter((party) => !heard.includes(party));
+
+function Opinions({ visit, row }: Props) {
+  const { opinion } = visit.words.cases;
+  return (
+    <>
+      {row.opinions.map(({ judge, finding, reasons, at }, index) => (
+        <article class="said">
+          <h3>{opinion.gave[finding](visit.nameOf(judge) ?? opinion.unnamed(index + 1))}</h3>
+          <p class="soft">{visit.say.dayAndTime(at)}</p>
+          <Written>{reasons}</Written>
+        </article>
+      ))}
+    </>
+  );
+}
+
+function Outcome(props: Props) {
+  const { visit, row, remedy } = props;
+  const { outcome } = visit.words.cases;
+  if (row.state === 'open') return null;
+  return (
+    <section>
+      <h2>{outcome.title}</h2>
+      <p class="big">{outcome[row.state](visit.say.day(row.closedAt ?? row.until))}</p>
+      <Opinions {...props} />
+      {remedy && (
+        <div class="remedy">
+          <p>{remedy.text}</p>
+          <p class="acts">
+            {remedy.links.map(({ href, text, isMain }) => (
+              <a class={isMain ? 'btn' : undefined} href={visit.to(href)}>
+                {text}
+              </a>
+            ))}
+          </p>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Statements({ visit, tables, row, statements }: Props) {
+  const { statement: words } = visit.words.cases;
+  const author = ({ by, party }: StatementRow): string => {
+    const name = visit.nameOf(by);
+    if (party === null || party === by) return visit.nameFirst(by);
+    return name === undefined ? visit.name(party) : words.speaksFor(name, visit.name(party));
+  };
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      {statements.map((one) => (
+        <article class={one.party === row.party ? 'said complains' : 'said'}>
+          <h3>{author(one)}</h3>
+          <p class="soft">{visit.say.dayAndTime(one.at)}</p>
+          {one.statement === null ? <p class="soft">{words.erased}</p> : <Written>{one.statement}</Written>}
+          {one.evidence.length > 0 && (
+            <EvidenceList
+              visit={visit}
+              files={one.evidence.flatMap((hash) => tables.defence.evidence.get(hash) ?? [])}
+              pathOf={({ key }) => `/cases/${row.key}/evidence/${key}`}
+            />
+          )}
+        </article>
+      ))}
+      {unheardIn(row).map((party) => (
+        <p class="soft">{(row.state === 'open' ? words.awaited : words.none)(visit.nameFirst(party))}</p>
+      ))}
+      {row.state === 'open' && <Uninvited visit={visit} parties={row.parties} />}
+    </section>
+  );
+}
+
+/** A form that comes back too late is still shown, so that nothing typed is lost. */
+const cameBack = ({ refused }: Visit, field: string): boolean => refused?.typed.has(field) ?? false;
+
+function StatementForm({ visit, row, statements, maySpeak }: Props) {
+  const { statement: words } = visit.words.cases;
+  if (!maySpeak && !cameBack(visit, 'statement')) return null;
+  const hasSpoken = statements.some(({ by }) => by === visit.viewer.person);
+  return (
+    <section>
+      <h2>{hasSpoken ? words.more : words.yours}</h2>
+      <PostForm action={`/cases/${row.key}/statements`}>
+        <StatementFields visit={visit} label={words.label} />
+        <div class="acts">
+          <button class="btn">{words.submit}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+function OpinionForm({ visit, row, mayJudge }: Props) {
+  const { opinion: words } = visit.words.cases;
+  if (!mayJudge && !cameBack(visit, 'reasons')) return null;
+  const earlier = row.opinions.find(({ judge }) => judge === visit.viewer.person);
+  const unheard = unheardIn(row).map((party) => visit.name(party));
+  return (
+    <div class="yours deed">
+      <h2>{earlier ? words.change : words.title}</h2>
+      {unheard.length > 0 && (
+        <p>
+          <b>{words.unheard(visit.say.list(unheard), visit.deadline(row.until))}</b>
+        </p>
+      )}
+      <PostForm action={`/cases/${row.key}/opinions`}>
+        <Radios
+          visit={visit}
+          name="finding"
+          label={words.finding}
+          value={earlier?.finding}
+          options={FINDINGS.map((finding) => [finding, words.findings[finding]] as const)}
+          required
+        />
+        <Field
+          visit={visit}
+          name="reasons"
+          label={words.reasons}
+          hint={words.hint}
+          value={earlier?.reasons}
+          rows={4}
+          required
+        />
+        <p class="consequence">{judgesOf(row).length === 1 ? words.alone : words.together}</p>
+        <div class="acts">
+          <button class="btn">{words.submit}</button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}
+
+function Waiting({ visit, row }: Props) {
+  const answerBy = answerDue(msOf(row.openedAt), row.until);
+  const awaited = awaitedIn(row, answerBy, visit.now).map((party) => visit.name(party));
+  if (row.state !== 'open' || judgesOf(row).length === 0 || awaited.length === 0) return null;
+  return <p class="wait">{visit.words.cases.bench.waits(visit.say.list(awaited), visit.deadline(answerBy))}</p>;
+}
+
+function Bench(props: Props) {
+  const { visit, row, maySpeak } = props;
+  const { bench, statement, withdraw } = visit.words.cases;
+  const judges = judgesOf(row);
+  const names = judges.flatMap((judge) => visit.nameOf(judge) ?? []);
+  if (row.state !== 'open') return null;
+  return (
+    <section>
+      <h2>{bench.title}</h2>
+      {row.office === null ? (
+        <p>{bench.drawing}</p>
+      ) : judges.length === 0 ? (
+        <p>
+          <b>{bench.nobody}</b> {bench.mediator(visit.deadline(row.until))}
+        </p>
+      ) : (
+        <>
+          <p>{bench.drawn[row.office](judges.length, visit.say.list(names))}</p>
+          <p>{bench.deadline(visit.deadline(row.until))}</p>
+        </>
+      )}
+      <Opinions {...props} />
+      {!visit.isPast && !maySpeak && !judges.includes(visit.viewer.person ?? '') && (
+        <p class="soft">{statement.whoCan}</p>
+      )}
+      {!visit.isPast && row.by === visit.viewer.person && (
+        <p>
+          <a href={`/cases/${row.key}/withdrawal`}>{withdraw.title}</a>
+        </p>
+      )}
+    </section>
+  );
+}
+
+export function CasePage(props: Props) {
+  const { visit, tables, row, history } = props;
+  const { cases: words } = visit.words;
+  const { title, href } = subjectShown(visit, tables, row);
+  return (
+    <div class="cases">
+      <p class="when">
+        <a href={visit.to('/cases')}>{words.title}</a>
+      </p>
+      <h1>
+        {title}. <b>{words.states[row.state]}.</b>
+      </h1>
+      <p class="quote">
+        {words.broughtBy(visit.name(row.party), visit.say.day(row.openedAt))}{' '}
+        {href && <a href={visit.to(href)}>{words.see[row.about]}</a>}
+      </p>
+      <Mend
+        visit={visit}
+        labels={{
+          statement: words.statement.label,
+          evidence: words.statement.file,
+          finding: words.opinion.finding,
+          reasons: words.opinion.reasons,
+        }}
+      />
+      <div class="two">
+        <div>
+          <Outcome {...props} />
+          <Statements {...props} />
+          <Waiting {...props} />
+          <StatementForm {...props} />
+          <OpinionForm {...props} />
+        </div>
+        <div>
+          <Bench {...props} />
+          <History visit={visit} history={history} />
+          <CaseFileLink visit={visit} kind="case" id={row.key} />
+        </div>
+      </div>
+    </div>
+  );
+}

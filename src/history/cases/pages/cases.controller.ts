@@ -1,0 +1,142 @@
+// Pages and forms for cases.
+import { Controller } from '@nestjs/common';
+import { AddCaseStatement, GiveCaseOpinion, OpenCase, WithdrawCase } from '../commands/index.ts';
+import { caseById, casesView, casesWhere, statementsIn, type CaseRow } from '../index.ts';
+import { CaseOutlooks } from '../services/index.ts';
+import { membersOnly } from '#governance';
+import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { defined, isUuid, type Rejection } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Histories, type Told } from '../../record/pages/histories.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CasePage } from './case.page.tsx';
+import { ListPage } from './list.page.tsx';
+import { disputedVotes, handoversOf, ROWS } from './list.ts';
+import { OpeningPage } from './opening.page.tsx';
+import { remedyOf } from './remedy.ts';
+import { readSubjects, subjectShown } from './subject.ts';
+
+/** How many of a lot's earlier entries are shown. */
+const BEFORE_A_HANDOVER = 10;
+
+/** For dry runs, which find out what the reader may do. */
+const SAMPLE = { statement: '?', reasons: '?', finding: 'upheld' } as const;
+
+async function theCase(visit: Visit): Promise<CaseRow> {
+  const id = visit.params['case'] ?? '';
+  return caseById(await visit.read(casesView), visit.viewer, id) ?? notFound('case', id);
+}
+
+@Controller('cases')
+export class CasePages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly histories: Histories,
+    private readonly outlooks: CaseOutlooks,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('')
+  async all(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, query, words } = visit;
+    if (!viewer.linked) membersOnly(viewer);
+    const tables = await readSubjects(visit);
+    const main = ListPage({
+      visit,
+      tables,
+      cases: casesWhere(await visit.read(casesView), viewer, {}, { after: query['cursor'] || undefined, limit: ROWS }),
+      votes: await disputedVotes(visit),
+      handovers: handoversOf(visit, tables.custody),
+    });
+    return this.pages.show(visit, { title: words.cases.title, main });
+  }
+
+  @Page('new')
+  async opening(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, query, refused, people, now, words } = visit;
+    if (viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const idOf = (name: string) => [refused?.typed.get(name), query[name]].find(isUuid);
+    const named = { lot: idOf('lot'), transfer: idOf('transfer'), refusal: idOf('refusal') };
+    const outlook = this.outlooks.of(named, viewer.person, people, now);
+    if (!outlook || visit.isPast) return new SeeOther(visit.to('/cases'));
+    const { matter } = outlook;
+    if (!viewer.member && !matter.parties.some((party) => [viewer.person, ...viewer.parties].includes(party)))
+      membersOnly(viewer);
+    const sample = { ...defined(named), statement: SAMPLE.statement };
+    const obstacle = refused ? undefined : await this.obstacleTo(visit, Object.assign(new OpenCase(), sample));
+    const subject = subjectShown(visit, await readSubjects(visit), matter);
+    return this.pages.show(visit, {
+      title: words.cases.opening.title,
+      section: 'materials',
+      main: OpeningPage({ visit, named, subject, outlook, obstacle }),
+      ...(obstacle && { status: obstacle.status }),
+    });
+  }
+
+  @Form('', 'opening')
+  @ForLinkedPersons()
+  open(@Command(OpenCase) command: OpenCase, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, ({ id }) => `/cases/${id as string}`);
+  }
+
+  @Page(':case')
+  async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const [row, tables] = [await theCase(visit), await readSubjects(visit)];
+    const may = async (command: object, values: object): Promise<boolean> =>
+      row.state === 'open' &&
+      !visit.isPast &&
+      !(await this.obstacleTo(visit, Object.assign(command, { case: row.key }, values)));
+    const { statement, ...opinion } = SAMPLE;
+    const main = CasePage({
+      visit,
+      tables,
+      row,
+      statements: statementsIn(await visit.read(casesView), row, visit.open),
+      history: await this.historyOf(visit, row),
+      remedy: row.state === 'upheld' ? await remedyOf(visit, tables, row) : undefined,
+      mayJudge: await may(new GiveCaseOpinion(), opinion),
+      maySpeak: await may(new AddCaseStatement(), { statement }),
+    });
+    return this.pages.show(visit, { title: subjectShown(visit, tables, row).title, section: 'materials', main });
+  }
+
+  @Form(':case/statements', 'one')
+  @ForLinkedPersons()
+  state(@Command(AddCaseStatement) command: AddCaseStatement, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `/cases/${command.case}`);
+  }
+
+  @Form(':case/opinions', 'one')
+  @ForLinkedPersons()
+  judge(@Command(GiveCaseOpinion) command: GiveCaseOpinion, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.choose(command, acting, `/cases/${command.case}`);
+  }
+
+  /** A handover comes with what led up to it, such as how its lot was weighed. */
+  private async historyOf(visit: Visit, { about, subject, lot }: CaseRow): Promise<Told> {
+    const own = await this.histories.of(visit, { about: subject });
+    const first = own.lines.at(-1);
+    if (about !== 'handover' || lot === null || !first || own.before !== undefined) return own;
+    const earlier = await this.histories.of(visit, { about: lot, upTo: first.position - 1, limit: BEFORE_A_HANDOVER });
+    return { about: lot, lines: [...own.lines, ...earlier.lines], before: earlier.before };
+  }
+
+  private obstacleTo({ viewer }: Visit, command: object): Promise<Rejection | undefined> {
+    return this.commands.refusalOf(command, viewer.person ?? '');
+  }
+}
+
+export const withdrawalForm = commandForm(WithdrawCase, {
+  path: 'cases/:case/withdrawal',
+  section: 'materials',
+  async subject(visit) {
+    const row = await theCase(visit);
+    return { title: subjectShown(visit, await readSubjects(visit), row).title, href: `/cases/${row.key}` };
+  },
+  text: (words) => words.cases.withdraw,
+});

@@ -1,0 +1,94 @@
+// Cases on the page of their subject: those that there are, and the way to open one.
+import type { VNode } from 'preact';
+import { casesView, casesWhere, oursInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
+import { transfers, type TransferRow } from '#custody';
+import type { RefusedRequest } from '#defence/defence-log';
+import type { CustodyPages } from '#custody/lots/pages/custody-pages.ts';
+import type { Visit } from '#web/visit.ts';
+import { CaseItems, Uninvited } from './parts.tsx';
+import { openingPath, readSubjects } from './subject.ts';
+
+const MOST = 10;
+
+/** Something that could be disputed, and the parties that may do so. */
+interface Disputable {
+  readonly named: NamedSubject;
+  readonly entitled: readonly string[];
+  readonly text: string;
+}
+
+const handover = ({ key, lot, from, owner, to }: TransferRow, text: string): Disputable => ({
+  named: { lot, transfer: key },
+  entitled: [...new Set([from, owner, to])],
+  text,
+});
+
+const casesOn = async (visit: Visit, where: { subject: string } | { lot: string }): Promise<readonly CaseRow[]> =>
+  casesWhere(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
+
+async function section(
+  visit: Visit,
+  rows: readonly CaseRow[],
+  things: readonly Disputable[],
+): Promise<VNode | undefined> {
+  const { viewer, people, isPast } = visit;
+  const { cases: words } = visit.words;
+  if (isPast && rows.length === 0) return undefined;
+  // A lot can be disputed again if something has happened to it since the ruling. The form finds that out.
+  const bars = ({ state, about }: CaseRow): boolean =>
+    state === 'open' || (about !== 'lot' && (state === 'upheld' || state === 'rejected'));
+  const isFree = ({ named }: Disputable): boolean =>
+    !rows.some((row) => bars(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
+  const free = isPast ? [] : things.filter(isFree);
+  const mine = free.filter(({ entitled }) => sideOf(viewer, entitled, oursInView(people)) !== undefined);
+  return (
+    <section class="cases no-print">
+      <h2>{rows.length > 0 ? words.title : words.dispute.question}</h2>
+      {rows.length > 0 && (
+        <ul class="news">
+          <CaseItems visit={visit} tables={await readSubjects(visit)} rows={rows} />
+        </ul>
+      )}
+      {mine.length > 0 && (
+        <p class="acts">
+          {mine.map(({ named, text }) => (
+            <a class="btn line" href={openingPath(named)}>
+              {text}
+            </a>
+          ))}
+        </p>
+      )}
+      {mine.length === 0 && free.length > 0 && <p class="soft">{words.dispute.whoCan}</p>}
+      <Uninvited visit={visit} parties={[...new Set(things.flatMap(({ entitled }) => entitled))]} />
+    </section>
+  );
+}
+
+export const casesOnHandover = async (visit: Visit, row: TransferRow) =>
+  section(visit, await casesOn(visit, { subject: row.key }), [handover(row, visit.words.cases.dispute.handover)]);
+
+export const casesOnRefusal = async (visit: Visit, { key, party }: RefusedRequest) =>
+  section(visit, await casesOn(visit, { subject: key }), [
+    { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal },
+  ]);
+
+/** A lot's page is where a sale ends up, so it offers the latest handover too. */
+export const casesOnLots: CustodyPages = {
+  routes: [],
+
+  async onLot(visit, { key: lot, owner, custodian }, tables) {
+    const { cases: words } = visit.words;
+    const rows = await casesOn(visit, { lot });
+    const latest = transfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(({ state }) => state !== 'offered');
+    const itself = { named: { lot }, entitled: [owner, custodian], text: words.dispute.lot };
+    const open = rows.find(({ state }) => state === 'open');
+    return {
+      notice: open && (
+        <p class="wait">
+          <a href={visit.to(`/cases/${open.key}`)}>{words.openOnLot}</a>
+        </p>
+      ),
+      section: await section(visit, rows, latest ? [handover(latest, words.dispute.latest), itself] : [itself]),
+    };
+  },
+};

@@ -1,0 +1,77 @@
+// The form that opens a case. It says beforehand who would judge, or that nobody can.
+import type { NamedSubject } from '../index.ts';
+import type { CaseOutlook } from '../services/index.ts';
+import { defined, type Rejection } from '#kernel';
+import { refusalText } from '#web/frame/refused.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { StatementFields } from './parts.tsx';
+import type { SubjectShown } from './subject.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly named: NamedSubject;
+  readonly subject: SubjectShown;
+  readonly outlook: CaseOutlook;
+  /** Why the reader cannot open a case. */
+  readonly obstacle: Rejection | undefined;
+}
+
+function Outlook({ visit, outlook: { office, judges, until } }: Props) {
+  const { opening, bench } = visit.words.cases;
+  if (judges > 0) return <p>{opening.judges[office](judges, visit.say.end.day(until))}</p>;
+  return (
+    <div class="wrong">
+      <p>
+        <b>{bench.nobody}</b> {opening.anyway}
+      </p>
+      <p>
+        {visit.viewer.member ? (
+          <a href="/proposals/new?kind=grant-role&role=arbiter">{bench.elect}</a>
+        ) : (
+          bench.askToElect
+        )}
+      </p>
+    </div>
+  );
+}
+
+export function OpeningPage(props: Props) {
+  const { visit, named, subject, obstacle } = props;
+  const { opening: words, statement, seeCase } = visit.words.cases;
+  const back = subject.href ?? '/cases';
+  const pending = (obstacle ?? visit.refused?.rejection)?.details['case'] as string | undefined;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={back}>{subject.title}</a>
+      </p>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      {obstacle && <p class="big">{refusalText(visit, obstacle)}</p>}
+      <Mend visit={visit} labels={{ statement: words.complaint, evidence: statement.file }} />
+      {pending !== undefined && (
+        <p class="acts">
+          <a class="btn" href={`/cases/${pending}`}>
+            {seeCase}
+          </a>
+        </p>
+      )}
+      {!obstacle && (
+        <PostForm action="/cases" class="case-opening">
+          <Outlook {...props} />
+          {Object.entries(defined(named)).map(([name, id]) => (
+            <input type="hidden" name={name} value={id} />
+          ))}
+          <StatementFields visit={visit} label={words.complaint} />
+          <p class="consequence">{words.consequence}</p>
+          <div class="acts">
+            <button class="btn">{words.submit}</button>
+            <a href={back}>{visit.words.form.cancel}</a>
+          </div>
+        </PostForm>
+      )}
+    </div>
+  );
+}

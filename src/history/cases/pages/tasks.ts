@@ -1,0 +1,76 @@
+// What cases ask of the reader: to judge, to give their side, or to read the outcome.
+import { casesView, casesWhere, judgesOf, oursInView, sideOf, type CaseRow, type CaseTables } from '../index.ts';
+import { transfers } from '#custody';
+import { after } from '#kernel';
+import type { Task } from '#personal/my-page';
+import type { Visit } from '#web/visit.ts';
+import { readSubjects, subjectShown, type SubjectTables } from './subject.ts';
+
+const MOST = 50;
+/** How long an outcome stays on Today. */
+export const NEWS = { days: 7 };
+/** How long a recorded sale does. A buyer is often invited weeks later, when the invoice is questioned. */
+const SALES = { days: 30 };
+
+function taskIn(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
+  const { viewer, people, now } = visit;
+  const { tasks, states } = visit.words.cases;
+  const side = sideOf(viewer, row.parties, oursInView(people));
+  const isJudge = judgesOf(row).includes(viewer.person ?? '');
+  const hasActed = viewer.member && row.acted.includes(viewer.person ?? '');
+  if (side === undefined && !isJudge && !hasActed) return undefined;
+  const [href, { title }] = [`/cases/${row.key}`, subjectShown(visit, tables, row)];
+  if (row.closedAt !== null) {
+    const isOwnDoing =
+      row.state === 'withdrawn' ? row.by === viewer.person : row.opinions.at(-1)?.judge === viewer.person;
+    if (isOwnDoing || now >= after(row.closedAt, NEWS)) return undefined;
+    return { kind: 'closed-cases', urgency: 'low', href, title: `${title}. ${states[row.state]}.`, action: tasks.read };
+  }
+  const pressing = { urgency: 'high', href, deadline: row.until } as const;
+  if (isJudge) {
+    const hasJudged = row.opinions.some(({ judge }) => judge === viewer.person);
+    return hasJudged
+      ? undefined
+      : { ...pressing, kind: 'cases-to-judge', title: tasks.drawn(title), action: tasks.judge };
+  }
+  const isHeard =
+    side === undefined
+      ? [...cases.statement.scan({ case: row.key })].some(({ by }) => by === viewer.person)
+      : row.heard.includes(side);
+  if (isHeard) return undefined;
+  return {
+    ...pressing,
+    kind: 'cases-to-answer',
+    title: tasks.opened(visit.nameFirst(row.party), title),
+    action: tasks.answer,
+  };
+}
+
+/** A buyer who has just been invited finds the latest sale that a keeper recorded for them. */
+function salesToCheck(visit: Visit, tables: SubjectTables, cases: readonly CaseRow[]): Task[] {
+  const { viewer, now } = visit;
+  const { tasks } = visit.words.cases;
+  if (viewer.member) return [];
+  return viewer.parties
+    .flatMap((to) => transfers(tables.custody, viewer, { to, state: 'accepted', limit: 1 }).rows)
+    .filter(({ enteredBy, offeredAt }) => enteredBy !== null && now < after(offeredAt, SALES))
+    .filter(({ key }) => !cases.some(({ subject }) => subject === key))
+    .map(({ key, material }) => ({
+      kind: 'recorded-sales',
+      urgency: 'low',
+      href: `/transfers/${key}/arrival`,
+      title: tasks.recorded(subjectShown(visit, tables, { about: 'handover', subject: key, material }).title),
+      action: tasks.check,
+    }));
+}
+
+export async function caseTasks(visit: Visit): Promise<Task[]> {
+  const { viewer } = visit;
+  if (visit.isPast) return [];
+  const [cases, tables] = [await visit.read(casesView), await readSubjects(visit)];
+  const rows = [
+    ...casesWhere(cases, viewer, { state: 'open' }, { limit: MOST }).rows,
+    ...casesWhere(cases, viewer, {}, { limit: MOST }).rows.filter(({ state }) => state !== 'open'),
+  ];
+  return [...rows.flatMap((row) => taskIn(visit, tables, cases, row) ?? []), ...salesToCheck(visit, tables, rows)];
+}

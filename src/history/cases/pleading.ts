@@ -1,0 +1,141 @@
+// The parties' part in a case: opening it, giving statements with evidence, and withdrawing it.
+import {
+  evidence as evidenceFold,
+  evidenceRejections,
+  filing,
+  type DisputeRule,
+  type Evidence,
+  type EvidenceEvent,
+  type PartyId,
+} from '#community';
+import {
+  accept,
+  after,
+  decider,
+  defined,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Instant,
+  type Rejection,
+  type Viewer,
+} from '#kernel';
+import { ruleForCases } from './bench.ts';
+import type { AddCaseStatement, FileCaseEvidence, OpenCase, WithdrawCase } from './case.commands.ts';
+import type { CaseEvent, OfCase } from './case.events.ts';
+import { caseFold, type Case, type Docket, type KnownCase } from './case.ts';
+import type { Matter } from './matter.ts';
+import { caseRejections as rejections, MOST_STATEMENTS } from './rejections.ts';
+
+export interface Speaker {
+  /** The party that the actor speaks for. */
+  readonly side: PartyId | undefined;
+  readonly isMember: boolean;
+  /** Who first filed each file that the command names; null if nobody has. */
+  readonly filers: readonly (string | null)[];
+}
+
+interface OpeningContext extends Speaker, Act {
+  readonly matter: Matter | undefined;
+  readonly earlier: Docket;
+  readonly rule: DisputeRule | undefined;
+}
+
+interface StatingContext extends Speaker, Act {
+  readonly acted: readonly string[];
+}
+
+export const filer: Fold<EvidenceEvent, string | null> = {
+  name: 'evidence-filer',
+  initial: null,
+  evolve: (by, { type, data }) => (type === 'EvidenceFiled' ? data.by : by),
+};
+
+/** Attaching a file shows it to the parties. So an outsider who merely knows its hash must not be able to attach it. */
+function faultOfEvidence(hashes: readonly string[], { filers, isMember, actor }: Speaker & Act): Rejection | undefined {
+  const missing = hashes.filter((_, index) => !filers[index]);
+  if (missing.length > 0) return evidenceRejections.EvidenceNotFiled({ missing });
+  return isMember || filers.every((by) => by === actor) ? undefined : rejections.EvidenceOfAnother();
+}
+
+/** There are no appeals. But a lot can be in use for years, so whatever happens to it after a ruling is a new matter. */
+function faultOfRepeating({ changedAt = 0 }: Matter, earlier: Docket): Rejection | undefined {
+  if (!earlier) return undefined;
+  if (earlier.ruledAt === undefined) return rejections.CaseOpenAlready({ case: earlier.case });
+  return changedAt > earlier.ruledAt ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
+}
+
+export const ofCase = ({ case: id, subject, parties }: KnownCase): OfCase => ({ case: id, subject, parties });
+
+export function whileOpen(
+  state: Case,
+  now: Instant,
+  decide: (open: KnownCase) => Decision<CaseEvent>,
+): Decision<CaseEvent> {
+  if (state.status === 'absent') return refuse(rejections.NoSuchCase());
+  return state.status === 'open' && now < state.until ? decide(state) : refuse(rejections.CaseClosed());
+}
+
+export const opening = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    OpenCase({ statement, evidence = [] }: OpenCase, _, context: OpeningContext): Decision<CaseEvent> {
+      const { matter, side: party, earlier, actor: by, now } = context;
+      if (!matter) return refuse(rejections.NoSuchSubject());
+      if (party === undefined) return refuse(rejections.MayNotOpenCase());
+      const fault = faultOfRepeating(matter, earlier) ?? faultOfEvidence(evidence, context);
+      if (fault) return refuse(fault);
+      const { about, subject, lot, material, parties } = matter;
+      const { arbiters: panel, ruling } = ruleForCases(context.rule);
+      const terms = { about, subject, ...defined({ lot }), material, parties, panel, until: after(now, ruling) };
+      const acted = about === 'handover' ? matter.acted : undefined;
+      return accept({
+        type: 'CaseOpened',
+        data: { case: context.newId(), ...terms, ...defined({ acted }), party, by, statement, evidence },
+      });
+    },
+  },
+});
+
+export const stating = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    AddCaseStatement: ({ statement, evidence = [] }: AddCaseStatement, state, context: StatingContext) =>
+      whileOpen(state, context.now, (open) => {
+        const { side: party, acted, isMember, actor: by } = context;
+        if (open.bench?.judges.includes(by)) return refuse(rejections.JudgeTakesNoSide());
+        if (party === undefined && !(isMember && acted.includes(by))) return refuse(rejections.NotInTheCase());
+        if (open.speakers.filter((one) => one === by).length >= MOST_STATEMENTS)
+          return refuse(rejections.TooManyStatements());
+        const fault = faultOfEvidence(evidence, context);
+        if (fault) return refuse(fault);
+        return accept({
+          type: 'CaseStatementAdded',
+          data: { ...ofCase(open), ...defined({ party }), by, statement, evidence },
+        });
+      }),
+  },
+});
+
+export const withdrawing = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    WithdrawCase: (_: WithdrawCase, state, { actor: by, now }: Act) =>
+      whileOpen(state, now, (open) =>
+        open.speakers[0] === by
+          ? accept({ type: 'CaseWithdrawn', data: { ...ofCase(open), by } })
+          : refuse(rejections.NotYourCase()),
+      ),
+  },
+});
+
+export const mayFileForCases = ({ member, parties }: Viewer): boolean => member || parties.length > 0;
+
+export const filingForCase = decider<EvidenceEvent, Evidence>()({
+  ...evidenceFold,
+  decide: {
+    FileCaseEvidence: (command: FileCaseEvidence, state, { viewer, actor }: Act & { readonly viewer: Viewer }) =>
+      mayFileForCases(viewer) ? filing(command, state, actor) : refuse(rejections.MayNotFileCaseEvidence()),
+  },
+});

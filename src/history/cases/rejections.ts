@@ -1,0 +1,55 @@
+// Why a command on a case is refused.
+import { defineRejections } from '#kernel';
+
+/** By one person in one case. */
+export const MOST_STATEMENTS = 20;
+
+export const caseRejections = defineRejections({
+  NoSuchSubject: [
+    404,
+    'the handover, lot or refusal could not be found',
+    'Name a lot, a lot and one of its transfers, or a refusal.',
+  ],
+  MayNotOpenCase: [
+    403,
+    'only the giver, receiver, owner, holder or refused party can open a case',
+    'Keepers and stewards can open one for the community. Raise your concern with one of them.',
+  ],
+  CaseOpenAlready: [409, 'a case about this is already open', 'Add your statement to that case.'],
+  CaseRuledAlready: [
+    409,
+    'there is already a ruling on this, and it is final',
+    'Any member can propose another remedy.',
+  ],
+  NoSuchCase: [404, 'this case could not be found', 'Check the link, or look for it in the list of cases.'],
+  CaseClosed: [409, 'this case is closed, or its deadline has passed', 'Its page shows the outcome.'],
+  NotInTheCase: [
+    403,
+    'only the parties and the people who acted in the matter can give a statement',
+    'Tell one of them what you know.',
+  ],
+  JudgeTakesNoSide: [403, 'you are judging this case, so you cannot give a statement', 'Give your opinion instead.'],
+  TooManyStatements: [409, `you have already given ${MOST_STATEMENTS} statements in this case`, 'Wait for the ruling.'],
+  MayNotFileCaseEvidence: [
+    403,
+    'only members and representatives can file evidence for a case',
+    'Ask a steward for an invitation.',
+  ],
+  EvidenceOfAnother: [
+    403,
+    'somebody else has already put this file on record',
+    'Remove it and mention it in your statement. Any member can see it.',
+  ],
+  NotAJudgeOfTheCase: [403, 'only the serving judges of this case can give an opinion', 'Leave the ruling to them.'],
+  OtherSideNotHeard: [
+    409,
+    'the other side still has time to answer',
+    'Give your opinion once they have answered, or when half of the time for the case has passed.',
+  ],
+  NotYourCase: [403, 'only the person who opened the case can withdraw it', 'Get in touch with them.'],
+  CaseStepNotDue: [
+    409,
+    'this step is not due',
+    'The service handles it automatically, so you do not need to do anything.',
+  ],
+});

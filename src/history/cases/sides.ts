@@ -1,0 +1,49 @@
+// Who speaks for a party in a case. Members speak for themselves, and representatives for their party. Keepers and
+// stewards speak for the community and its facilities.
+import {
+  charter,
+  CHARTER_STREAM,
+  communityShown,
+  isKnown,
+  party,
+  partyStream,
+  type CommunityTables,
+  type LoadNow,
+  type PartyId,
+} from '#community';
+import type { Instant, Viewer } from '#kernel';
+
+const OFFICERS = ['keeper', 'steward'] as const;
+
+/** Whether a party is the community or one of its facilities. */
+type IsOurs = (party: PartyId) => boolean;
+
+export const oursInLog =
+  (load: LoadNow): IsOurs =>
+  (id) => {
+    const [self, known] = [load(charter, CHARTER_STREAM), load(party, partyStream(id))];
+    return isKnown(known) ? known.kind === 'facility' : self.status !== 'absent' && self.community === id;
+  };
+
+export const oursInView =
+  (people: CommunityTables): IsOurs =>
+  (id) =>
+    communityShown(people)?.community === id || people.party.get(id)?.kind === 'facility';
+
+/** The party that somebody speaks for. An officer who has a stake of their own speaks for that. */
+export function sideOf(viewer: Viewer, parties: readonly PartyId[], isOurs: IsOurs): PartyId | undefined {
+  const own = parties.filter((one) => one === viewer.person || viewer.parties.includes(one));
+  const isOfficer = OFFICERS.some((role) => viewer.roles.includes(role));
+  return own.find((one) => !isOurs(one)) ?? own[0] ?? (isOfficer ? parties.find(isOurs) : undefined);
+}
+
+export const holdersOf = ({ role: held }: Pick<CommunityTables, 'role'>, role: string): string[] =>
+  [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
+
+/** Everybody who speaks for a party. Nobody does for an outside party without an account. */
+export function speakersOf(id: PartyId, people: CommunityTables, now: Instant): string[] {
+  if (people.person.get(id)) return [id];
+  const appointed = [...people.representative.scan({ party: id })].filter(({ until }) => until > now);
+  const officers = oursInView(people)(id) ? OFFICERS.flatMap((role) => holdersOf(people, role)) : [];
+  return [...appointed.map(({ person }) => person), ...officers];
+}

@@ -1,0 +1,25 @@
+// Bytes and numbers in proofs. Each has exactly one spelling, so that no altered text passes for the original.
+import { HASH_BYTES } from '#kernel';
+import { NotProven } from './not-proven.ts';
+
+export const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
+
+/** Standard base64 with padding; undefined for anything else, which `Buffer.from` alone would skip over. */
+export function bytesIn(text: unknown): Buffer | undefined {
+  if (typeof text !== 'string') return undefined;
+  const bytes = Buffer.from(text, 'base64');
+  return bytes.toString('base64') === text ? bytes : undefined;
+}
+
+/** @throws NotProven */
+export function hashIn(text: unknown): Buffer {
+  const bytes = bytesIn(text);
+  if (bytes?.length !== HASH_BYTES) throw new NotProven('malformed', 'a hash is not 32 bytes in base64');
+  return bytes;
+}
+
+/** A decimal number without leading zeros. @throws NotProven */
+export function countIn(text: string | undefined): number {
+  if (!/^(0|[1-9]\d{0,14})$/.test(text ?? '')) throw new NotProven('malformed', 'a size or index is not a number');
+  return Number(text);
+}

@@ -1,0 +1,55 @@
+// The proof that one entry is in the log (c2sp.org/tlog-proof). Its `extra` is the leaf, then salt and text if the entry is shown.
+import { HASH_BYTES, leafHash, rootOfPath } from '#kernel';
+import { openCheckpoint, type TreeHead } from './checkpoint.ts';
+import { base64, bytesIn, countIn, hashIn } from './encoding.ts';
+import { eventIn, leafOfEntry, type Entry, type EntryEvent } from './entry.ts';
+import { NotProven } from './not-proven.ts';
+import type { VerifierKey } from './note.ts';
+
+const FORMAT = 'c2sp.org/tlog-proof@v1';
+const LEAF_BYTES = 2 * HASH_BYTES;
+
+export interface ProvenEntry extends TreeHead {
+  readonly position: number;
+  /** The entry's chain hash, in hexadecimal. */
+  readonly chain: string;
+  /** Absent if the proof keeps the entry's contents to itself. */
+  readonly event?: EntryEvent;
+}
+
+/** @param proven an entry, to show what it says; or only its leaf */
+export function proofText(
+  proven: Entry | Buffer,
+  position: number,
+  path: readonly Buffer[],
+  checkpoint: string,
+): string {
+  const extra = Buffer.isBuffer(proven)
+    ? proven
+    : Buffer.concat([leafOfEntry(proven), hashIn(proven[1]), Buffer.from(proven[2])]);
+  return [FORMAT, `extra ${base64(extra)}`, `index ${position - 1}`, ...path.map(base64), '', checkpoint].join('\n');
+}
+
+/** @throws NotProven */
+export function openProof(proof: string, key: VerifierKey): ProvenEntry {
+  const blank = proof.indexOf('\n\n');
+  const [format, extraLine = '', indexLine = '', ...path] = proof.slice(0, Math.max(blank, 0)).split('\n');
+  const extra = bytesIn(/^extra (.+)$/.exec(extraLine)?.[1]);
+  if (format !== FORMAT || !extra || extra.length < LEAF_BYTES)
+    throw new NotProven('malformed', 'it is not the proof of an entry');
+  const index = countIn(/^index (.+)$/.exec(indexLine)?.[1]);
+  const head = openCheckpoint(proof.slice(blank + 2), key);
+  const leaf = extra.subarray(0, LEAF_BYTES);
+  if (!rootOfPath(leafHash(leaf), index, head.size, path.map(hashIn))?.equals(head.root)) throw notInHistory();
+
+  const chain = leaf.subarray(0, HASH_BYTES);
+  const proven = { ...head, position: index + 1, chain: chain.toString('hex') };
+  if (extra.length === LEAF_BYTES) return proven;
+  const [salt, text] = [extra.subarray(LEAF_BYTES, LEAF_BYTES + HASH_BYTES), extra.subarray(LEAF_BYTES + HASH_BYTES)];
+  const entry: Entry = [base64(chain), base64(salt), text.toString()];
+  const event = eventIn(entry);
+  if (!leafOfEntry(entry).equals(leaf) || event.position !== proven.position) throw notInHistory();
+  return { ...proven, event };
+}
+
+const notInHistory = () => new NotProven('not-in-history', 'the entry is not in the signed history');

@@ -1,0 +1,89 @@
+// Signed notes (c2sp.org/signed-note) with Ed25519, and the text form of the key that checks them.
+import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
+import { sha256 } from '#kernel';
+import { base64, bytesIn } from './encoding.ts';
+import { NotProven } from './not-proven.ts';
+
+/** The public half of a community's key. */
+export interface VerifierKey {
+  /** `biolithic/<community id>`. */
+  readonly name: string;
+  /** 32 bytes. */
+  readonly publicKey: Buffer;
+}
+
+export interface Signer extends VerifierKey {
+  sign(message: Uint8Array): Buffer;
+}
+
+const ED25519 = Buffer.of(1);
+const ID_BYTES = 4;
+const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
+const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
+/** Leaves room for the 16 signatures of 5 kB that the specification asks verifiers to accept. */
+const LONGEST_NOTE = 128 * 1024;
+
+const idOf = ({ name, publicKey }: VerifierKey): Buffer =>
+  sha256(Buffer.from(`${name}\n`), ED25519, publicKey).subarray(0, ID_BYTES);
+
+/** @param seed the 32 bytes of an Ed25519 private key */
+export function signerOf(name: string, seed: Uint8Array): Signer {
+  const key = createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX, seed]), format: 'der', type: 'pkcs8' });
+  const publicKey = createPublicKey(key).export({ format: 'der', type: 'spki' }).subarray(SPKI_PREFIX.length);
+  return { name, publicKey, sign: (message) => sign(null, message, key) };
+}
+
+export function isSignedBy(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
+  const key = createPublicKey({ key: Buffer.concat([SPKI_PREFIX, publicKey]), format: 'der', type: 'spki' });
+  return verify(null, message, key, signature);
+}
+
+/** `name+id+key`, as other tools for signed notes read it. */
+export const keyText = (key: VerifierKey): string =>
+  `${key.name}+${idOf(key).toString('hex')}+${base64(Buffer.concat([ED25519, key.publicKey]))}`;
+
+/** Ignores white space, since keys are copied from paper. The id catches typing mistakes. @throws NotProven */
+export function keyIn(typed: string): VerifierKey {
+  const text = typed.replaceAll(/\s/g, '');
+  const [, name, encoded] = /^([^+]+)\+[0-9a-f]{8}\+(.{44})$/.exec(text) ?? [];
+  const publicKey = bytesIn(encoded)?.subarray(ED25519.length);
+  if (name === undefined || publicKey?.length !== 32)
+    throw new NotProven('no-key', 'that is not a public key: it should look like biolithic/ID+1a2b3c4d+AbC…');
+  if (keyText({ name, publicKey }) !== text) throw new NotProven('no-key', 'the public key has a typing mistake');
+  return { name, publicKey };
+}
+
+/** @param text whole lines, each ending in a newline */
+export function signedNote(text: string, signer: Signer): string {
+  const signature = Buffer.concat([idOf(signer), signer.sign(Buffer.from(text))]);
+  return `${text}\n— ${signer.name} ${base64(signature)}\n`;
+}
+
+/** The text of a note that this key signed, with its last newline. Other keys' signatures are ignored. @throws NotProven */
+export function openNote(note: string, key: VerifierKey): string {
+  const blank = note.lastIndexOf('\n\n');
+  if (note.length > LONGEST_NOTE || blank < 0 || !note.endsWith('\n') || !isPlainText(note))
+    throw new NotProven('malformed', 'it is not a signed note');
+  const text = note.slice(0, blank + 1);
+  const id = idOf(key);
+  const signatures = note
+    .slice(blank + 2, -1)
+    .split('\n')
+    .map(signatureIn)
+    .filter(({ name, bytes }) => name === key.name && id.equals(bytes.subarray(0, ID_BYTES)));
+  if (signatures.length === 0) throw new NotProven('other-key', 'it was not signed with this key');
+  if (!signatures.every(({ bytes }) => isSignedBy(key.publicKey, Buffer.from(text), bytes.subarray(ID_BYTES))))
+    throw new NotProven('bad-signature', 'it was changed after it was signed');
+  return text;
+}
+
+/** No ASCII control character but the newline. */
+const isPlainText = (note: string): boolean => note.isWellFormed() && !/[^\n -\u{10ffff}]/u.test(note);
+
+function signatureIn(line: string): { name: string; bytes: Buffer } {
+  const [, name, encoded] = /^— ([^\s+]+) (\S+)$/.exec(line) ?? [];
+  const bytes = bytesIn(encoded);
+  if (name === undefined || !bytes || bytes.length <= ID_BYTES)
+    throw new NotProven('malformed', 'a signature line is damaged');
+  return { name, bytes };
+}

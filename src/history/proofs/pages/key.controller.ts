@@ -1,0 +1,26 @@
+// The community's public key and checkpoint, for people.
+import { Controller } from '@nestjs/common';
+import { notFound, PublicUrl, type Html } from '#http';
+import { Proofs } from '../services/index.ts';
+import { Pages } from '#web/pages.ts';
+import { reachedAt } from '#community/people/pages/reach.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { KeyPage } from './key.page.tsx';
+import { sealOf } from './seal.tsx';
+
+@Controller('record')
+export class KeyPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly proofs: Proofs,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Page('key')
+  async key(@Visiting() visit: Visit): Promise<Html> {
+    if (!visit.community) notFound('community', 'self');
+    const seal = await sealOf(this.proofs, visit, reachedAt(visit.origin, this.site));
+    return this.pages.show(visit, { title: visit.words.proofs.title, main: KeyPage({ visit, seal }) });
+  }
+}

@@ -1,0 +1,145 @@
+// The routes of the community's key, its checkpoints and proofs.
+import { Controller, Get, Res } from '@nestjs/common';
+import { Type } from 'class-transformer';
+import { IsInt, Max, Min } from 'class-validator';
+import type { FastifyReply } from 'fastify';
+import { Disclosures } from '#community/services';
+import {
+  answer,
+  Answers,
+  Describes,
+  edgeRejections,
+  Listing,
+  LogReader,
+  notFound,
+  objectOf,
+  PathId,
+  Public,
+  reached,
+  Reading,
+  Rejects,
+  timedAnswer,
+  Viewing,
+} from '#http';
+import { EventCatalogue, maySee, type Viewer } from '#kernel';
+import { recordedOf } from '#runtime';
+import { Doc } from '#validation';
+import { keyText } from './note.ts';
+import { Proofs } from './proofs.service.ts';
+
+const PLAIN = 'text/plain; charset=utf-8';
+const text = { type: 'string' };
+
+class Sizes {
+  @Doc('The number of entries in the earlier checkpoint.')
+  @Type(() => Number)
+  @IsInt()
+  @Min(1)
+  @Max(Number.MAX_SAFE_INTEGER)
+  readonly from!: number;
+
+  @Doc('The number of entries in the later checkpoint.')
+  @Type(() => Number)
+  @IsInt()
+  @Min(1)
+  @Max(Number.MAX_SAFE_INTEGER)
+  readonly to!: number;
+}
+
+const publicKey = objectOf<{ key: string }>({
+  key: { ...text, description: 'The Ed25519 key as a C2SP verifier key: `biolithic/<community>+<id>+<key>`.' },
+});
+
+const consistency = objectOf<Sizes & { hashes: string[] }>({
+  from: { type: 'integer', minimum: 1, description: 'The number of entries in the earlier checkpoint.' },
+  to: { type: 'integer', minimum: 1, description: 'The number of entries in the later checkpoint.' },
+  hashes: { type: 'array', items: text, description: 'The RFC 6962 consistency proof, in base64.' },
+});
+
+@Controller('record')
+export class ProofsController {
+  constructor(
+    private readonly proofs: Proofs,
+    private readonly log: LogReader,
+    private readonly catalogue: EventCatalogue,
+    private readonly disclosures: Disclosures,
+  ) {}
+
+  @Get('key')
+  @Public()
+  @Describes(
+    'The community’s public key',
+    'Checks its checkpoints, proofs, receipts and case files. Get it before you need it, and compare it with the minutes.',
+  )
+  @Answers(publicKey)
+  @Rejects('CommunityNotFounded')
+  async key(@Reading() at: Reading) {
+    return timedAnswer(await this.sizeAt(at), { key: keyText(this.proofs.key()) });
+  }
+
+  @Get('checkpoint')
+  @Public()
+  @Describes(
+    'A signed checkpoint of the log',
+    'A C2SP checkpoint: the number of entries and the Merkle root over them. Keep it to detect a later change to the history.',
+  )
+  @Answers(text, 'one', { mediaType: 'text/plain' })
+  @Rejects('CommunityNotFounded')
+  async checkpoint(@Reading() at: Reading) {
+    const size = await this.sizeAt(at);
+    if (size === 0) notFound('checkpoint', '0');
+    return answer(size, await this.proofs.checkpoint(size), PLAIN);
+  }
+
+  @Get('consistency')
+  @Public()
+  @Describes(
+    'Proof that the log has only grown',
+    'Shows that the log with `to` entries begins with the log with `from` entries. A replica catches up before it refuses `to`.',
+  )
+  @Answers(consistency)
+  @Rejects('CommunityNotFounded', 'PositionBeyondHead')
+  async consistency(@Listing(Sizes) { from, to }: Sizes, @Reading() at: Reading) {
+    if (from > to)
+      throw edgeRejections.MalformedRequest({ problems: [{ property: 'from', problem: 'from must not exceed to' }] });
+    // Witnesses take a refusal to mean that entries were lost, so a replica must not refuse merely for being behind.
+    if (to > (await this.sizeAt(at))) await this.log.catchUp();
+    return timedAnswer(to, { from, to, hashes: await this.proofs.consistency(from, to) });
+  }
+
+  @Get('proofs/:position')
+  @Public()
+  @Describes(
+    'Proof of an entry that you may see',
+    'A C2SP tlog-proof that shows the entry and ties it to a signed checkpoint. An entry that holds a secret key is proven without its contents.',
+  )
+  @Answers(text, 'one', { mediaType: 'text/plain' })
+  @Rejects('CommunityNotFounded')
+  async proof(
+    @PathId('position', 'The entry’s position in the log.') asked: string,
+    @Reading() at: Reading,
+    @Viewing() viewer: Viewer,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ) {
+    const size = await this.sizeAt(at);
+    const position = /^[1-9]\d{0,14}$/.test(asked) ? Number(asked) : Infinity;
+    const [stored] = position <= size ? this.log.readAll(position - 1, 1, 'proven') : [];
+    const event = (stored && recordedOf(this.catalogue, stored)) ?? notFound('entry', asked);
+    const audience = this.catalogue.audienceOf(event);
+    if (!maySee(viewer, audience)) notFound('entry', asked);
+
+    const proof = await this.proofs.proof(
+      position,
+      size,
+      this.catalogue.describe(event.type).withheld ? 'hidden' : 'shown',
+    );
+    if (!maySee({ ...viewer, roles: [] }, audience)) await this.disclosures.record(viewer, 'log');
+    void reply.header('content-disposition', `attachment; filename="entry-${position}.tlog-proof"`);
+    return answer(size, proof, PLAIN);
+  }
+
+  private async sizeAt({ asOf, waitFor }: Reading): Promise<number> {
+    await reached(this.log, Math.max(asOf ?? 0, waitFor ?? 0));
+    return asOf ?? this.log.head().position;
+  }
+}

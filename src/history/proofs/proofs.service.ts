@@ -1,0 +1,115 @@
+// Signs checkpoints and makes proofs. It proves whatever it is asked to: callers decide who may see an entry.
+import { Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { charter, CHARTER_STREAM, communityRejections } from '#community';
+import { LogReader, Secrets } from '#http';
+import { CommandExecutor, runtimeRejections } from '#runtime';
+import { originOf, signedCheckpoint } from './checkpoint.ts';
+import { hashIn } from './encoding.ts';
+import { leafOfEntry, type Entry } from './entry.ts';
+import { proofText } from './entry-proof.ts';
+import type { Excerpt } from './excerpt.ts';
+import { signedNote, signerOf, type Signer, type VerifierKey } from './note.ts';
+import { signedReceipt, type Receipt, type Statement } from './receipt.ts';
+import { consistencySpans, hiddenSpans, inclusionSpans, type Span } from './tree.ts';
+import { TreeThread } from './tree-thread.ts';
+
+/** The tree catches up unasked once it is this many rows behind, which take about a third of a second to hash. */
+const MOST_BEHIND = 16_384;
+const LOOK_EVERY_MS = 60_000;
+
+/** Every method but the hooks throws CommunityNotFounded while there is no community to name the key after. */
+@Injectable()
+export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
+  private readonly tree: TreeThread;
+  private asked = 0;
+  private looking: NodeJS.Timeout | undefined;
+  private known: Signer | undefined;
+
+  constructor(
+    private readonly log: LogReader,
+    private readonly secrets: Secrets,
+    private readonly executor: CommandExecutor,
+  ) {
+    this.tree = new TreeThread(log.location);
+  }
+
+  onApplicationBootstrap(): void {
+    // Whoever next asks for a proof meets the same failure, and is told.
+    const look = () => this.catchUp().catch(() => {});
+    this.looking = setInterval(look, LOOK_EVERY_MS).unref();
+    void look();
+  }
+
+  onApplicationShutdown(): Promise<void> {
+    clearInterval(this.looking);
+    return this.tree.close();
+  }
+
+  /** The community's public key. `keyText` writes it out. */
+  key(): VerifierKey {
+    const { name, publicKey } = this.signer();
+    return { name, publicKey };
+  }
+
+  /** A signed note. Its first line must name a format of its own, so that it cannot pass for a checkpoint. */
+  note(text: string): string {
+    return signedNote(text, this.signer());
+  }
+
+  /** The signed checkpoint of the log's first `size` entries. */
+  async checkpoint(size = this.log.head().position): Promise<string> {
+    return (await this.ask(size, [], [])).checkpoint;
+  }
+
+  /** These entries, in log order and each once, tied to the checkpoint at `size`. */
+  async excerpt(positions: Iterable<number>, size = this.log.head().position): Promise<Excerpt> {
+    const shown = [...new Set(positions)].sort((a, b) => a - b);
+    const indexes = shown.map((position) => position - 1);
+    return this.ask(size, [...hiddenSpans(indexes, size)], shown);
+  }
+
+  /** The hashes that show that the log at `size` begins with the log at `earlier`, in base64. */
+  async consistency(earlier: number, size: number): Promise<readonly string[]> {
+    if (earlier < 1 || earlier > size) throw new RangeError(`no log of ${size} entries begins with ${earlier}`);
+    return (await this.ask(size, consistencySpans(earlier, size), [])).hashes;
+  }
+
+  /** An entry's `.tlog-proof`. */
+  async proof(position: number, size: number, contents: 'shown' | 'hidden'): Promise<string> {
+    const { checkpoint, hashes, entries } = await this.ask(size, inclusionSpans(position - 1, size), [position]);
+    const entry = entries[0] as Entry;
+    return proofText(contents === 'shown' ? entry : leafOfEntry(entry), position, hashes.map(hashIn), checkpoint);
+  }
+
+  /** Its proof is for the log that ends with the entry, so a receipt is the same whenever it is fetched. */
+  async receipt(statement: Statement): Promise<Receipt> {
+    const proof = await this.proof(statement.position, statement.position, 'hidden');
+    return { ...signedReceipt(statement, this.signer()), proof };
+  }
+
+  private async ask(size: number, spans: readonly Span[], positions: readonly number[]): Promise<Excerpt> {
+    const signer = this.signer();
+    const head = this.log.head().position;
+    if (size > head) throw runtimeRejections.PositionBeyondHead({ position: size, head });
+    if (size < 1 || positions.some((position) => position < 1 || position > size))
+      throw new RangeError(`positions run from 1 to ${size}`);
+    this.asked = Math.max(this.asked, size);
+    const { roots, entries } = await this.tree.ask({ size, spans: [[0, size], ...spans], positions });
+    const [root, ...hashes] = roots;
+    return { checkpoint: signedCheckpoint({ size, root: hashIn(root) }, signer), entries, hashes };
+  }
+
+  private async catchUp(): Promise<void> {
+    const size = this.log.head().position;
+    if (size - this.asked < MOST_BEHIND) return;
+    this.asked = size;
+    await this.tree.ask({ size, spans: [], positions: [] });
+  }
+
+  private signer(): Signer {
+    if (this.known) return this.known;
+    const { state } = this.executor.folds.load(charter, CHARTER_STREAM);
+    if (state.status === 'absent') throw communityRejections.CommunityNotFounded();
+    return (this.known = signerOf(originOf(state.community), this.secrets.key('receipt')));
+  }
+}

@@ -1,0 +1,99 @@
+// Receipts: the service's signed word that somebody's entry is in the log, without its contents. A ballot's receipt proves that a person
+// voted, but not how.
+import { canonicalJson, INSTANT, isUuid, type Instant } from '#kernel';
+import { originOf } from './checkpoint.ts';
+import { openProof } from './entry-proof.ts';
+import type { ProvenExcerpt } from './excerpt.ts';
+import { NotProven } from './not-proven.ts';
+import { isSignedBy, type Signer, type VerifierKey } from './note.ts';
+
+export interface Statement {
+  readonly format: 'biolithic-receipt-1';
+  /** Id of the community. */
+  readonly community: string;
+  /** Of the entry in its log. */
+  readonly position: number;
+  /** Chain hash of the log at that position: over the entry and all before it. */
+  readonly hash: string;
+  /** Log time of the entry. */
+  readonly time: Instant;
+}
+
+export interface Receipt {
+  readonly statement: Statement;
+  /** Ed25519 public key, base64url. */
+  readonly key: string;
+  /** Ed25519 signature over the canonical JSON (RFC 8785) of the statement, base64url. */
+  readonly signature: string;
+  /** The entry's `.tlog-proof` in the log that ends with it. Older receipts have none. */
+  readonly proof?: string;
+}
+
+const HASH = /^[0-9a-f]{64}$/;
+const KEY = /^[\w-]{43}$/;
+const SIGNATURE = /^[\w-]{86}$/;
+
+const bytesOf = (statement: Statement): Buffer => Buffer.from(canonicalJson(statement));
+const isText = (value: unknown, form: RegExp): value is string => typeof value === 'string' && form.test(value);
+
+export const signedReceipt = (statement: Statement, signer: Signer): Receipt => ({
+  statement,
+  key: signer.publicKey.toString('base64url'),
+  signature: signer.sign(bytesOf(statement)).toString('base64url'),
+});
+
+/** Whether the receipt's own key signed the statement. Whose key that is, is another question. */
+export const isSigned = ({ statement, key, signature }: Receipt): boolean =>
+  isSignedBy(Buffer.from(key, 'base64url'), bytesOf(statement), Buffer.from(signature, 'base64url'));
+
+/** undefined if the text is not a receipt. */
+export function receiptIn(text: string): Receipt | undefined {
+  let read: unknown;
+  try {
+    read = JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  const { statement, key, signature, proof } = (read ?? {}) as Partial<Record<keyof Receipt, unknown>>;
+  const { format, community, position, hash, time } = (statement ?? {}) as Partial<Record<keyof Statement, unknown>>;
+  const isPlaced = isUuid(community) && typeof position === 'number' && Number.isSafeInteger(position) && position > 0;
+  if (format !== 'biolithic-receipt-1' || !isPlaced || !isText(hash, HASH) || !isText(time, INSTANT)) return undefined;
+  if (!isText(key, KEY) || !isText(signature, SIGNATURE)) return undefined;
+  const receipt: Receipt = { statement: { format, community, position, hash, time }, key, signature };
+  if (proof === undefined) return receipt;
+  return typeof proof === 'string' ? { ...receipt, proof } : undefined;
+}
+
+/** Checks that this key signed the receipt. Gives the root of the log up to its entry, if it has a proof. @throws NotProven */
+export function openReceipt(receipt: Receipt, key: VerifierKey): Buffer | undefined {
+  const { statement, proof } = receipt;
+  if (receipt.key !== key.publicKey.toString('base64url') || originOf(statement.community) !== key.name)
+    throw new NotProven('other-key', 'the receipt was not signed with this key');
+  if (!isSigned(receipt)) throw new NotProven('bad-signature', 'the receipt was changed after it was signed');
+  if (proof === undefined) return undefined;
+  const { position, size, chain, root } = openProof(proof, key);
+  if (position !== statement.position || size !== position || chain !== statement.hash)
+    throw new NotProven('malformed', 'the proof in the receipt is about another entry');
+  return root;
+}
+
+export type ReceiptFinding =
+  /** The entry is shown, and nothing up to it has changed since the receipt was issued. */
+  | 'same-history'
+  /** The entry is shown with the receipt's hash. An older receipt has no proof that could say more. */
+  | 'same-hash'
+  /** The excerpt does not show that entry. */
+  | 'not-shown'
+  /** The same key has signed two different histories. */
+  | 'rewritten';
+
+/** @throws NotProven the receipt itself is not valid under this key */
+export function receiptAgainst(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey): ReceiptFinding {
+  const root = openReceipt(receipt, key);
+  const { position, hash } = receipt.statement;
+  const shown = excerpt.rootAt(position);
+  if (!shown) return 'not-shown';
+  if (excerpt.chainAt(position) !== hash) return 'rewritten';
+  if (!root) return 'same-hash';
+  return root.equals(shown) ? 'same-history' : 'rewritten';
+}

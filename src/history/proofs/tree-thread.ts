@@ -1,0 +1,53 @@
+// Asks the tree's thread, which starts with the first question. Neither startup nor a command ever waits for it.
+import { Worker } from 'node:worker_threads';
+import { LogUnavailable, type LogLocation } from '#event-log';
+import { runtimeRejections } from '#runtime';
+import type { FromTree, TreeAnswer, TreeQuestion } from './tree-worker.ts';
+
+/** More questions than this are turned away, as happens while a long log is hashed for the first time. */
+const MOST_WAITING = 256;
+
+export class TreeThread {
+  private readonly log: LogLocation;
+  private readonly waiting: PromiseWithResolvers<TreeAnswer>[] = [];
+  private worker: Worker | undefined;
+  private closed = false;
+
+  constructor(log: LogLocation) {
+    this.log = log;
+  }
+
+  /** @throws Rejection TooMuchContention, ShuttingDown @throws LogUnavailable */
+  async ask(question: TreeQuestion): Promise<TreeAnswer> {
+    if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
+    if (this.waiting.length >= MOST_WAITING) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
+    const answer = Promise.withResolvers<TreeAnswer>();
+    this.worker ??= this.start();
+    this.worker.postMessage(question);
+    this.waiting.push(answer);
+    return answer.promise;
+  }
+
+  async close(): Promise<void> {
+    this.closed = true;
+    await this.worker?.terminate();
+  }
+
+  private start(): Worker {
+    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+    const worker = new Worker(new URL(`./tree-worker.${extension}`, import.meta.url), { workerData: this.log });
+    let failure: unknown;
+    worker.on('message', (message: FromTree) => {
+      const answer = this.waiting.shift();
+      if ('unreadable' in message) answer?.reject(new LogUnavailable(message.unreadable, 'none'));
+      else answer?.resolve(message);
+    });
+    worker.on('error', (error) => (failure = error));
+    worker.on('exit', () => {
+      this.worker = undefined;
+      for (const { reject } of this.waiting.splice(0))
+        reject(failure ?? runtimeRejections.ShuttingDown({ retryAfter: 1 }));
+    });
+    return worker;
+  }
+}

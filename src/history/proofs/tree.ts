@@ -1,0 +1,86 @@
+// Which subtrees each kind of proof consists of (RFC 6962, section 2.1). Leaves are counted from 0: index = position − 1.
+import { nodeHash } from '#kernel';
+import type { TreeHead } from './checkpoint.ts';
+
+/** The leaves with from ≤ index < to. */
+export type Span = readonly [from: number, to: number];
+
+/** Where a span of two or more leaves divides: its left part is the largest power of two that is smaller than it. */
+export function middleOf([from, to]: Span): number {
+  let left = 1;
+  while (left * 2 < to - from) left *= 2;
+  return from + left;
+}
+
+/** The subtrees that prove one leaf, from its sibling upwards. */
+export function inclusionSpans(index: number, size: number): Span[] {
+  const spans: Span[] = [];
+  for (let [from, to] = [0, size]; to - from > 1;) {
+    const middle = middleOf([from, to]);
+    spans.unshift(index < middle ? [middle, to] : [from, middle]);
+    [from, to] = index < middle ? [from, middle] : [middle, to];
+  }
+  return spans;
+}
+
+/** The subtrees that prove that a tree of `size` leaves begins with the tree of `earlier` leaves, where 0 < earlier ≤ size. */
+export function consistencySpans(earlier: number, size: number): Span[] {
+  const spans: Span[] = [];
+  let [from, to] = [0, size];
+  while (to !== earlier) {
+    const middle = middleOf([from, to]);
+    spans.unshift(earlier <= middle ? [middle, to] : [from, middle]);
+    [from, to] = earlier <= middle ? [from, middle] : [middle, to];
+  }
+  // A subtree that starts at 0 is the earlier tree itself, whose root the verifier has.
+  return from === 0 ? spans : [[from, to], ...spans];
+}
+
+/** The largest subtrees that hold none of these leaves, from left to right. `indexes` rise, and are below `size`. */
+export function* hiddenSpans(indexes: readonly number[], size: number): Generator<Span> {
+  let next = 0;
+  function* within([from, to]: Span): Generator<Span> {
+    if ((indexes[next] ?? size) >= to) yield [from, to];
+    else if (to - from === 1) next += 1;
+    else {
+      const middle = middleOf([from, to]);
+      yield* within([from, middle]);
+      yield* within([middle, to]);
+    }
+  }
+  yield* within([0, size]);
+}
+
+/** A tree of which only some subtrees are known. */
+export class PartialTree {
+  private readonly roots = new Map<string, Buffer>();
+
+  set(span: Span, root: Buffer): void {
+    this.roots.set(span.join(), root);
+  }
+
+  /** undefined unless known subtrees make up the span. */
+  rootOf(span: Span): Buffer | undefined {
+    const [from, to] = span;
+    const known = this.roots.get(span.join());
+    if (known || to - from <= 1) return known;
+    const middle = middleOf(span);
+    const left = this.rootOf([from, middle]);
+    const right = left && this.rootOf([middle, to]);
+    if (!left || !right) return undefined;
+    const root = nodeHash(left, right);
+    this.set(span, root);
+    return root;
+  }
+}
+
+/** Whether the proof shows that `later` only added leaves to `earlier`. */
+export function isConsistent(earlier: TreeHead, later: TreeHead, proof: readonly Buffer[]): boolean {
+  if (earlier.size < 1 || earlier.size > later.size) return false;
+  const spans = consistencySpans(earlier.size, later.size);
+  if (spans.length !== proof.length) return false;
+  const tree = new PartialTree();
+  if (spans[0]?.[1] !== earlier.size) tree.set([0, earlier.size], earlier.root);
+  spans.forEach((span, at) => tree.set(span, proof[at] as Buffer));
+  return [earlier, later].every(({ size, root }) => tree.rootOf([0, size])?.equals(root));
+}

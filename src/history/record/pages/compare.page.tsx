@@ -1,0 +1,142 @@
+// Two moments of one thing side by side: what changed, and the entries that changed it.
+import { Difference } from '#web/kit/difference.tsx';
+import { Select } from '#web/kit/form.tsx';
+import { plain } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { Fact, Facts } from './facts.ts';
+import { recordPath, type Line, type Told } from './histories.ts';
+import { Entries } from './history.tsx';
+import type { Subject } from './subjects.ts';
+
+export interface Moment {
+  readonly position: number;
+  /** ms */
+  readonly time: number;
+  readonly facts: Facts | undefined;
+}
+
+export interface Comparison {
+  readonly about: string;
+  readonly subject: Subject;
+  /** The entries that can be picked, newest first. */
+  readonly lines: readonly Line[];
+  readonly earlier: Moment;
+  readonly later: Moment;
+  readonly between: Told;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: Comparison;
+}
+
+/** Facts that are long enough for their changes to be marked word by word. */
+const TEXTS: ReadonlySet<Fact> = new Set(['text', 'says']);
+
+function Moments({ visit, seen: { about, lines, earlier, later } }: Props) {
+  const { say, words } = visit;
+  const { compare } = words.record;
+  const labels = new Map(lines.map((line) => [line.position, `${say.dayAndTime(line.time)}: ${plain(line.sentence)}`]));
+  if (!labels.has(visit.position))
+    labels.set(visit.position, visit.isPast ? say.dayAndTime(visit.now) : words.frame.now);
+  for (const { position, time } of [earlier, later])
+    if (!labels.has(position)) labels.set(position, say.dayAndTime(time));
+  const options = [...labels].toSorted(([a], [b]) => a - b).map(([at, label]) => [String(at), label] as const);
+  return (
+    <form class="record-filters no-print" action="/record/compare">
+      <input type="hidden" name="about" value={about} />
+      {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+      <Select visit={visit} name="from" label={compare.earlier} options={options} value={String(earlier.position)} />
+      <Select visit={visit} name="to" label={compare.later} options={options} value={String(later.position)} />
+      <div class="acts">
+        <button class="btn">{compare.submit}</button>
+      </div>
+    </form>
+  );
+}
+
+/** The lists are too narrow for a whole sentence, so the chosen entries are told again. */
+function Chosen({ visit, seen }: Props) {
+  const { compare } = visit.words.record;
+  return (
+    <>
+      {(['earlier', 'later'] as const).map((which) => {
+        const line = seen.lines.find(({ position }) => position === seen[which].position);
+        return line && <p class="soft">{`${compare[which]}: ${plain(line.sentence)}`}</p>;
+      })}
+    </>
+  );
+}
+
+function Changes({ visit, seen: { earlier, later } }: Props) {
+  const { compare } = visit.words.record;
+  const [before, after] = [earlier.facts, later.facts];
+  if (!before || !after) return <p>{compare.unseen(visit.say.dayAndTime((before ? later : earlier).time))}</p>;
+  const changed = (Object.keys(after) as Fact[]).filter((fact) => before[fact] !== after[fact]);
+  if (changed.length === 0) return <p>{compare.same}</p>;
+  return (
+    <table class="changes">
+      <thead>
+        <tr>
+          <td />
+          <th scope="col">{visit.say.dayAndTime(earlier.time)}</th>
+          <th scope="col">{visit.say.dayAndTime(later.time)}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {changed.map((fact) => (
+          <tr>
+            <th scope="row">{compare.facts[fact]}</th>
+            {TEXTS.has(fact) ? (
+              <td colSpan={2} class="written">
+                <Difference visit={visit} from={before[fact] ?? ''} to={after[fact] ?? ''} />
+              </td>
+            ) : (
+              <>
+                <td>{before[fact] || '–'}</td>
+                <td>
+                  <b>{after[fact] || '–'}</b>
+                </td>
+              </>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function ComparePage(props: Props) {
+  const { visit, seen } = props;
+  const { record } = visit.words;
+  const { about, subject, earlier, between } = seen;
+  return (
+    <div class="record">
+      <p class="when">{record.compare.title}</p>
+      <h1>
+        <b>{subject.name}</b>
+      </h1>
+      <Moments {...props} />
+      <Chosen {...props} />
+      <section class="lead">
+        <h2>{record.compare.changed}</h2>
+        <Changes {...props} />
+      </section>
+      <section class="lead">
+        <h2>{record.compare.between}</h2>
+        {between.before !== undefined && (
+          <p>
+            <a href={visit.to(recordPath({ about, after: earlier.position, before: between.before }))}>
+              {record.older}
+            </a>
+          </p>
+        )}
+        {between.lines.length === 0 && <p>{record.nothing}</p>}
+        <Entries visit={visit} lines={between.lines.toReversed()} />
+        <p>
+          <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
+        </p>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+// What a proposal, a protocol or a lot was like at one moment, as texts that can be compared.
+import type { Clause } from '#community';
+import { lotById, materialCustody } from '#custody';
+import {
+  proposalFor,
+  protocolStatus,
+  textsView,
+  type Certificate,
+  type Measure,
+  type SuspendedClause,
+} from '#governance';
+import { quantityOf } from '#kernel';
+import { codeIn } from '../index.ts';
+import { ownProse, saysOf } from '#governance/proposals/pages/effect.ts';
+import { stateOf } from '#governance/proposals/pages/state.ts';
+import { exactAmount } from '#web/kit/amount.tsx';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { lotName } from '#custody/lots/pages/naming.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Words } from '#web/words';
+import type { Subject } from './subjects.ts';
+
+export type Fact = keyof Words['record']['compare']['facts'];
+export type Facts = Partial<Record<Fact, string | undefined>>;
+
+/** undefined if the thing was not there yet, or the reader may not see it as it was. */
+type FactsOf = (visit: Visit, about: string) => Promise<Facts | undefined>;
+
+const momentOr = ({ say }: Visit, at: string | null): string | undefined =>
+  at === null ? undefined : `${say.full(at)}, ${say.time(at)}`;
+
+const proposal: FactsOf = async (visit, id) => {
+  const tables = await visit.read(protocolStatus);
+  const row = proposalFor(tables, visit.viewer, id);
+  if (!row) return undefined;
+  const certificate = row.certificate as Certificate | null;
+  const { result } = visit.words.record.compare;
+  return {
+    title: row.title,
+    state: stateOf(visit, row, tables),
+    text: ownProse(visit, row),
+    says: saysOf(visit, row.measure as Measure, tables).join(' '),
+    roll: row.rollSize?.toString(),
+    closes: momentOr(visit, row.closesAt),
+    result: certificate && 'yes' in certificate ? result(certificate) : undefined,
+    disputes: row.disputes ? String(row.disputes) : undefined,
+  };
+};
+
+const protocol: FactsOf = async (visit, about) => {
+  const code = codeIn(about, 'protocol') ?? '';
+  const texts = await visit.read(textsView);
+  const [text] = texts.protocolText.list({ where: { protocol: code }, order: 'newest', limit: 1 }).rows;
+  if (!text) return undefined;
+  const row = (await visit.read(protocolStatus)).protocol.get(code);
+  const suspended = new Set(((row?.suspended ?? []) as readonly SuspendedClause[]).map(({ clause }) => clause));
+  const clauses = text.clauses as readonly Clause[];
+  const inWords = (some: readonly Clause[]): string => some.map((clause) => clauseInWords(visit, clause)).join(' ');
+  const { inForce, notInForce } = visit.words.record.compare;
+  return {
+    title: text.title,
+    state: row ? inForce : notInForce,
+    text: text.prose,
+    says: inWords(clauses),
+    suspended: inWords(clauses.filter(({ id }) => suspended.has(id))),
+    ends: momentOr(visit, row?.until ?? null),
+  };
+};
+
+const lot: FactsOf = async (visit, id) => {
+  const row = lotById(await visit.read(materialCustody), visit.viewer, id);
+  return (
+    row && {
+      material: visit.materialName(row.material),
+      amount: exactAmount(visit, quantityOf(row)),
+      owner: visit.nameFirst(row.owner),
+      custodian: visit.nameFirst(row.custodian),
+      location: row.location,
+      source: row.provenance,
+      offeredTo: row.offeredTo === null ? undefined : visit.nameFirst(row.offeredTo),
+      mergedInto: row.mergedInto === null ? undefined : lotName(visit, row.mergedInto),
+    }
+  );
+};
+
+export const FACTS: Readonly<Record<NonNullable<Subject['kind']>, FactsOf>> = { proposal, protocol, lot };

@@ -1,0 +1,48 @@
+// What the address of a record page asks for.
+import { boundsOfDay, isUuid } from '#kernel';
+import { THING } from '../index.ts';
+import { instantOfLocal } from '#web/speech.ts';
+import type { Visit } from '#web/visit.ts';
+
+export type Filter = Readonly<
+  Record<'about' | 'by' | 'from' | 'to' | 'after' | 'before' | 'ballots', string | undefined>
+>;
+
+export const isPosition = (text: string): boolean => /^\d{1,15}$/.test(text);
+
+const isDay = (text: string): boolean =>
+  instantOfLocal(`${text}T12:00`, 'UTC') !== undefined && new Date(text).toISOString().startsWith(text);
+
+const CHECKS: Readonly<Record<keyof Filter, (text: string) => boolean>> = {
+  about: (text) => THING.test(text),
+  by: isUuid,
+  from: isDay,
+  to: isDay,
+  after: isPosition,
+  before: isPosition,
+  ballots: (text) => text === 'each',
+};
+
+/** `fault`: why it cannot be answered. Values that cannot be read are left out. */
+export function filterIn({ query, words }: Visit): { readonly filter: Filter; readonly fault: string | undefined } {
+  const given = Object.entries(CHECKS).flatMap(([name, isValid]) => {
+    const text = query[name];
+    return text ? [{ name, text, isValid: isValid(text) }] : [];
+  });
+  const filter = Object.fromEntries(
+    given.flatMap(({ name, text, isValid }) => (isValid ? [[name, text]] : [])),
+  ) as Filter;
+  const wrong = given.find(({ isValid }) => !isValid)?.name;
+  const { faults } = words.record;
+  if (wrong !== undefined) return { filter, fault: wrong === 'from' || wrong === 'to' ? faults.day : faults.address };
+  const { from, to } = filter;
+  return { filter, fault: from !== undefined && to !== undefined && from > to ? faults.order : undefined };
+}
+
+/** The positions that a filter spans. Days are the community's. */
+export function spanOf({ say, position }: Visit, filter: Filter, positionAt: (ms: number) => number) {
+  const { from, to, after = 0, before = Infinity } = filter;
+  const start = from === undefined ? 0 : positionAt(boundsOfDay(from, say.timeZone).start - 1);
+  const end = to === undefined ? position : positionAt(boundsOfDay(to, say.timeZone).end - 1);
+  return { after: Math.max(start, Number(after)), upTo: Math.max(0, Math.min(end, Number(before) - 1)) };
+}

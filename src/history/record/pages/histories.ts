@@ -1,0 +1,103 @@
+// Loads entries of the record for a page, as sentences.
+import { Injectable } from '@nestjs/common';
+import { LogReader, timeOfPosition } from '#http';
+import { timingOf, type Timing } from '#custody/ledger';
+import { defined, instantOf, type Recorded } from '#kernel';
+import type { BallotRun, RecordAsked } from '../index.ts';
+import { RecordReader } from '../services/index.ts';
+import type { Replay } from '#web/frame/past-bar.tsx';
+import type { Sentence } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { repeatedIn } from './repeats.ts';
+import { tellerFor } from './sentences.ts';
+import { Things } from './things.ts';
+
+/** An entry, or a run of ballots. */
+export interface Line {
+  readonly position: number;
+  /** ms */
+  readonly time: number;
+  readonly sentence: Sentence;
+  /** Absent for a run of ballots. */
+  readonly event?: Recorded;
+  /** Of a late entry or a correction. */
+  readonly timing?: Timing | undefined;
+}
+
+export interface Told {
+  readonly about: string | undefined;
+  /** Newest first. */
+  readonly lines: readonly Line[];
+  /** The position of the last entry, if there are older ones. */
+  readonly before?: number | undefined;
+}
+
+const PAGE = 40;
+
+export const recordPath = (query: Readonly<Record<string, string | number | undefined>>): string => {
+  const given = Object.entries(defined(query)).map(([name, value]): [string, string] => [name, String(value)]);
+  return given.length === 0 ? '/record' : `/record?${new URLSearchParams(given).toString()}`;
+};
+
+function toldRun(visit: Visit, things: Things, about: string | undefined, run: BallotRun): Sentence {
+  const { ballots } = visit.words.record;
+  const { position, after, proposals, count, isCut } = run;
+  const to = visit.to(recordPath({ about, after, before: position + 1, ballots: 'each' }));
+  const titles = proposals.flatMap((proposal) => things.proposal(proposal)?.text ?? []);
+  return ballots.cast({ text: ballots.count(count, isCut), to }, count, visit.say.list(titles));
+}
+
+/** A correction takes the position of its last booking, because only then has the amount changed. */
+function withoutRepeats(lines: readonly Line[]): Line[] {
+  const repeated = repeatedIn(lines.flatMap(({ event }) => event ?? []).toReversed());
+  const bookedAt = new Map([...repeated].map(([booking, correction]) => [correction, booking]));
+  return lines
+    .filter(({ position }) => !repeated.has(position))
+    .map((line) => ({ ...line, position: bookedAt.get(line.position) ?? line.position }));
+}
+
+@Injectable()
+export class Histories {
+  constructor(
+    private readonly record: RecordReader,
+    private readonly log: LogReader,
+  ) {}
+
+  /** The latest entries that the reader may see, by default up to the moment that is read. */
+  async of(visit: Visit, given: Partial<RecordAsked>): Promise<Told> {
+    const told = await this.eachEntry(visit, given);
+    return { ...told, lines: withoutRepeats(told.lines) };
+  }
+
+  private async eachEntry(visit: Visit, given: Partial<RecordAsked>): Promise<Told> {
+    const asked = { limit: PAGE, ...given, upTo: Math.min(given.upTo ?? Infinity, visit.position) };
+    const { entries, runs, before } = await this.record.page(visit.viewer, asked);
+    const [tell, things] = [await tellerFor(visit), await Things.of(visit)];
+    const timeAt = timeOfPosition(this.log);
+    const lines: Line[] = [
+      ...entries.map((event) => ({
+        position: event.position,
+        time: event.time,
+        sentence: tell(event),
+        event,
+        timing: timingOf(event, (at) => instantOf(timeAt(at))),
+      })),
+      ...runs.map((run) => ({
+        position: run.position,
+        time: timeAt(run.position),
+        sentence: toldRun(visit, things, asked.about, run),
+      })),
+    ];
+    return { about: asked.about, lines: lines.toSorted((a, b) => b.position - a.position), before };
+  }
+
+  /** For a thing's own page. `since`: the first position at which that page exists. */
+  async replay(visit: Visit, about: string, since = 0): Promise<Replay> {
+    const path = recordPath({ about });
+    if (!visit.isPast) return { path };
+    const { lines } = await this.eachEntry(visit, { about, after: Math.max(0, since - 1), limit: 2 });
+    const previous = lines.find(({ position, event }) => event && position < visit.position)?.position;
+    const next = await this.record.next(visit.viewer, about, visit.position);
+    return { path, latest: lines[0]?.sentence, previous, next };
+  }
+}

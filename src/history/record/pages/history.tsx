@@ -1,0 +1,61 @@
+// Entries of the record, day by day, and a subject's history for other pages to show.
+import type { ComponentChildren } from 'preact';
+import { instantOf } from '#kernel';
+import { Phrase } from '#web/kit/phrase.tsx';
+import { BothDates } from '#web/kit/timing.tsx';
+import type { Visit } from '#web/visit.ts';
+import { recordPath, type Line, type Told } from './histories.ts';
+
+interface EntriesProps {
+  readonly visit: Visit;
+  readonly lines: readonly Line[];
+  /** What the reader can do with an entry. */
+  readonly actions?: (line: Line) => ComponentChildren;
+}
+
+export function Entries({ visit, lines, actions }: EntriesProps) {
+  const { say } = visit;
+  return (
+    <div class="entries">
+      {[...Map.groupBy(lines, ({ time }) => say.date(time))].map(([day, ofDay]) => (
+        <>
+          <p class="day">{day}</p>
+          <ol>
+            {ofDay.map((line) => (
+              <li data-entry={line.position}>
+                <time dateTime={instantOf(line.time)}>{say.time(line.time)}</time>
+                <div>
+                  <p>
+                    <Phrase of={line.sentence} />
+                  </p>
+                  <BothDates visit={visit} timing={line.timing} />
+                  {actions && <p class="actions">{actions(line)}</p>}
+                </div>
+              </li>
+            ))}
+          </ol>
+        </>
+      ))}
+    </div>
+  );
+}
+
+/** A section with a subject's latest entries, in the order in which they were made. `Histories.of` loads them. */
+export function History({ visit, history }: { readonly visit: Visit; readonly history: Told }) {
+  const { record } = visit.words;
+  const { about, lines, before } = history;
+  return (
+    <section>
+      <h2>{record.history}</h2>
+      {before !== undefined && (
+        <p>
+          <a href={visit.to(recordPath({ about, before }))}>{record.older}</a>
+        </p>
+      )}
+      {lines.length === 0 ? <p>{record.nothing}</p> : <Entries visit={visit} lines={lines.toReversed()} />}
+      <p>
+        <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,192 @@
+// The record: its filters, its entries, and the ways into the past.
+import { Field } from '#web/kit/form.tsx';
+import type { Named } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Filter } from './filter.ts';
+import { recordPath, type Line, type Told } from './histories.ts';
+import { Entries } from './history.tsx';
+import type { Subject } from './subjects.ts';
+
+/** A name that was typed into a filter, and what it could mean. */
+export interface Choice {
+  readonly search: string;
+  readonly options: readonly Named[];
+}
+
+export interface RecordSeen {
+  readonly filter: Filter;
+  readonly fault: string | undefined;
+  readonly subject: Subject | undefined;
+  readonly choices: Partial<Record<'about' | 'by', Choice>>;
+  /** Absent until the filter is clear. */
+  readonly told: Told | undefined;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly seen: RecordSeen;
+}
+
+/** The fields in which names are typed. */
+export const SEARCHES = { about: 'thing', by: 'person' } as const;
+
+/** The same page with other filters, from its newest entry. */
+function pathWith({ visit, seen: { filter } }: Props, changes: Readonly<Record<string, string | undefined>>): string {
+  const { about, by, from, to } = filter;
+  const typed = { thing: visit.query['thing'] || undefined, person: visit.query['person'] || undefined };
+  return visit.to(recordPath({ about, by, from, to, ...typed, ...changes }));
+}
+
+function Picker(props: Props & { readonly name: keyof typeof SEARCHES; readonly chosen: string | undefined }) {
+  const { visit, seen, name, chosen } = props;
+  const { filters } = visit.words.record;
+  const field = SEARCHES[name];
+  if (chosen === undefined)
+    return <Field visit={visit} name={field} type="search" value={seen.choices[name]?.search} {...filters[name]} />;
+  return (
+    <p class="field">
+      {filters[name].label}
+      <input type="hidden" name={name} value={seen.filter[name]} />
+      <span class="chosen">
+        {chosen}
+        <a href={pathWith(props, { [name]: undefined })} aria-label={`${filters.remove}: ${chosen}`}>
+          {filters.remove}
+        </a>
+      </span>
+    </p>
+  );
+}
+
+function Filters(props: Props) {
+  const { visit, seen } = props;
+  const { filters, thisMatter } = visit.words.record;
+  const { about, by, from, to } = seen.filter;
+  return (
+    <section class="fold no-print">
+      <details open={!seen.told || [by, from, to].some(Boolean)}>
+        <summary>{filters.title}</summary>
+        <form class="record-filters" action="/record" role="search">
+          {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
+          <Picker {...props} name="about" chosen={about && (seen.subject?.name ?? thisMatter)} />
+          {visit.viewer.person !== undefined && <Picker {...props} name="by" chosen={by && visit.nameFirst(by)} />}
+          <Field visit={visit} name="from" type="date" label={filters.from} value={visit.query['from']} />
+          <Field visit={visit} name="to" type="date" label={filters.to} value={visit.query['to']} />
+          <div class="acts">
+            <button class="btn">{filters.show}</button>
+          </div>
+        </form>
+      </details>
+    </section>
+  );
+}
+
+function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
+  const { visit, seen, name } = props;
+  const { filters } = visit.words.record;
+  const choice = seen.choices[name];
+  if (!choice) return null;
+  if (choice.options.length === 0) return <p class="wrong">{filters.noMatch(choice.search)}</p>;
+  return (
+    <section>
+      <h2>{filters.which(choice.search)}</h2>
+      <ul class="news">
+        {choice.options.map(({ id, name: called }) => (
+          <li>
+            <a href={pathWith(props, { [name]: id, [SEARCHES[name]]: undefined })}>{called}</a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Actions({ visit, seen: { subject }, line: { position, event } }: Props & { readonly line: Line }) {
+  const { record, proofs } = visit.words;
+  return (
+    <>
+      {subject?.path !== undefined && position >= (subject.since ?? 0) && (
+        <a href={`${subject.path}?asOf=${position}`}>{record.asItWas}</a>
+      )}
+      {event && (
+        <a href={`/record/proofs/${event.position}`} download>
+          {proofs.download}
+        </a>
+      )}
+    </>
+  );
+}
+
+function Found(props: Props & { readonly told: Told }) {
+  const { visit, seen, told } = props;
+  const { record } = visit.words;
+  const { lines, before } = told;
+  return (
+    <section>
+      {lines.length === 0 && <p>{record.nothing}</p>}
+      <Entries visit={visit} lines={lines} actions={(line) => <Actions {...props} line={line} />} />
+      <p class="acts no-print">
+        {before !== undefined && (
+          <a class="btn line" rel="next" href={visit.to(recordPath({ ...seen.filter, before }))}>
+            {record.older}
+          </a>
+        )}
+        {seen.filter.before !== undefined && <a href={pathWith(props, {})}>{record.latest}</a>}
+      </p>
+    </section>
+  );
+}
+
+function Heading({ visit, seen: { filter, subject } }: Props) {
+  const { words, viewer } = visit;
+  const { record } = words;
+  if (filter.about === undefined)
+    return (
+      <>
+        <h1>
+          <b>{record.title}</b>
+        </h1>
+        <p class="quote">{viewer.person === undefined ? record.forVisitors : record.intro}</p>
+        {viewer.linked && (
+          <p class="foot">
+            <a href={visit.to('/cases')}>{record.cases}</a>
+          </p>
+        )}
+      </>
+    );
+  return (
+    <>
+      <p class="when">{record.history}</p>
+      <h1>
+        <b>{subject?.name ?? record.thisMatter}</b>
+      </h1>
+      <p class="acts no-print">
+        {subject?.kind && (
+          <a class="btn" href={visit.to(`/record/compare?about=${encodeURIComponent(filter.about)}`)}>
+            {record.compare.title}
+          </a>
+        )}
+        {subject?.path !== undefined && <a href={visit.to(subject.path)}>{record.itsPage}</a>}
+        <a href={visit.to('/record')}>{record.whole}</a>
+      </p>
+    </>
+  );
+}
+
+export function RecordPage(props: Props) {
+  const { visit, seen } = props;
+  return (
+    <div class="record">
+      <Heading {...props} />
+      {seen.fault !== undefined && <p class="wrong">{seen.fault}</p>}
+      <div class="lead">
+        <Choices {...props} name="about" />
+        <Choices {...props} name="by" />
+        <Filters {...props} />
+        {seen.told && <Found {...props} told={seen.told} />}
+      </div>
+      <p class="soft">
+        <a href="/record/key">{visit.words.proofs.link}</a>
+      </p>
+    </div>
+  );
+}

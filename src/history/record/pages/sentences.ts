@@ -1,0 +1,160 @@
+// Turns an event into a sentence. Any part of the words can have `recordSentences`: templates by the event's type.
+//
+//   SabotageReported: '{actor} reported [sabotage](/sabotage/{sabotage}) at {facility}.'
+//
+// `{name}` is a property of the event's data, or `actor`. Ids become names, and quantities and times are written out.
+// `{what}` is the amount and the material. `[text](path)` is a link. Personal text is never opened, so do not name it.
+// The keys `Type property=value` and `Type property` go before `Type` if the data has that value, or any value.
+// Of several such keys, the one written first wins.
+import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
+import { exactAmount } from '#web/kit/amount.tsx';
+import type { Part, Sentence } from '#web/kit/phrase.tsx';
+import { actName } from '#personal/my-page/pages/act-name.ts';
+import type { Visit } from '#web/visit.ts';
+import type { Words } from '#web/words';
+import { shortId, Things } from './things.ts';
+
+export type Teller = (event: Recorded) => Sentence;
+
+type Data = Readonly<Record<string, unknown>>;
+type Templates = Readonly<Record<string, string>>;
+
+const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{[\w.]+\})/;
+const LINK = /^\[(.+)\]\((.+)\)$/;
+const SLOT = /\{([\w.]+)\}/g;
+/** What a label names after it, if the event has it: the first of these. */
+const CONCERNED = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
+const LOTS = ['lot', 'part', 'into'];
+
+export const templatesIn = (words: Words): Templates =>
+  Object.fromEntries(
+    Object.values(words).flatMap((part) =>
+      'recordSentences' in part ? Object.entries(part.recordSentences as Templates) : [],
+    ),
+  );
+
+/** The templates that fit an event, best first. */
+function templatesFor(templates: Templates, type: string, data: Data): string[] {
+  const variants = Object.keys(templates).filter((key) => {
+    if (!key.startsWith(`${type} `)) return false;
+    const [name = '', value] = key.slice(type.length + 1).split('=');
+    return value === undefined ? data[name] !== undefined : String(data[name]) === value;
+  });
+  return [...variants, type].flatMap((key) => templates[key] ?? []);
+}
+
+const valueAt = (data: Data, path: string): unknown =>
+  path.split('.').reduce<unknown>((value, name) => (value as Data | undefined)?.[name], data);
+
+const isQuantity = (value: unknown): value is Quantity =>
+  typeof value === 'object' && value !== null && 'amount' in value && 'unit' in value;
+
+class Telling {
+  private readonly data: Data;
+  /** The persons and parties that the sentence has named so far. */
+  private readonly named = new Set<string>();
+
+  constructor(
+    private readonly visit: Visit,
+    private readonly things: Things,
+    private readonly event: Recorded,
+  ) {
+    this.data = { ...(event.data as Data), actor: event.actor };
+  }
+
+  sentence(templates: Templates): Sentence {
+    const { actor, type } = this.event;
+    const { record, people } = this.visit.words;
+    const [first = '', ...rest] = this.filled(templates) ?? this.label();
+    const isSigned = !isUuid(actor) || this.named.has(actor) || this.things.name(actor) === people.somebody;
+    const signed = type === 'CorrectionMade' ? record.confirmedBy : record.enteredBy;
+    return [
+      first === people.somebody ? record.somebody : first,
+      ...rest,
+      ...(isSigned ? [] : [` ${signed(this.things.name(actor))}`]),
+    ];
+  }
+
+  /** The first template for which the event has every property. */
+  private filled(templates: Templates): Sentence | undefined {
+    for (const template of templatesFor(templates, this.event.type, this.data)) {
+      const parts = template.split(LINK_OR_SLOT).map((piece) => this.part(piece));
+      if (parts.every((part) => part !== undefined)) return parts.filter((part) => part !== '');
+      this.named.clear();
+    }
+    return undefined;
+  }
+
+  /** For an event without a sentence: who acted, what it is called, and what it concerns. */
+  private label(): Sentence {
+    const { words } = this.visit;
+    const { type, actor } = this.event;
+    const label = (words.record.labels as Templates)[type];
+    const act = label === undefined ? actName(words, type) : undefined;
+    const called = label ?? act ?? type.replace(/(?<=[a-z])[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+    const name = CONCERNED.find((one) => typeof this.data[one] === 'string' && this.data[one] !== actor);
+    const subject = name === 'lot' ? this.namedLot() : name && this.slot(name);
+    const who = act !== undefined && isUuid(actor) ? [this.name(actor), ': '] : [];
+    return [...who, called, ...(subject === undefined ? [] : [' (', subject, ')']), '.'];
+  }
+
+  private namedLot(): Part {
+    const lot = this.things.lot(this.data['lot'] as string);
+    return { ...lot, text: this.visit.words.materials.number(lot.text) };
+  }
+
+  /** undefined if the event lacks a property that the piece needs. */
+  private part(piece: string): Part | undefined {
+    const [, text, path] = LINK.exec(piece) ?? [];
+    if (text === undefined || path === undefined) return piece.startsWith('{') ? this.slot(piece.slice(1, -1)) : piece;
+    return { text, to: path.replace(SLOT, (_, name: string) => encodeURIComponent(String(valueAt(this.data, name)))) };
+  }
+
+  private slot(name: string): Part | undefined {
+    const { visit, things } = this;
+    if (name === 'what') return this.what();
+    const value = valueAt(this.data, name);
+    if (typeof value === 'number') return visit.say.number(value);
+    if (isQuantity(value)) return exactAmount(visit, value);
+    if (Array.isArray(value)) return visit.say.list(value.filter(isUuid).map((id) => this.name(id)));
+    if (typeof value !== 'string') return undefined;
+    if (name === 'proposal') return things.proposal(value) ?? shortId(value);
+    if (name.endsWith('protocol')) return things.protocol(value) ?? value;
+    if (name === 'material') return things.material(value);
+    if (name === 'role') return (visit.words.clauses.roles as Templates)[value];
+    if (LOTS.includes(name)) return things.lot(value);
+    if (name === 'actor' || isUuid(value)) return this.name(value);
+    return INSTANT.test(value) ? `${visit.say.full(value)}, ${visit.say.time(value)}` : value;
+  }
+
+  private name(id: string): string {
+    this.named.add(id);
+    return this.things.name(id);
+  }
+
+  /** The events of a handover do not repeat its amount, so that comes from the transfer. */
+  private what(): string | undefined {
+    const { material, quantity, change, transfer } = this.data;
+    if (typeof material !== 'string') return undefined;
+    const row = isUuid(transfer) ? this.things.transferRow(transfer) : undefined;
+    const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);
+    const stuff = this.things.material(material);
+    if (!amount) return stuff;
+    const size = exactAmount(this.visit, { ...amount, amount: amount.amount.replace('-', '') });
+    return this.visit.words.materials.of(size, stuff);
+  }
+}
+
+/**
+ * Tells events to the visit's reader, who must be allowed to see them. Links lead to the moment that is read.
+ * `anonymous` is for what leaves the service: persons are short ids, and there are no links.
+ */
+export async function tellerFor(visit: Visit, { anonymous = false } = {}): Promise<Teller> {
+  const things = await Things.of(visit, anonymous);
+  const templates = templatesIn(visit.words);
+  const placed = (part: Part): Part => {
+    if (typeof part === 'string' || part.to === undefined) return part;
+    return anonymous ? part.text : { ...part, to: visit.to(part.to) };
+  };
+  return (event) => new Telling(visit, things, event).sentence(templates).map(placed);
+}

@@ -1,0 +1,90 @@
+// The things whose history can be read: what each is called, where its page is, and how to find one by name.
+import { anyLot, emptiedByNumber, lotsFound } from '#custody';
+import { defenceLog, refusedRequest, sabotageReport } from '#defence/defence-log';
+import { proposalsFor, protocolHistory, textsView } from '#governance';
+import { incidentById, incidentsView } from '#defence/incidents';
+import { isUuid } from '#kernel';
+import { aboutMaterial, aboutProtocol, codeIn } from '../index.ts';
+import { publishedStory, storiesView } from '#chronicle/stories';
+import { incidentTitle } from '#defence/incidents/pages/subject.ts';
+import { findPeople, namedLike, type Named } from '#web/kit/members.ts';
+import { lotName, what } from '#custody/lots/pages/naming.ts';
+import type { Visit } from '#web/visit.ts';
+import { Things } from './things.ts';
+
+export interface Subject {
+  readonly name: string;
+  /** Its own page, if that can show the past. */
+  readonly path?: string;
+  /** The first position at which that page exists, if the thing is mentioned earlier. */
+  readonly since?: number;
+  /** Set if two of its moments can be compared. */
+  readonly kind?: 'proposal' | 'protocol' | 'lot';
+}
+
+async function protocolSubject(visit: Visit, things: Things, code: string): Promise<Subject | undefined> {
+  const [first] = protocolHistory(await visit.read(textsView), code, { limit: 1 }).rows;
+  const name = things.protocol(code)?.text;
+  return first && name !== undefined
+    ? { name, path: `/protocols/${code}`, since: first.from, kind: 'protocol' }
+    : undefined;
+}
+
+async function defenceSubject(visit: Visit, id: string): Promise<Subject | undefined> {
+  const { viewer, words } = visit;
+  const incident = incidentById(await visit.read(incidentsView), viewer, id);
+  if (incident) return { name: incidentTitle(visit, incident), path: `/incidents/${id}` };
+  const defence = await visit.read(defenceLog);
+  const report = sabotageReport(defence, viewer, visit, id, { limit: 1 });
+  if (report) return { name: words.defence.sabotageAt(visit.name(report.facility)), path: `/sabotage/${id}` };
+  return refusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` };
+}
+
+/** undefined for anything else, and for what the reader may not know. */
+export async function subjectOf(visit: Visit, about: string): Promise<Subject | undefined> {
+  const things = await Things.of(visit);
+  const protocol = codeIn(about, 'protocol');
+  if (protocol !== undefined) return protocolSubject(visit, things, protocol);
+  if (!isUuid(about)) {
+    const material = things.custody.material.get(codeIn(about, 'material') ?? '');
+    return material && { name: material.name };
+  }
+  const proposal = things.proposal(about);
+  if (proposal) return { name: proposal.text, path: `/proposals/${about}`, kind: 'proposal' };
+  if (anyLot(things.custody, about)) return { name: lotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
+  const transfer = things.transferRow(about);
+  if (transfer) return { name: visit.words.record.handover(lotName(visit, transfer.lot)), path: `/transfers/${about}` };
+  const story = publishedStory(await visit.read(storiesView), about);
+  if (story) return { name: story.title, path: `/stories/${about}`, since: story.since };
+  const name = visit.nameOf(about);
+  return name === undefined ? defenceSubject(visit, about) : { name };
+}
+
+/** Of each kind. */
+const MOST_FOUND = 8;
+
+export const peopleLike = (visit: Visit, search: string): Promise<Named[]> =>
+  findPeople(visit, search, undefined, MOST_FOUND * 3);
+
+/** Things that the reader may see, with their kind after the name. */
+export async function thingsLike(visit: Visit, search: string): Promise<Named[]> {
+  const { viewer, people, words } = visit;
+  const things = await Things.of(visit);
+  const { governance, custody } = things;
+  const asked = { search, limit: MOST_FOUND };
+  const fitting = (all: readonly Named[]): Named[] => namedLike(all, search).slice(0, MOST_FOUND);
+  const lots = [...lotsFound(custody, viewer, asked).rows, emptiedByNumber(custody, viewer, search) ?? []].flat();
+  const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
+  const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
+  const found: Readonly<Record<keyof typeof words.record.kinds, readonly Named[]>> = {
+    proposal: proposalsFor(governance, viewer, asked).rows.map(({ key, title }) => ({ id: key, name: title })),
+    protocol: fitting(protocols.map(({ key }) => ({ id: aboutProtocol(key), name: visit.protocolTitle(key) ?? key }))),
+    material: fitting([...custody.material.scan()].map(({ key, name }) => ({ id: aboutMaterial(key), name }))),
+    party: fitting(parties.map(({ key, name }) => ({ id: key, name }))),
+    person: await findPeople(visit, search, undefined, MOST_FOUND),
+    lot: lots.map((row) => ({ id: row.key, name: `${lotName(visit, row.key)}, ${what(visit, custody, row)}` })),
+  };
+  return Object.entries(found).flatMap(([kind, some]) =>
+    some.map(({ id, name }) => ({ id, name: `${name} (${words.record.kinds[kind as keyof typeof found]})` })),
+  );
+}

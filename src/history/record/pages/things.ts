@@ -1,0 +1,53 @@
+// What the things in the record are called, and where their pages are, as far as the reader may know them.
+import { lotById, materialCustody, transferById, type CustodyTables } from '#custody';
+import { proposalFor, protocolStatus, retitled, type GovernanceTables } from '#governance';
+import type { Marked } from '#web/kit/phrase.tsx';
+import { ruleNamed } from '#web/kit/rules.ts';
+import { lotNumber } from '#custody/lots/pages/naming.ts';
+import type { Visit } from '#web/visit.ts';
+
+export const shortId = (id: string): string => id.slice(0, 8);
+
+export class Things {
+  private constructor(
+    private readonly visit: Visit,
+    readonly governance: GovernanceTables,
+    readonly custody: CustodyTables,
+    /** Persons are short ids. */
+    private readonly anonymous: boolean,
+  ) {}
+
+  static async of(visit: Visit, anonymous = false): Promise<Things> {
+    return new Things(visit, await visit.read(protocolStatus), await visit.read(materialCustody), anonymous);
+  }
+
+  /** A person, a party or the community. */
+  name(id: string): string {
+    const { visit } = this;
+    const isPerson = visit.people.party.get(id) === undefined && id !== visit.community?.community;
+    return this.anonymous && isPerson ? shortId(id) : (visit.nameOf(id) ?? visit.words.people.somebody);
+  }
+
+  proposal(id: string): Marked | undefined {
+    const { viewer, words, say } = this.visit;
+    const row = proposalFor(this.governance, viewer, id);
+    if (!row) return undefined;
+    const { title } = this.anonymous ? retitled(row, shortId, say.language) : row;
+    return { text: words.people.said(title), to: `/proposals/${id}` };
+  }
+
+  /** Also a barrier, by its id. */
+  protocol(code: string): Marked | undefined {
+    const rule = ruleNamed(this.governance, code);
+    return rule && { text: this.visit.words.people.said(rule.title), to: rule.to };
+  }
+
+  /** Its number alone, as on its label. */
+  lot = (id: string): Marked => ({ text: lotNumber(id), to: `/lots/${id}` });
+
+  /** As it is written within a sentence. */
+  material = (code: string): string => this.visit.words.materials.stuff(this.custody.material.get(code)?.name ?? code);
+
+  lotRow = (id: string) => lotById(this.custody, this.visit.viewer, id);
+  transferRow = (id: string) => transferById(this.custody, this.visit.viewer, id);
+}

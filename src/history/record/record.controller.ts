@@ -1,0 +1,90 @@
+// The route that searches the log by thing, person and time.
+import { Controller, Get } from '@nestjs/common';
+import { IsUUID, Matches } from 'class-validator';
+import {
+  answer,
+  Answers,
+  Describes,
+  Listing,
+  LogReader,
+  Paging,
+  Public,
+  PUBLISHED_EVENT,
+  Reading,
+  Rejects,
+  Viewing,
+  Views,
+} from '#http';
+import { EventCatalogue, instantOf, msOf, type Viewer } from '#kernel';
+import { cursorRejections } from '#runtime';
+import { Doc, IsInstant, Optional } from '#validation';
+import { RecordReader } from './record.service.ts';
+import { recordView } from './record.view.ts';
+import { THING } from './things.ts';
+
+class RecordFilter extends Paging {
+  @Doc('Only events that mention this: any id, `protocol:CODE` or `material:CODE`. A ballot is about its proposal.')
+  @Optional()
+  @Matches(THING)
+  readonly about?: string;
+
+  @Doc('Only what the person with this id did.')
+  @Optional()
+  @IsUUID()
+  readonly by?: string;
+
+  @Doc('Only events recorded at this time or later.')
+  @Optional()
+  @IsInstant()
+  readonly from?: string;
+
+  @Doc('Only events recorded at this time or earlier.')
+  @Optional()
+  @IsInstant()
+  readonly to?: string;
+}
+
+const PAGE = 50;
+
+/** A cursor is the position of the last row, so it tells nothing that the row does not. */
+function positionBefore(cursor: string): number {
+  if (!/^[1-9]\d{0,14}$/.test(cursor)) throw cursorRejections.InvalidCursor();
+  return Number(cursor) - 1;
+}
+
+@Controller('record')
+export class RecordController {
+  constructor(
+    private readonly record: RecordReader,
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly catalogue: EventCatalogue,
+  ) {}
+
+  @Get()
+  @Public()
+  @Describes(
+    'The record, newest first',
+    'The events you may see, by thing, person and time. Sign-ins, tokens, mail and the service’s own bookkeeping are left out; ' +
+      '`/events` has them.',
+  )
+  @Answers(PUBLISHED_EVENT, 'page')
+  @Rejects('InvalidCursor')
+  async list(@Reading() at: Reading, @Listing(RecordFilter) filter: RecordFilter, @Viewing() viewer: Viewer) {
+    const { about, by, from, to, cursor, limit = PAGE } = filter;
+    const { position } = await this.views.read(recordView, at);
+    const upTo = Math.min(
+      position,
+      to === undefined ? position : this.log.positionAt(msOf(to)),
+      cursor === undefined ? position : positionBefore(cursor),
+    );
+    const after = from === undefined ? 0 : this.log.positionAt(msOf(from) - 1);
+    const { entries, before } = await this.record.page(viewer, { about, by, after, upTo, limit, eachBallot: true });
+    const rows = entries.map((event) => ({
+      ...event,
+      type: this.catalogue.describe(event.type).wire,
+      time: instantOf(event.time),
+    }));
+    return answer(position, { rows, ...(before !== undefined && { next: String(before) }) });
+  }
+}

@@ -1,0 +1,118 @@
+// Finds a page of the record in its index. With one filter, the work depends on the size of the page; with two, at worst on the shorter list.
+import { defined, maySee, type Viewer } from '#kernel';
+import type { ReaderOf, Seek } from '#runtime';
+import { actedBy, ANYTHING, meantFor, REACHES, type Reach, type recordView } from './record.view.ts';
+import { allOf, anyOf, type Direction } from './seeking.ts';
+
+export type RecordTables = ReaderOf<typeof recordView.tables>;
+
+export interface RecordAsked {
+  /** An id, or the result of `aboutProtocol` or `aboutMaterial`. */
+  readonly about?: string | undefined;
+  /** The person who acted. */
+  readonly by?: string | undefined;
+  /** Only positions after this one. */
+  readonly after?: number | undefined;
+  readonly upTo: number;
+  /** A page holds 400 entries at most. */
+  readonly limit: number;
+  /** Whether each ballot is an entry. Otherwise ballots are summed up as runs. */
+  readonly eachBallot?: boolean;
+}
+
+/** Ballots that were cast between two entries. */
+export interface BallotRun {
+  /** Of the last ballot. */
+  readonly position: number;
+  /** Of the entry before the first ballot. */
+  readonly after: number;
+  readonly proposals: readonly string[];
+  readonly count: number;
+  /** Whether there are more than were counted. */
+  readonly isCut: boolean;
+}
+
+export interface Found {
+  /** Newest first. */
+  readonly positions: readonly number[];
+  /** Whether the viewer may see older entries that fit. */
+  readonly hasOlder: boolean;
+}
+
+const MOST_ENTRIES = 400;
+const MOST_COUNTED = 100;
+
+const seesBallots = (viewer: Viewer): boolean => maySee(viewer, ['community']);
+
+const seesAllOf = (viewer: Viewer, reach: Reach): boolean => maySee(viewer, reach === 'confidential' ? [] : [reach]);
+
+/** The entries that have all of the tags, and that `maySee` grants the viewer. */
+function entriesWith({ entry }: RecordTables, viewer: Viewer, tags: readonly string[], direction: Direction): Seek {
+  const { person, roles, parties } = viewer;
+  const names = [...roles, ...parties, ...(person === undefined ? [] : [person])].map(meantFor);
+  const byReach = REACHES.map((reach) => {
+    const tagged = (tag: string): Seek => entry.seeker({ reach, tag }, direction === 1 ? 'oldest' : 'newest');
+    const lists = [...(seesAllOf(viewer, reach) ? [] : [anyOf(names.map(tagged), direction)]), ...tags.map(tagged)];
+    return lists.length === 0 ? tagged(ANYTHING) : allOf(lists);
+  });
+  return anyOf(byReach, direction);
+}
+
+function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordAsked, 'about' | 'by'>, limit: number) {
+  if (about === undefined || by === undefined)
+    return ballot.list({ where: defined({ proposal: about, by }), order: 'newest', limit }).rows;
+  return [...ballot.scan({ by })]
+    .filter(({ proposal }) => proposal === about)
+    .toReversed()
+    .slice(0, limit);
+}
+
+/** `tables`: as of `upTo`. */
+export function positionsIn(tables: RecordTables, viewer: Viewer, asked: RecordAsked): Found {
+  const { about, by, after = 0, upTo, eachBallot = false } = asked;
+  const limit = Math.min(asked.limit, MOST_ENTRIES);
+  const tags = [about, by && actedBy(by)].filter((tag) => tag !== undefined);
+  const seek = entriesWith(tables, viewer, tags, -1);
+  const found: number[] = [];
+  for (let at = seek(upTo); at !== undefined && found.length <= limit; at = seek(at - 1)) found.push(at);
+  if (eachBallot && seesBallots(viewer))
+    found.push(...newestBallots(tables, asked, limit + 1).map(({ since }) => since));
+  const all = found.filter((position) => position > after);
+  return { positions: all.toSorted((a, b) => b - a).slice(0, limit), hasOlder: all.length > limit };
+}
+
+/** The runs of ballots above, between and below the entries of a page. */
+export async function ballotRuns(
+  tablesAt: (position: number) => Promise<RecordTables>,
+  viewer: Viewer,
+  { about, by, after = 0, upTo, eachBallot = false }: RecordAsked,
+  { positions, hasOlder }: Found,
+): Promise<BallotRun[]> {
+  if (eachBallot || !seesBallots(viewer)) return [];
+  const bottom = hasOlder ? (positions.at(-1) as number) : after;
+  const runs: BallotRun[] = [];
+  for (let top = upTo; top > bottom;) {
+    const rows = newestBallots(await tablesAt(top), { about, by }, MOST_COUNTED + 1);
+    const position = rows[0]?.since ?? 0;
+    if (position <= bottom) break;
+    const below = positions.find((one) => one < position) ?? bottom;
+    const cast = rows.filter(({ since }) => since > below);
+    runs.push({
+      position,
+      after: below,
+      proposals: [...new Set(cast.map(({ proposal }) => proposal))],
+      count: Math.min(cast.length, MOST_COUNTED),
+      isCut: cast.length > MOST_COUNTED,
+    });
+    top = below;
+  }
+  return runs;
+}
+
+/** The viewer's first entry about a thing after a position. Ballots are passed over. */
+export const positionAfter = (
+  tables: RecordTables,
+  viewer: Viewer,
+  about: string,
+  position: number,
+): number | undefined => entriesWith(tables, viewer, [about], 1)(position + 1);

@@ -1,0 +1,5 @@
+// What worker threads need for the record.
+import type { Registered } from '#runtime';
+import { recordView } from './record.view.ts';
+
+export const recordRegistry: Registered = { events: [], views: [recordView], processes: [], inquiries: [] };

@@ -1,0 +1,60 @@
+// Reads pages of the record for a viewer, by today's roles, and records an officer's look at confidential entries.
+import { Injectable } from '@nestjs/common';
+import { LogDisclosures, LogReader, Views } from '#http';
+import { EventCatalogue, maySee, type Recorded, type Viewer } from '#kernel';
+import { recordedOf } from '#runtime';
+import {
+  ballotRuns,
+  positionAfter,
+  positionsIn,
+  type BallotRun,
+  type RecordAsked,
+  type RecordTables,
+} from './record.queries.ts';
+import { recordView } from './record.view.ts';
+
+export interface RecordPage {
+  /** Newest first, without their withheld properties. */
+  readonly entries: readonly Recorded[];
+  readonly runs: readonly BallotRun[];
+  /** The position of the last entry, if there are older ones. */
+  readonly before?: number;
+}
+
+@Injectable()
+export class RecordReader {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly catalogue: EventCatalogue,
+    private readonly disclosures: LogDisclosures,
+  ) {}
+
+  async page(viewer: Viewer, asked: RecordAsked): Promise<RecordPage> {
+    const found = positionsIn(await this.tablesAt(asked.upTo), viewer, asked);
+    const entries = await this.entriesAt(viewer, found.positions);
+    const runs = await ballotRuns(this.tablesAt, viewer, asked, found);
+    return { entries, runs, ...(found.hasOlder && { before: found.positions.at(-1) as number }) };
+  }
+
+  /** The position of the next entry about a thing, up to the present. */
+  async next(viewer: Viewer, about: string, position: number): Promise<number | undefined> {
+    return positionAfter((await this.views.read(recordView)).tables, viewer, about, position);
+  }
+
+  private readonly tablesAt = async (position: number): Promise<RecordTables> =>
+    (await this.views.read(recordView, { asOf: position, waitFor: position })).tables;
+
+  private async entriesAt(viewer: Viewer, positions: readonly number[]): Promise<Recorded[]> {
+    const { log, catalogue } = this;
+    const events = positions
+      .flatMap((position) => log.readAll(position - 1, 1))
+      .flatMap((stored) => recordedOf(catalogue, stored) ?? [])
+      // The index has chosen by audience already, but the catalogue has the last word.
+      .filter((event) => maySee(viewer, catalogue.audienceOf(event)));
+    const outOfOffice = { ...viewer, roles: [] };
+    if (events.some((event) => !maySee(outOfOffice, catalogue.audienceOf(event))))
+      await this.disclosures.record(viewer, 'log');
+    return events.map((event) => ({ ...event, data: catalogue.toldOf(event) }));
+  }
+}

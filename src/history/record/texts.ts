@@ -1,0 +1,96 @@
+// The record, told as sentences.
+import type { Part, Sentence } from '#web/kit/phrase.tsx';
+import { count } from '#web/words/en/grammar.ts';
+import { labels } from '#web/words/en/record-labels.ts';
+import { recordSentences } from '#web/words/en/record-sentences.ts';
+
+export const record = {
+  history: 'History',
+  older: 'Earlier entries',
+  nothing: 'There are no entries that you can see.',
+  openInRecord: 'Open this history in the record',
+  somebody: 'Somebody',
+  confirmedBy: (name: string) => `Confirmed by ${name}.`,
+  enteredBy: (name: string) => `Entered by ${name}.`,
+  ballots: {
+    count: (n: number, isCut: boolean) => `${isCut ? 'More than ' : ''}${n} ${count(n, 'ballot', 'ballots')}`,
+    cast: (ballots: Part, n: number, titles: string): Sentence => [
+      ballots,
+      ` ${count(n, 'was', 'were')} cast on ${titles}.`,
+    ],
+  },
+  recordSentences,
+  labels,
+  title: 'Record',
+  intro: 'What has happened in the community, newest first. You see only the entries that you may read.',
+  forVisitors: 'What has happened in public, newest first. Members see more after signing in.',
+  cases: 'Cases',
+  whole: 'The whole record',
+  itsPage: 'Open its page',
+  thisMatter: 'One matter',
+  handover: (lot: string) => `Handover: ${lot}`,
+  latest: 'Latest entries',
+  asItWas: 'See it as it was',
+  previous: 'Step back',
+  next: 'Step forward',
+  kinds: {
+    proposal: 'proposal',
+    protocol: 'protocol',
+    material: 'material',
+    party: 'party',
+    person: 'person',
+    lot: 'lot',
+  },
+  filters: {
+    title: 'Filter by thing, person or time',
+    about: { label: 'About', hint: 'A title, a name, a material or a lot’s number' },
+    by: { label: 'Done by', hint: 'A member’s name' },
+    from: 'First day',
+    to: 'Last day',
+    show: 'Show entries',
+    remove: 'Remove',
+    which: (search: string) => `Which “${search}” do you mean?`,
+    noMatch: (search: string) =>
+      `Nothing that you can see matches “${search}”. Check the spelling, or try fewer words.`,
+  },
+  faults: {
+    day: 'One of the days is not a date. Pick it again.',
+    order: 'The first day is after the last day. Change one of them.',
+    address: 'Part of this address is mistyped. Set the filters again.',
+  },
+  compare: {
+    title: 'Compare two moments',
+    earlier: 'Earlier moment',
+    later: 'Later moment',
+    submit: 'Compare',
+    changed: 'What changed',
+    between: 'What happened in between',
+    same: 'Nothing is different between these two moments.',
+    unseen: (moment: string) =>
+      `On ${moment} it did not exist yet, or you may not see it as it was then. Pick another moment.`,
+    inForce: 'In force',
+    notInForce: 'No longer in force',
+    result: ({ yes, no, abstain }: Readonly<Record<'yes' | 'no' | 'abstain', number>>) =>
+      `${yes} yes, ${no} no, ${abstain} abstained`,
+    facts: {
+      title: 'Title',
+      state: 'Status',
+      text: 'Text',
+      says: 'What it does',
+      roll: 'Eligible voters',
+      closes: 'Voting closes',
+      result: 'Result',
+      disputes: 'Open disputes',
+      suspended: 'Suspended',
+      ends: 'Ends',
+      material: 'Material',
+      amount: 'Amount',
+      owner: 'Owner',
+      custodian: 'Held by',
+      location: 'Place',
+      source: 'Source',
+      offeredTo: 'Offered to',
+      mergedInto: 'Merged into',
+    },
+  },
+};

@@ -1,0 +1,66 @@
+// Which events the record tells, and which things an event is about.
+import { isUuid } from '#kernel';
+
+/** Signs of life, sign-ins and the service's own bookkeeping. `/events` has them. */
+const ROUTINE = new Set([
+  'AttemptNoted',
+  'AvailabilityConfirmed',
+  'AvailabilityWatched',
+  'ContributionEntered',
+  'HearingsListed',
+  'HoldingsListed',
+  'LoadTakenIn',
+  'NeighbourNewsRead',
+  'NeighbourWitnessed',
+  'NoticeFailed',
+  'NoticeServed',
+  'NoticesSent',
+  'OverdueNoted',
+  'RowsStaged',
+  'SignedIn',
+  'SignedOut',
+  'SignInRenewed',
+  'TakingCorrected',
+  'TakingReserved',
+  'TakingSettled',
+  'TicketsStaged',
+  'TokenMinted',
+  'UndertakingSettled',
+  'UndertakingsListed',
+  'YieldEntered',
+  'YieldsRevised',
+]);
+
+export const isRoutine = (type: string): boolean => ROUTINE.has(type);
+
+/** Protocols and materials have codes instead of ids, and one of each may share a code. */
+export const aboutProtocol = (code: string): string => `protocol:${code}`;
+export const aboutMaterial = (code: string): string => `material:${code}`;
+
+export const codeIn = (thing: string, kind: 'protocol' | 'material'): string | undefined =>
+  thing.startsWith(`${kind}:`) ? thing.slice(kind.length + 1) : undefined;
+
+/** An id, a protocol or a material. */
+export const THING = /^([0-9a-f-]{36}|(protocol|material):[\w.-]{1,100})$/;
+
+/** Lists that can be as long as the roll. An event is not about each person in them. */
+const CROWDS = new Set(['ballots', 'candidates']);
+
+/** Keeps an event with a huge list, such as an imported register, within a view's limit of facts per event. */
+const MOST_THINGS = 2_000;
+
+/** The ids, protocols and materials that an event's data mentions. */
+export function thingsIn(data: unknown): ReadonlySet<string> {
+  const things = new Set<string>();
+  const look = (name: string, value: unknown): void => {
+    if (things.size === MOST_THINGS || CROWDS.has(name)) return;
+    if (isUuid(value)) things.add(value);
+    else if (typeof value === 'string' && name === 'protocol') things.add(aboutProtocol(value));
+    else if (typeof value === 'string' && name === 'material') things.add(aboutMaterial(value));
+    else if (Array.isArray(value)) for (const one of value) look(name, one);
+    else if (typeof value === 'object' && value !== null)
+      for (const [key, one] of Object.entries(value)) look(key, one);
+  };
+  look('', data);
+  return things;
+}

@@ -1,6 +1,0 @@
-// What worker threads need for live pages.
-import type { Registered } from '../runtime/index.ts';
-import { liveEvents } from './live.events.ts';
-import { liveView } from './live.view.ts';
-
-export const liveRegistry: Registered = { events: [liveEvents], views: [liveView], processes: [], inquiries: [] };

@@ -1,6 +1,0 @@
-// What worker threads need for published pictures, sound and film.
-import type { Registered } from '../runtime/index.ts';
-import { mediaEvents } from './media.events.ts';
-import { mediaView } from './media.view.ts';
-
-export const mediaRegistry: Registered = { events: [mediaEvents], views: [mediaView], processes: [], inquiries: [] };

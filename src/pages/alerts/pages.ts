@@ -1,5 +1,0 @@
-// Push messages and webhooks.
-import type { FeaturePages } from '../feature-pages.ts';
-import { AlertPages } from './alerts.controller.ts';
-
-export const alertsPages: FeaturePages = { routes: [AlertPages] };

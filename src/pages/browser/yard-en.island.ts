@@ -1,5 +1,0 @@
-// The yard in English. Each language has its own script, so that a phone loads only one.
-import { intake } from '../words/en/custody/intake.ts';
-import { start } from './yard/start.tsx';
-
-void start(intake);

@@ -1,6 +1,0 @@
-// Case files, and checking them.
-import type { FeaturePages } from '../feature-pages.ts';
-import { CaseFilePages } from './file.controller.ts';
-import { VerifyPages } from './verify.controller.ts';
-
-export const caseFilesPages: FeaturePages = { routes: [CaseFilePages, VerifyPages] };

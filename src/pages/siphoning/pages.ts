@@ -1,6 +1,0 @@
-// Who is after what.
-import type { FeaturePages } from '../feature-pages.ts';
-import { reportForm, withdrawalForm } from './report.forms.ts';
-import { SiphoningPages } from './siphoning.controller.ts';
-
-export const siphoningPages: FeaturePages = { routes: [reportForm, withdrawalForm, SiphoningPages] };

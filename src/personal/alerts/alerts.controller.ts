@@ -1,0 +1,97 @@
+// Routes for your push subscriptions, and for what became of alerts.
+import { Controller, Delete, Get, Post } from '@nestjs/common';
+import { IsUUID } from 'class-validator';
+import { listing, type Somebody } from '#community';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  ForRoles,
+  Listing,
+  Paging,
+  PathId,
+  Reading,
+  Rejects,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import { Doc, Optional } from '#validation';
+import { devicesOf, reachOf, undelivered } from './alerts.queries.ts';
+import { myPush, reach, undeliveredAlert } from './alerts.schemas.ts';
+import { alertsView } from './alerts.view.ts';
+import { SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
+import { publicPushKey, PUSH_KEY } from './dispatch/index.ts';
+
+const SUBJECT = 'Id of an incident, a call for help or a proposal.';
+
+class UndeliveredListing extends Paging {
+  @Doc('Only alerts about the incident, call for help or proposal with this id.')
+  @Optional()
+  @IsUUID()
+  readonly subject?: string;
+}
+
+@Controller()
+export class AlertsController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly secrets: Secrets,
+    private readonly views: Views,
+  ) {}
+
+  @Get('my-page/push')
+  @ForLinkedPersons()
+  @Describes('Your push subscriptions, and the key to subscribe with', 'Endpoints and their keys are never shown.')
+  @Answers(myPush)
+  async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
+    const { position, tables } = await this.views.read(alertsView, at);
+    const subscriptions = devicesOf(tables, person).map((one) => ({
+      subscription: one.subscription,
+      signIn: one.signIn ?? null,
+      at: one.at,
+    }));
+    return answer(position, { publicKey: publicPushKey(this.secrets.key(PUSH_KEY)), subscriptions });
+  }
+
+  @Post('my-page/push')
+  @ForLinkedPersons()
+  @Describes(
+    'Switch alerts on for a device',
+    'Members get Web Push messages for alarms at places they look after, calls for help, and closing votes they have not voted in.',
+  )
+  @Rejects('TooManyAlertDevices', 'NotSignedIn')
+  switchOn(@Command(SwitchPushOn) command: SwitchPushOn, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete('my-page/push/:subscription')
+  @ForLinkedPersons()
+  @Describes('Switch alerts off for a device')
+  @Rejects('AlertsAlreadyOff')
+  switchOff(@Command(SwitchPushOff) command: SwitchPushOff, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('alerts')
+  @ForRoles('member', 'auditor')
+  @Describes('Alerts that were not delivered, newest first', 'One that gets through on a later try leaves the list.')
+  @Answers(undeliveredAlert, 'page')
+  async list(@Reading() at: Reading, @Listing(UndeliveredListing) asked: UndeliveredListing) {
+    const { position, tables } = await this.views.read(alertsView, at);
+    return answer(position, undelivered(tables, listing(asked)));
+  }
+
+  @Get('alerts/reach/:subject')
+  @ForRoles('member', 'auditor')
+  @Describes('How many people and webhooks the alerts about something have reached')
+  @Answers(reach)
+  async reach(@Reading() at: Reading, @PathId('subject', SUBJECT) subject: string) {
+    const { position, tables } = await this.views.read(alertsView, at);
+    return answer(position, reachOf(tables, subject));
+  }
+}

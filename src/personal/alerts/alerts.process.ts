@@ -1,0 +1,41 @@
+// Which alerts are owed: the three notices that cannot wait for somebody to read their mail.
+import { hash } from 'node:crypto';
+import type { CallEvent } from '#defence/calls-for-help';
+import type { ProposalEvent } from '#governance';
+import type { IncidentEvent } from '#defence/incidents';
+import { alarmKeys, alarmNotice, callNotice, closingNotice, noticeKey, type NoticeOwed } from '../notices/index.ts';
+import { process, type Owed } from '#runtime';
+import type { AlertEvent, AlertOwed } from './alert.ts';
+
+/** The id covers the time too, because a restored log uses positions again. */
+function firstRound(notice: Owed, { position }: { readonly position: number }): Owed {
+  const owed = notice.data as NoticeOwed;
+  const alert = hash('sha256', [notice.key, owed.since, position].join(' ')).slice(0, 32);
+  return { ...notice, data: { ...owed, alert, notice: notice.key, round: 1 } };
+}
+
+export const alerting = process<AlertEvent | CallEvent | IncidentEvent | ProposalEvent>()({
+  name: 'alerting',
+  version: 1,
+  opens: {
+    IncidentOpened: (event) => firstRound(alarmNotice(event), event),
+    AlarmJoined: (event) => (event.data.repeats ? undefined : firstRound(alarmNotice(event), event)),
+    CallForHelpOpened: (event) => firstRound(callNotice(event), event),
+    VotingOpened: (event) => firstRound(closingNotice(event), event),
+    VotingExtended: (event) => firstRound(closingNotice(event), event),
+    OverrideVotingOpened: (event) => firstRound(closingNotice(event), event),
+    AlertRoundTaken: ({ data: { owed, until } }) => ({
+      key: owed.alert,
+      due: until,
+      data: { ...owed, round: owed.round + 1 },
+    }),
+  },
+  discharges: {
+    AlertRoundTaken: ({ data: { owed } }) => (owed.round === 1 ? owed.notice : []),
+    AlertSent: ({ data: { alert, isLast } }) => (isLast ? alert : []),
+    IncidentClosed: alarmKeys,
+    CallForHelpEnded: ({ data: { call } }) => noticeKey('call-for-help', call),
+    PollsClosed: ({ data: { proposal } }) => noticeKey('vote-closes', proposal),
+  },
+  run: ({ data }) => ({ command: 'TakeAlertRound', body: { owed: data as AlertOwed } }),
+});

@@ -1,0 +1,51 @@
+// What can be asked about alerts. No answer holds an endpoint, a key or a webhook's URL.
+import type { Instant } from '#kernel';
+import type { Page } from '#runtime';
+import type { Failure } from './alert.ts';
+import type { AlertTables, Device } from './alerts.view.ts';
+import type { AlertKind } from './webhook-option/index.ts';
+
+export const devicesOf = ({ subscriber }: AlertTables, person: string): readonly Device[] =>
+  (subscriber.get(person)?.devices ?? []) as readonly Device[];
+
+export interface Reach {
+  readonly people: number;
+  readonly webhooks: number;
+}
+
+/** How many took an alert about an incident, a call for help or a proposal. */
+export const reachOf = ({ reached }: AlertTables, subject: string): Reach => ({
+  people: reached.count({ subject, isPerson: true }),
+  webhooks: reached.count({ subject, isPerson: false }),
+});
+
+export interface Undelivered {
+  readonly kind: AlertKind;
+  readonly subject: string;
+  readonly title: string;
+  readonly person: string | null;
+  readonly webhook: number | null;
+  readonly cause: Failure;
+  readonly status: number | null;
+  readonly at: Instant;
+}
+
+/** Newest first. People are named only for alarms, where somebody has to call them instead. */
+export function undelivered(
+  { delivery }: AlertTables,
+  { subject: about, ...page }: { readonly subject?: string; readonly after?: string; readonly limit?: number },
+): Page<Undelivered> {
+  const where = about === undefined ? { isDelivered: false } : { subject: about, isDelivered: false };
+  const found = delivery.list({ ...page, where, order: 'newest' });
+  const rows = found.rows.map(({ kind, subject, title, person, webhook, cause, status, at }) => ({
+    kind: kind as AlertKind,
+    subject,
+    title,
+    person: kind === 'alarm' ? person : null,
+    webhook,
+    cause: cause as Failure,
+    status,
+    at,
+  }));
+  return { ...found, rows };
+}

@@ -1,0 +1,43 @@
+// What the routes for alerts answer with.
+import { objectOf } from '#http';
+import { FAILURES } from './alert.ts';
+import type { Reach, Undelivered } from './alerts.queries.ts';
+import { ALERT_KINDS } from './webhook-option/index.ts';
+
+const instant = { type: 'string', format: 'date-time' };
+
+const subscription = objectOf({
+  subscription: { type: 'string', format: 'uuid', description: 'Id of the subscription.' },
+  signIn: { type: ['string', 'null'], description: 'Id of the browser’s sign-in that it ends with, if any.' },
+  at: { ...instant, description: 'When it was switched on.' },
+});
+
+export const myPush = objectOf({
+  publicKey: { type: 'string', description: 'The service’s VAPID key in base64url, for `applicationServerKey`.' },
+  subscriptions: { type: 'array', items: subscription, description: 'One for each device, oldest first.' },
+});
+
+export const reach = objectOf<Reach>({
+  people: {
+    type: 'integer',
+    description: 'People for whom a push service accepted the alert. That does not prove that they have seen it.',
+  },
+  webhooks: { type: 'integer', description: 'Webhooks that accepted it.' },
+});
+
+export const undeliveredAlert = objectOf<Undelivered>({
+  kind: { type: 'string', enum: ALERT_KINDS, description: 'The kind of alert.' },
+  subject: { type: 'string', description: 'Id of the incident, call for help or proposal.' },
+  title: { type: 'string', description: 'The place of an alarm, or the title of a call for help. May be empty.' },
+  person: { type: ['string', 'null'], description: 'Id of the person it was for. Given only for alarms.' },
+  webhook: { type: ['integer', 'null'], description: 'The webhook’s place in the operator’s list, from 1.' },
+  cause: {
+    type: 'string',
+    enum: FAILURES,
+    description:
+      'Why not. `NoDevice`: the person has no alerts switched on. `Gone`: the subscription has ended. `NotPublic`: its ' +
+      'address is private. `Refused`: for good. `Unavailable`: it is tried again until it is stale. `Expired`: it was stale before the first try.',
+  },
+  status: { type: ['integer', 'null'], description: 'The HTTP status that the receiver answered with, if any.' },
+  at: { ...instant, description: 'When the failure was recorded.' },
+});

@@ -1,0 +1,88 @@
+// Who has alerts switched on, and what became of each alert at each receiver.
+import type { CallEvent } from '#defence/calls-for-help';
+import type { PersonErased, PersonEvent, SignInEvent } from '#community';
+import type { IncidentEvent } from '#defence/incidents';
+import { instantOf, type Instant, type Recorded } from '#kernel';
+import { temporal, view, type ReaderOf, type RowsOf } from '#runtime';
+import type { AlertEvent } from './alert.ts';
+import type { Subscription, SubscriptionEvent } from './subscription.ts';
+
+export interface Device extends Subscription {
+  readonly at: Instant;
+}
+
+const tables = {
+  /** By person, for those who have any. */
+  subscriber: temporal({ devices: 'json' }),
+  /** By `<alert>/<receiver>`. */
+  delivery: temporal(
+    {
+      kind: 'text',
+      subject: 'text',
+      title: 'text',
+      person: 'text?',
+      webhook: 'integer?',
+      isDelivered: 'boolean',
+      cause: 'text?',
+      status: 'integer?',
+      at: 'instant',
+    },
+    [['isDelivered'], ['subject', 'isDelivered']],
+  ),
+  /** Each person and webhook once for a subject, however many devices and alarms there were. */
+  reached: temporal({ subject: 'text', isPerson: 'boolean' }, [['subject', 'isPerson']]),
+  /** Incidents and calls that need no more alerts. */
+  ended: temporal({ at: 'instant' }),
+};
+
+export type AlertTables = ReaderOf<typeof tables>;
+type Rows = RowsOf<typeof tables>;
+
+function changeDevices({ subscriber }: Rows, person: string, change: (devices: readonly Device[]) => Device[]): void {
+  const before = (subscriber.current(person)?.devices ?? []) as readonly Device[];
+  const devices = change(before);
+  if (devices.length === before.length) return;
+  if (before.length === 0) subscriber.open(person, { devices });
+  else if (devices.length === 0) subscriber.close(person);
+  else subscriber.change(person, { devices });
+}
+
+function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'AlertSent' }>>, rows: Rows): void {
+  const { alert, kind, subject, title, deliveries } = data;
+  for (const { receiver, person = null, webhook = null, cause = null, status = null } of deliveries) {
+    const key = `${alert}/${receiver}`;
+    const outcome = { isDelivered: cause === null, cause, status, at: instantOf(time) };
+    const before = rows.delivery.current(key);
+    if (!before) rows.delivery.open(key, { kind, subject, title, person, webhook, ...outcome });
+    else if (!before.isDelivered) rows.delivery.change(key, outcome);
+    const whom = `${subject}/${person ?? receiver}`;
+    if (outcome.isDelivered && !rows.reached.current(whom))
+      rows.reached.open(whom, { subject, isPerson: person !== null });
+  }
+}
+
+function end({ ended }: Rows, subject: string, time: number): void {
+  if (!ended.current(subject)) ended.open(subject, { at: instantOf(time) });
+}
+
+export const alertsView = view<
+  AlertEvent | CallEvent | IncidentEvent | PersonErased | PersonEvent | SignInEvent | SubscriptionEvent
+>()({
+  name: 'alerts',
+  version: 1,
+  tables,
+  project: {
+    PushSwitchedOn: ({ data: { person, ...device }, time }, rows) =>
+      changeDevices(rows, person, (devices) => [...devices, { ...device, at: instantOf(time) }]),
+    PushSwitchedOff: ({ data: { person, subscription } }, rows) =>
+      changeDevices(rows, person, (devices) => devices.filter((one) => one.subscription !== subscription)),
+    // A phone that was lost or lent out must not go on showing alarms.
+    SignedOut: ({ data: { person, signIn } }, rows) =>
+      changeDevices(rows, person, (devices) => devices.filter((one) => one.signIn !== signIn)),
+    IdentityReplaced: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
+    PersonErased: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
+    AlertSent: addDeliveries,
+    IncidentClosed: ({ data, time }, rows) => end(rows, data.incident, time),
+    CallForHelpEnded: ({ data, time }, rows) => end(rows, data.call, time),
+  },
+});

@@ -1,0 +1,185 @@
+// Sends alerts. It stands in for the command executor of a runner of obligations, and returns as soon as it has taken
+// a round: the sending goes on beside the runner, so a slow receiver holds up neither the others nor the next alarm.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { communityShown, communityView, languageOf } from '#community';
+import { protocolStatus } from '#governance';
+import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kernel';
+import { noticesView, onAlarm, onCallForHelp, onVote, type Addressed } from '../../notices/index.ts';
+import { inTurns, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
+import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
+import { lengthOfRound, staleAt, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
+import { alertsView } from '../alerts.view.ts';
+import { pushMessage, webhookPayload } from './messages.ts';
+import { PATIENCE } from './posting.ts';
+import { waitingFor, type Receiver } from './receivers.ts';
+import { PUSH_KEY, WebPush } from './web-push.ts';
+import type { WebhookTarget } from '../webhook-option/index.ts';
+import { sendWebhook } from './webhook.ts';
+
+export interface DispatcherParts {
+  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed'>;
+  readonly views: Views;
+  readonly log: { head(): { readonly position: number } };
+  readonly secrets: Pick<Secrets, 'open' | 'key'>;
+  readonly clock: Clock;
+  readonly site: { readonly url: string };
+  readonly webhooks: readonly WebhookTarget[];
+  /** Id of this run of the service. */
+  readonly run: string;
+  /** Something went wrong here, not at a receiver. The next round makes up for it. */
+  readonly failed: (error: unknown) => void;
+}
+
+/** So many are sent at once, and the next ones so many ms later, whether or not these have answered. */
+const BATCH = 50;
+const PACE = 100;
+/** Nothing is begun this close to the end of a round, so that its answer is on record before the next. In ms. */
+const MARGIN = PATIENCE + 2_000;
+
+interface Errand {
+  readonly to: Receiver;
+  readonly send: () => Promise<Outcome>;
+}
+
+const deliveryTo = (to: Receiver, outcome: Outcome): Delivery => ({
+  receiver: to.receiver,
+  ...('webhook' in to ? { webhook: to.webhook.number } : { person: to.person }),
+  ...outcome,
+});
+
+export class Dispatcher {
+  private readonly parts: DispatcherParts;
+  private readonly push: WebPush;
+  private readonly rounds = new Set<Promise<void>>();
+  private stopping = false;
+
+  constructor(parts: DispatcherParts) {
+    this.parts = parts;
+    this.push = new WebPush(parts.secrets.key(PUSH_KEY), parts.site);
+  }
+
+  readonly commandNamed = (_name: string, body: object): object => body;
+
+  /**
+   * @returns where the round is on record; 0 if nobody is waiting, and then it stays owed until it is pointless
+   * @throws Rejection AlertTakenElsewhere
+   */
+  async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
+    const { owed } = command as TakeAlertRound;
+    const errands = await this.errandsOf(owed);
+    if (owed.round === 1 && errands.length === 0) return { position: 0 };
+    // With the obligation's own id, every replica would be told that it had taken the round.
+    const id = derivedId(commandId, this.parts.run);
+    const taken = await this.give('TakeAlertRound', { owed }, id);
+    const sending = this.sendAll(owed, errands, id)
+      .catch(this.parts.failed)
+      .finally(() => this.rounds.delete(sending));
+    this.rounds.add(sending);
+    return taken;
+  }
+
+  /** Settles when the rounds that are under way are on record. */
+  async idle(): Promise<void> {
+    await Promise.all(this.rounds);
+  }
+
+  async stop(): Promise<void> {
+    this.stopping = true;
+    await this.idle();
+    await this.push.close();
+  }
+
+  private async errandsOf(owed: AlertOwed): Promise<readonly Errand[]> {
+    const { views, log, clock, site, webhooks } = this.parts;
+    const { position } = log.head();
+    const at = { asOf: position, waitFor: position };
+    const [{ tables: community }, { tables: alerts }, { tables: notices }] = await Promise.all([
+      views.read(communityView, at),
+      views.read(alertsView, at),
+      views.read(noticesView, at),
+    ]);
+    const now = instantOf(clock.now());
+    let about: Addressed | undefined;
+    if (owed.kind === 'alarm') about = onAlarm(owed, { community });
+    else if (owed.kind === 'call-for-help') about = onCallForHelp(owed, { community }, now);
+    else about = onVote(owed, { community, governance: (await views.read(protocolStatus, at)).tables }, now);
+    const here = communityShown(community);
+    // A call for help also ends when its incident is closed.
+    const isOver = [owed.subject, owed.facts?.['cause']].some((id) => id !== undefined && alerts.ended.get(id));
+    if (!about || !here || isOver) return [];
+
+    const { facts } = about;
+    const place = { timeZone: here.timeZone, url: site.url };
+    const send = async (to: Receiver): Promise<Outcome> => {
+      if ('webhook' in to)
+        return sendWebhook(to.webhook, owed.alert, webhookPayload(owed, facts, languageOf(here.language), place));
+      if (!to.device) return { cause: 'NoDevice' };
+      const { device, person } = to;
+      const [endpoint, p256dh, auth] = [device.endpoint, device.p256dh, device.auth].map((sealed) =>
+        this.parts.secrets.open(sealed),
+      );
+      // The person's key was destroyed.
+      if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
+      const chosen = notices.contact.get(person)?.language ?? null;
+      const language = languageOf(chosen, device.language ?? null, here.language);
+      return this.push.send({ endpoint, p256dh, auth }, pushMessage(owed, facts, language, place, clock.now()));
+    };
+    const receivers = await inTurns(waitingFor(owed, about, alerts, webhooks));
+    return receivers.map((to) => ({ to, send: () => send(to) }));
+  }
+
+  /** Answers go on record as they come in, so that a page can show them while a slow receiver is awaited. */
+  private async sendAll(owed: AlertOwed, errands: readonly Errand[], id: string): Promise<void> {
+    const { clock } = this.parts;
+    const lastStart = clock.monotonic() + lengthOfRound(owed.round) - MARGIN;
+    const answers: Delivery[] = [];
+    const underWay = new Set<Promise<void>>();
+    let [begun, settled, records] = [0, 0, 0];
+    const begin = (errand: Errand): void => {
+      const { to } = errand;
+      const sending = this.attempt(owed, errand).then((outcome) => {
+        underWay.delete(sending);
+        if (outcome.cause !== 'Unavailable') settled += 1;
+        const isKnown = to.wasTried && (outcome.cause === 'Unavailable' || outcome.cause === 'Expired');
+        if (!isKnown) answers.push(deliveryTo(to, outcome));
+      });
+      underWay.add(sending);
+      begun += 1;
+    };
+    const mayBegin = () => begun < errands.length && !this.stopping && clock.monotonic() < lastStart;
+    do {
+      if (mayBegin()) errands.slice(begun, begun + BATCH).forEach(begin);
+      await (mayBegin() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
+      const body: RecordDeliveries = { owed, deliveries: answers.splice(0), isLast: settled === errands.length };
+      if (body.deliveries.length > 0 || body.isLast)
+        await this.give('RecordDeliveries', body, derivedId(id, String((records += 1))));
+      if (body.isLast) return;
+    } while (mayBegin() || underWay.size > 0 || answers.length > 0);
+  }
+
+  /** Never fails: one person's missing key must not keep the alarm from the others. */
+  private async attempt(owed: AlertOwed, { to, send }: Errand): Promise<Outcome> {
+    if (this.parts.clock.now() >= staleAt(owed)) return { cause: 'Expired' };
+    try {
+      const outcome = await send();
+      if (outcome.cause === 'Gone' && 'person' in to) await this.drop(to.person, to.receiver);
+      return outcome;
+    } catch (error) {
+      this.parts.failed(error);
+      return { cause: 'Unavailable' };
+    }
+  }
+
+  private async drop(person: string, subscription: string): Promise<void> {
+    try {
+      await this.give('DropSubscription', { person, subscription }, derivedId(subscription, 'gone'));
+    } catch (error) {
+      if (!(error instanceof Rejection && error.name === 'AlertsAlreadyOff')) throw error;
+    }
+  }
+
+  private give(name: string, body: object, commandId: string): Promise<{ readonly position: number }> {
+    const { executor } = this.parts;
+    return executor.execute({ command: executor.commandNamed(name, body), actor: SYSTEM_ACTOR, commandId });
+  }
+}

@@ -1,0 +1,46 @@
+// What an alert says, in the words of its letter. It names nobody: lock screens and chat rooms have other readers.
+import type { NoticeLanguage } from '#community';
+import { defined, msOf } from '#kernel';
+import { said, type Facts, type Place } from '../../notices/index.ts';
+import { staleAt, type AlertOwed } from '../alert.ts';
+import type { PushMessage } from './web-push.ts';
+
+const isUrgent = ({ kind, facts }: AlertOwed): boolean => kind === 'alarm' || facts?.['occasion'] === 'incident';
+
+const DAY = 86_400_000;
+
+/** How long a message waits for a phone that is off. Help and ballots are of use until their deadline. */
+const keptUntil = (owed: AlertOwed, { at }: Facts, now: number): number =>
+  owed.kind === 'alarm' || at === undefined ? staleAt(owed) : Math.min(msOf(at), now + DAY);
+
+export function pushMessage(
+  owed: AlertOwed,
+  facts: Facts,
+  language: NoticeLanguage,
+  { timeZone }: Place,
+  now: number,
+): PushMessage {
+  const [title, body] = said(owed.kind, facts, language, timeZone);
+  return {
+    payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed) },
+    isUrgent: isUrgent(owed),
+    seconds: Math.max(0, Math.ceil((keptUntil(owed, facts, now) - now) / 1000)),
+  };
+}
+
+export function webhookPayload(owed: AlertOwed, facts: Facts, language: NoticeLanguage, place: Place): object {
+  const { kind, subject, since } = owed;
+  // "You have not voted yet" is not true of a whole chat room.
+  const [title, body] = said(kind === 'vote-closes' ? 'vote-opens' : kind, facts, language, place.timeZone);
+  const url = place.url + facts.path;
+  const details =
+    kind === 'alarm'
+      ? defined({ kind: facts.alarm, location: facts.title || undefined, raisedAt: facts.at })
+      : { title: facts.title, until: facts.at };
+  return {
+    type: { alarm: 'alarm.raised', 'call-for-help': 'call_for_help.opened', 'vote-closes': 'vote.closing' }[kind],
+    timestamp: since,
+    text: `${title}\n${body}\n${url}`,
+    data: { id: subject, url, urgent: isUrgent(owed), ...details },
+  };
+}

@@ -1,0 +1,45 @@
+// Who is still waiting for an alert. It is asked anew for each round, so that nobody gets one twice or for nothing.
+import { hash } from 'node:crypto';
+import { msOf } from '#kernel';
+import type { Addressed } from '../../notices/index.ts';
+import type { AlertOwed, Delivery } from '../alert.ts';
+import { devicesOf } from '../alerts.queries.ts';
+import type { AlertTables, Device } from '../alerts.view.ts';
+import type { WebhookTarget } from '../webhook-option/index.ts';
+
+export type Receiver = Pick<Delivery, 'receiver'> & {
+  /** An earlier round has recorded it as unavailable. */
+  readonly wasTried: boolean;
+} & (
+    | { readonly webhook: WebhookTarget }
+    /** `device` is absent for somebody whom an alarm should reach, but cannot. */
+    | { readonly person: string; readonly device?: Device }
+  );
+
+/** Rows read between two turns of the event loop. */
+const STEP = 200;
+
+/** Webhooks come first. For `inTurns`. */
+export function* waitingFor(
+  { alert, kind, since, round }: AlertOwed,
+  { persons, concerns = () => true }: Addressed,
+  tables: AlertTables,
+  webhooks: readonly WebhookTarget[],
+): Generator<undefined, readonly Receiver[]> {
+  const waiting: Receiver[] = [];
+  const add = (receiver: string, to: { webhook: WebhookTarget } | { person: string; device?: Device }): void => {
+    const before = tables.delivery.get(`${alert}/${receiver}`);
+    if (!before || before.cause === 'Unavailable') waiting.push({ receiver, wasTried: before !== undefined, ...to });
+  };
+  for (const webhook of webhooks)
+    if (webhook.kinds.includes(kind)) add(hash('sha256', `${webhook.secret} ${webhook.url}`).slice(0, 16), { webhook });
+  let read = 0;
+  for (const { key: person } of persons?.map((key) => ({ key })) ?? tables.subscriber.scan()) {
+    if (++read % STEP === 0) yield;
+    if (!concerns(person)) continue;
+    const devices = devicesOf(tables, person).filter(({ at }) => msOf(at) <= msOf(since));
+    for (const device of devices) add(device.subscription, { person, device });
+    if (persons && devices.length === 0 && round === 1) add(person, { person });
+  }
+  return waiting;
+}

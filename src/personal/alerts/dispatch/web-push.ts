@@ -1,0 +1,116 @@
+// Web Push: delivery (RFC 8030), encryption (RFC 8291) and the service's signature (VAPID, RFC 8292).
+import { createECDH, type ECDH } from 'node:crypto';
+import type { Agent } from 'node:https';
+import { systemClock } from '#kernel';
+import { isPublicHttps, isRefusedAddress, publicAgent } from '#outbound';
+import type { Outcome } from '../alert.ts';
+import { isSuccess, post } from './posting.ts';
+
+/** Purpose of the service-wide key that serves as the private VAPID key. */
+export const PUSH_KEY = 'push';
+
+/** A subscription, unsealed. */
+export interface PushTarget {
+  readonly endpoint: string;
+  readonly p256dh: string;
+  readonly auth: string;
+}
+
+export interface PushMessage {
+  /** What the browser's worker gets. */
+  readonly payload: object;
+  readonly isUrgent: boolean;
+  /** How long the push service keeps it for a phone that is out of reach. */
+  readonly seconds: number;
+}
+
+/** Without a private key, a new pair. */
+export function keyPair(privateKey?: Uint8Array): ECDH {
+  const pair = createECDH('prime256v1');
+  if (privateKey) pair.setPrivateKey(privateKey);
+  else pair.generateKeys();
+  return pair;
+}
+
+/** What browsers subscribe with, in base64url. */
+export const publicPushKey = (key: Uint8Array): string => keyPair(key).getPublicKey('base64url');
+
+/** Every message gets a new key pair and salt. They are given only to compare with the RFC's example. */
+export async function encrypted(
+  text: string,
+  { p256dh, auth }: Omit<PushTarget, 'endpoint'>,
+  privateKey = keyPair(),
+  salt?: string,
+): Promise<Buffer> {
+  const { default: ece } = await import('http_ece');
+  return ece.encrypt(Buffer.from(text), { version: 'aes128gcm', dh: p256dh, authSecret: auth, privateKey, salt });
+}
+
+function outcomeOf(answer: number | Error): Outcome {
+  if (typeof answer !== 'number') return { cause: isRefusedAddress(answer) ? 'NotPublic' : 'Unavailable' };
+  if (isSuccess(answer)) return {};
+  if (answer === 404 || answer === 410) return { cause: 'Gone', status: answer };
+  return { cause: answer === 408 || answer === 429 || answer >= 500 ? 'Unavailable' : 'Refused', status: answer };
+}
+
+/** A token is used for up to this long, and is valid for twice as long. RFC 8292 allows a day. In seconds. */
+const TOKEN_USE = 6 * 3_600;
+
+export class WebPush {
+  private readonly key: Uint8Array;
+  private readonly site: { readonly url: string };
+  private agent: Promise<Agent> | undefined;
+  private tokens = { expiry: 0, byOrigin: new Map<string, Promise<string>>() };
+
+  constructor(key: Uint8Array, site: { readonly url: string }, agent?: Promise<Agent>) {
+    this.key = key;
+    this.site = site;
+    this.agent = agent;
+  }
+
+  async send(target: PushTarget, { payload, isUrgent, seconds }: PushMessage): Promise<Outcome> {
+    if (!isPublicHttps(target.endpoint)) return { cause: 'NotPublic' };
+    const { href, origin } = new URL(target.endpoint);
+    const [agent, authorization, body] = await Promise.all([
+      (this.agent ??= publicAgent()),
+      this.authorization(origin),
+      encrypted(JSON.stringify(payload), target),
+    ]);
+    const headers = {
+      authorization,
+      'content-encoding': 'aes128gcm',
+      'content-type': 'application/octet-stream',
+      ttl: String(seconds),
+      urgency: isUrgent ? 'high' : 'normal',
+    };
+    return outcomeOf(await post({ url: href, headers, body, agent }));
+  }
+
+  async close(): Promise<void> {
+    (await this.agent)?.destroy();
+  }
+
+  /** By the real time, even if the service's clock is simulated: the push service checks it. */
+  private authorization(origin: string): Promise<string> {
+    const now = Math.floor(systemClock.now() / 1000);
+    if (this.tokens.expiry - now < TOKEN_USE) this.tokens = { expiry: now + 2 * TOKEN_USE, byOrigin: new Map() };
+    const { expiry, byOrigin } = this.tokens;
+    const token = byOrigin.get(origin) ?? this.signed(origin, expiry);
+    byOrigin.set(origin, token);
+    return token;
+  }
+
+  private async signed(aud: string, exp: number): Promise<string> {
+    const { SignJWT } = await import('jose');
+    const point = keyPair(this.key).getPublicKey();
+    const [x, y, d] = [point.subarray(1, 33), point.subarray(33), this.key].map((bytes) =>
+      Buffer.from(bytes).toString('base64url'),
+    ) as [string, string, string];
+    // The subject tells the push service whom to contact, and must be an https or mailto URL.
+    const contact = this.site.url.startsWith('https:') ? { sub: this.site.url } : {};
+    const token = await new SignJWT({ aud, exp, ...contact })
+      .setProtectedHeader({ typ: 'JWT', alg: 'ES256' })
+      .sign({ kty: 'EC', crv: 'P-256', x, y, d });
+    return `vapid t=${token}, k=${point.toString('base64url')}`;
+  }
+}

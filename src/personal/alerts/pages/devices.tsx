@@ -1,0 +1,87 @@
+// The section of My page that switches alerts on and off. The script shows the parts that fit this browser.
+import { devicesOf, type AlertTables } from '../index.ts';
+import { PostForm } from '#web/kit/form.tsx';
+import type { DeviceSeen } from '../../my-page/pages/mine.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface PushFacts {
+  readonly tables: AlertTables;
+  readonly publicKey: string;
+}
+
+function SwitchOff({ subscription, label, name }: { subscription: string; label: string; name?: string }) {
+  return (
+    <PostForm action={`/my-page/push/${subscription}/end`}>
+      <button class="as-link" aria-label={name}>
+        {label}
+      </button>
+    </PostForm>
+  );
+}
+
+export function AlertDevices({
+  visit,
+  push: { tables, publicKey },
+  browsers,
+}: {
+  readonly visit: Visit;
+  readonly push: PushFacts;
+  readonly browsers: readonly DeviceSeen[];
+}) {
+  const { devices: words } = visit.words.alerts;
+  const { signedInBy } = visit;
+  const devices = devicesOf(tables, visit.viewer.person ?? '');
+  const here = devices.find(({ signIn }) => signIn !== undefined && signIn === signedInBy);
+  const others = devices.filter((one) => one !== here);
+  return (
+    <section id="alerts" data-state={here ? 'on' : 'off'}>
+      <h2>{words.title}</h2>
+      <p>{words.what}</p>
+      <div aria-live="polite">
+        {here && (
+          <div data-when="on">
+            <p>
+              <b>{words.on}</b>
+            </p>
+            <SwitchOff subscription={here.subscription} label={words.switchOffHere} />
+          </div>
+        )}
+        <p data-when="unsupported" hidden={here !== undefined}>
+          {words.unsupported}
+        </p>
+        <p data-when="blocked" hidden>
+          <b>{words.blocked}</b>
+        </p>
+        <p data-when="failed" hidden>
+          <b>{words.failed}</b>
+        </p>
+      </div>
+      <PostForm action="/my-page/push" data-key={publicKey} data-when="off blocked failed" hidden>
+        {['endpoint', 'p256dh', 'auth'].map((name) => (
+          <input type="hidden" name={name} />
+        ))}
+        {signedInBy !== undefined && <input type="hidden" name="signIn" value={signedInBy} />}
+        <input type="hidden" name="language" value={visit.say.language} />
+        <div class="acts">
+          <button class="btn">{words.switchOn}</button>
+        </div>
+      </PostForm>
+      {others.length > 0 && (
+        <ul class="devices">
+          {others.map(({ subscription, signIn, at }) => {
+            const name = browsers.find((one) => one.signIn === signIn)?.device ?? words.another;
+            return (
+              <li>
+                <span>
+                  <b>{name}</b>
+                  {words.since(visit.say.day(at))}
+                </span>
+                <SwitchOff subscription={subscription} label={words.switchOff} name={`${words.switchOff}: ${name}`} />
+              </li>
+            );
+          })}
+        </ul>
+      )}
+    </section>
+  );
+}

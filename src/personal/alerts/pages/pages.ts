@@ -1,0 +1,5 @@
+// Push messages and webhooks.
+import type { FeaturePages } from '#web/feature-pages.ts';
+import { AlertPages } from './alerts.controller.ts';
+
+export const alertsPages: FeaturePages = { routes: [AlertPages] };

@@ -1,0 +1,24 @@
+// How far the alerts about an incident or a call have got. It claims only what a receiver has confirmed.
+import { reachOf, undelivered, type AlertTables } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+export function Reached({
+  visit,
+  alerts,
+  subject,
+}: {
+  readonly visit: Visit;
+  readonly alerts: AlertTables;
+  readonly subject: string;
+}) {
+  const { reached: words } = visit.words.alerts;
+  const { people, webhooks } = reachOf(alerts, subject);
+  const hasFailures = undelivered(alerts, { subject, limit: 1 }).rows.length > 0;
+  const nobody = alerts.ended.get(subject) ? words.nobody : <b>{words.nobodyYet}</b>;
+  return (
+    <p>
+      {people > 0 ? words.people(people) : nobody} {webhooks > 0 && `${words.webhooks(webhooks)} `}
+      {hasFailures && <a href={visit.to(`/alerts?subject=${subject}`)}>{words.missed}</a>}
+    </p>
+  );
+}

@@ -1,0 +1,76 @@
+// Alerts that were not delivered, under the incident, call or vote that each was about.
+import type { Undelivered } from '../index.ts';
+import type { Page } from '#runtime';
+import type { Visit } from '#web/visit.ts';
+
+const PATHS = { alarm: '/incidents', 'call-for-help': '/calls-for-help', 'vote-closes': '/proposals' };
+
+function Missed({ visit, row }: { readonly visit: Visit; readonly row: Undelivered }) {
+  const { undelivered: words } = visit.words.alerts;
+  const { person, webhook, cause, status, at } = row;
+  return (
+    <li>
+      {person === null ? (
+        <b>{webhook === null ? words.device : words.webhook(webhook)}</b>
+      ) : (
+        <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
+      )}
+      <span>
+        {words.causes[cause]}
+        {status !== null && ` (HTTP ${status})`}
+      </span>
+      <span>{visit.when(at)}</span>
+    </li>
+  );
+}
+
+export function UndeliveredPage({
+  visit,
+  page: { rows, next },
+  subject,
+}: {
+  readonly visit: Visit;
+  readonly page: Page<Undelivered>;
+  readonly subject: string | undefined;
+}) {
+  const { undelivered: words } = visit.words.alerts;
+  const filter = subject === undefined ? '' : `subject=${encodeURIComponent(subject)}&`;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/defence')}>{visit.words.frame.defence}</a>
+      </p>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{rows.length === 0 ? words.none : words.how}</p>
+      {[...Map.groupBy(rows, (row) => row.subject)].map(([id, missed]) => {
+        const { kind, title } = missed[0] as Undelivered;
+        return (
+          <section>
+            <h2>
+              <a href={visit.to(`${PATHS[kind]}/${id}`)}>{[words.kinds[kind], title].filter(Boolean).join(': ')}</a>
+            </h2>
+            <ul class="news">
+              {missed.map((row) => (
+                <Missed visit={visit} row={row} />
+              ))}
+            </ul>
+          </section>
+        );
+      })}
+      {next !== undefined && (
+        <p class="foot">
+          <a href={visit.to(`/alerts?${filter}cursor=${encodeURIComponent(next)}`)}>{visit.words.readable.next}</a>
+        </p>
+      )}
+      {!visit.isPast && (
+        <p class="acts">
+          <a class="btn line" href="/my-page#alerts">
+            {words.yours}
+          </a>
+        </p>
+      )}
+    </div>
+  );
+}

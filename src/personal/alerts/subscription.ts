@@ -1,0 +1,90 @@
+// A person's push subscriptions, one for each device. Whoever has one can make that phone ring, so all of it is sealed.
+import { signInRejections, type NoticeLanguage, type SignIns } from '#community';
+import {
+  accept,
+  decider,
+  defined,
+  defineRejections,
+  describeEvents,
+  refuse,
+  type Act,
+  type Decision,
+  type Event,
+} from '#kernel';
+import type { Sealed } from '#runtime';
+import type { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
+
+export const subscriptionStream = (person: string): string => `push-${person}`;
+
+export interface Subscription {
+  readonly subscription: string;
+  readonly endpoint: Sealed;
+  readonly p256dh: Sealed;
+  readonly auth: Sealed;
+  readonly signIn?: string;
+  readonly language?: NoticeLanguage;
+}
+
+export type SubscriptionEvent =
+  | Event<'PushSwitchedOn', Subscription & { readonly person: string }>
+  /** `isGone`: the push service no longer knows it. */
+  | Event<'PushSwitchedOff', { readonly person: string; readonly subscription: string; readonly isGone?: true }>;
+
+const own = ({ person }: { readonly person: string }) => [{ person }];
+
+export const subscriptionEvents = describeEvents<SubscriptionEvent>({
+  PushSwitchedOn: { wire: 'alerts.push-switched-on.v1', visibility: own },
+  PushSwitchedOff: { wire: 'alerts.push-switched-off.v1', visibility: own },
+});
+
+export const subscriptionRejections = defineRejections({
+  TooManyAlertDevices: [409, 'you already get alerts on ten devices', 'Switch them off on one of those first.'],
+  AlertsAlreadyOff: [404, 'alerts are already off on that device', 'You do not need to do anything else.'],
+});
+
+const MOST = 10;
+
+type Held = readonly Pick<Subscription, 'subscription' | 'signIn'>[];
+
+function switchOff(held: Held, data: Extract<SubscriptionEvent, { type: 'PushSwitchedOff' }>['data']) {
+  if (!held.some(({ subscription }) => subscription === data.subscription))
+    return refuse(subscriptionRejections.AlertsAlreadyOff());
+  return accept<SubscriptionEvent>({ type: 'PushSwitchedOff', data });
+}
+
+export const subscribing = decider<SubscriptionEvent, Held>()({
+  name: 'push-subscriptions',
+  initial: [],
+  decide: {
+    SwitchPushOn(
+      { endpoint, p256dh, auth, signIn, language }: SwitchPushOn,
+      held,
+      { actor: person, newId, browsers }: { readonly browsers: SignIns } & Act,
+    ): Decision<SubscriptionEvent> {
+      const isSignedIn = (id: string | undefined) =>
+        id === undefined || browsers.devices.some((one) => one.signIn === id);
+      if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
+      const replaced = held.filter((one) => signIn !== undefined && one.signIn === signIn);
+      // Signing out ends a subscription without an event in this stream.
+      if (held.filter((one) => isSignedIn(one.signIn)).length - replaced.length >= MOST)
+        return refuse(subscriptionRejections.TooManyAlertDevices());
+      return accept<SubscriptionEvent>(
+        ...replaced.map(({ subscription }) => ({ type: 'PushSwitchedOff' as const, data: { person, subscription } })),
+        {
+          type: 'PushSwitchedOn',
+          data: { person, subscription: newId(), endpoint, p256dh, auth, ...defined({ signIn, language }) },
+        },
+      );
+    },
+
+    SwitchPushOff: ({ subscription }: SwitchPushOff, held, { actor }: Act) =>
+      switchOff(held, { person: actor, subscription }),
+
+    DropSubscription: ({ person, subscription }: DropSubscription, held) =>
+      switchOff(held, { person, subscription, isGone: true }),
+  },
+  evolve: (held, { type, data }) =>
+    type === 'PushSwitchedOn'
+      ? [...held, { subscription: data.subscription, ...defined({ signIn: data.signIn }) }]
+      : held.filter(({ subscription }) => subscription !== data.subscription),
+});

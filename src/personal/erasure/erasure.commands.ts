@@ -1,0 +1,17 @@
+// The commands for erasing a person's name and personal texts.
+import { IsUUID } from 'class-validator';
+import { Doc } from '#validation';
+
+class AboutPerson {
+  @Doc('Id of the person whose name and personal texts are to go.')
+  @IsUUID()
+  readonly person!: string;
+}
+
+export class RequestErasure extends AboutPerson {}
+
+export class DropErasureRequest extends AboutPerson {}
+
+export class ErasePerson extends AboutPerson {}
+
+export class OrderErasure extends AboutPerson {}

@@ -1,0 +1,37 @@
+// Where each person's erasure stands.
+import type { ErasureEvent, MembershipEvent } from '#community';
+import { instantOf, type Recorded } from '#kernel';
+import { temporal, view, type RowsOf } from '#runtime';
+
+const tables = {
+  /** By person. `state` is requested, dropped or erased; `by` and `at` are of that step. */
+  erasure: temporal({ state: 'text', by: 'text', at: 'instant' }, [['state']]),
+};
+
+type Rows = RowsOf<typeof tables>;
+
+const becomes =
+  (state: string) =>
+  ({ data: { person, by }, time }: Recorded<ErasureEvent>, { erasure }: Rows): void => {
+    const row = { state, by, at: instantOf(time) };
+    if (erasure.current(person)) erasure.change(person, row);
+    else erasure.open(person, row);
+  };
+
+function cameBack({ data: { person } }: Recorded<MembershipEvent>, { erasure }: Rows): void {
+  if (erasure.current(person)) erasure.close(person);
+}
+
+export const erasuresView = view<ErasureEvent | MembershipEvent>()({
+  name: 'erasures',
+  version: 1,
+  tables,
+  project: {
+    ErasureRequested: becomes('requested'),
+    ErasureRequestDropped: becomes('dropped'),
+    PersonErased: becomes('erased'),
+    MembershipApplied: cameBack,
+    RefusalAppealed: cameBack,
+    MemberAdmitted: cameBack,
+  },
+});

@@ -1,0 +1,72 @@
+// The route by which people download their own data.
+import { Controller, Get, Res } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
+import { actsView, communityView, nameOf, type Somebody } from '#community';
+import {
+  answer,
+  Answers,
+  Describes,
+  ForLinkedPersons,
+  inTurns,
+  LogReader,
+  objectOf,
+  Reading,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import { EventCatalogue } from '#kernel';
+import { ownEntries, type OwnEntry } from './own-data.ts';
+
+interface OwnData {
+  readonly person: string;
+  readonly name: string | null;
+  readonly entries: readonly OwnEntry[];
+}
+
+const ownData = objectOf<OwnData>({
+  person: { type: 'string', format: 'uuid', description: 'Your id.' },
+  name: { type: ['string', 'null'], description: 'Your name.' },
+  entries: {
+    type: 'array',
+    description: 'What you did, and what was recorded about your account and membership, oldest first.',
+    items: objectOf<OwnEntry>({
+      position: { type: 'integer', description: 'The event’s position in the log.' },
+      time: { type: 'string', format: 'date-time', description: 'When it was recorded.' },
+      type: { type: 'string', description: 'The event’s name, such as `ContactEntered`.' },
+      by: { type: 'string', description: 'Who acted.' },
+      data: { type: 'object', description: 'Its contents. If you may no longer read the event, only your own texts.' },
+    }),
+  },
+});
+
+@Controller('my-page')
+export class OwnDataController {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly catalogue: EventCatalogue,
+    private readonly secrets: Secrets,
+  ) {}
+
+  @Get('data')
+  @ForLinkedPersons()
+  @Describes(
+    'Download your data',
+    'Your personal texts are decrypted. Those of other people, and secret ballots, are not.',
+  )
+  @Answers(ownData)
+  async download(@Reading() at: Reading, @Viewing() viewer: Somebody, @Res({ passthrough: true }) reply: FastifyReply) {
+    const { views, log, catalogue, secrets } = this;
+    const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });
+    const { tables: people } = await views.read(communityView, { asOf: position, waitFor: position });
+    const file: OwnData = {
+      person: viewer.person,
+      name: nameOf(people, viewer.person, viewer, (sealed) => secrets.open(sealed)),
+      entries: await inTurns(ownEntries(viewer, { log, catalogue, secrets, acts, position })),
+    };
+    void reply.header('content-disposition', 'attachment; filename="my-data.json"');
+    // With a media type, browsers get the file too, instead of a page about it.
+    return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');
+  }
+}

@@ -1,0 +1,56 @@
+// The page on which an erasure is asked for, and then carried out or dropped.
+import { Controller } from '@nestjs/common';
+import { communityRejections } from '#community';
+import { DropErasureRequest, ErasePerson, RequestErasure } from '../commands/index.ts';
+import { erasuresView } from '../index.ts';
+import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { ErasurePage } from './erasure.page.tsx';
+
+const pageOf = ({ person }: { readonly person: string }): string => `/persons/${person}/erasure`;
+
+@Controller('persons/:person')
+export class ErasurePages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('erasure')
+  async show(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { viewer, people, params } = visit;
+    const { person = '' } = params;
+    if (viewer.person === undefined) return new SeeOther(visit.signInPath);
+    const isOwn = viewer.person === person;
+    if (!isOwn && !viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+    if (!people.person.get(person)) notFound('person', person);
+    const erasure = (await visit.read(erasuresView)).erasure.get(person);
+    const next = erasure?.state === 'requested' ? new ErasePerson() : new RequestErasure();
+    const obstacle = await this.commands.refusalOf(Object.assign(next, { person }), viewer.person);
+    const { ownTitle, title } = visit.words.erasure;
+    const main = ErasurePage({ visit, person, erasure, obstacle });
+    return this.pages.show(visit, { title: isOwn ? ownTitle : title, section: 'people', main });
+  }
+
+  @Form('erasure-request', 'show')
+  @ForLinkedPersons()
+  request(@Command(RequestErasure) command: RequestErasure, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('erasure-request/end', 'show')
+  @ForLinkedPersons()
+  drop(@Command(DropErasureRequest) command: DropErasureRequest, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+
+  @Form('erasure', 'show')
+  @ForLinkedPersons()
+  erase(@Command(ErasePerson) command: ErasePerson, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, pageOf(command));
+  }
+}

@@ -1,0 +1,158 @@
+// What an erasure removes and what it leaves, where it stands, and the reader's next step.
+import { isUuid, type Instant, type Rejection } from '#kernel';
+import { refusalText } from '#web/frame/refused.tsx';
+import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly person: string;
+  readonly erasure: { readonly state: string; readonly by: string; readonly at: Instant } | undefined;
+  /** Why the reader cannot take the next step. */
+  readonly obstacle: Rejection | undefined;
+}
+
+function statusOf({ visit, person, erasure }: Props): string | undefined {
+  if (!erasure) return undefined;
+  const { status } = visit.words.erasure;
+  const [by, day] = [visit.nameFirst(erasure.by), visit.say.day(erasure.at)];
+  if (erasure.state === 'erased') return isUuid(erasure.by) ? status.erasedBy(by, day) : status.erased(day);
+  if (erasure.state === 'dropped') return erasure.by === person ? status.withdrawn(day) : status.declined(by, day);
+  if (erasure.by !== person) return status.requestedBy(by, day);
+  return visit.viewer.person === person ? status.waiting(day) : status.requested(by, day);
+}
+
+function Points({ title, points }: { readonly title: string; readonly points: readonly string[] }) {
+  return (
+    <section>
+      <h2>{title}</h2>
+      <ul class="news">
+        {points.map((point) => (
+          <li>{point}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** A step that cannot be taken back needs a tick first, so that a stray tap does nothing. */
+function Step({
+  action,
+  tick,
+  label,
+}: {
+  readonly action: string;
+  readonly tick?: string | undefined;
+  readonly label: string;
+}) {
+  return (
+    <PostForm action={action}>
+      {tick !== undefined && (
+        <div class="acts">
+          <label class="tick-box option">
+            <input type="checkbox" required />
+            <span>{tick}</span>
+          </label>
+        </div>
+      )}
+      <div class="acts">
+        <button class="btn">{label}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+function Request({ visit, person, obstacle }: Props) {
+  const { own, forOther } = visit.words.erasure;
+  if (obstacle) return <p class="big">{refusalText(visit, obstacle)}</p>;
+  const isOwn = visit.viewer.person === person;
+  const leaves = ['member', 'suspended'].includes(visit.people.member.get(person)?.status ?? '');
+  const { how, ask } = isOwn ? own : forOther;
+  return (
+    <section>
+      {leaves && <p>{own.leaving}</p>}
+      <p>{how}</p>
+      <Step
+        action={`/persons/${person}/erasure-request`}
+        tick={leaves ? own.tick : undefined}
+        label={leaves ? own.leaveAndAsk : ask}
+      />
+    </section>
+  );
+}
+
+function Decide({ visit, person, erasure, obstacle }: Props) {
+  const { decide: words } = visit.words.erasure;
+  const reader = visit.viewer.person;
+  return (
+    <section>
+      {obstacle && reader !== person && <p class="big">{refusalText(visit, obstacle)}</p>}
+      {!obstacle && (
+        <>
+          <p>{words.check}</p>
+          <Step action={`/persons/${person}/erasure`} tick={words.tick} label={words.erase(visit.name(person))} />
+        </>
+      )}
+      <PostForm action={`/persons/${person}/erasure-request/end`}>
+        <div class="acts">
+          <button class="btn line">{reader === erasure?.by ? words.withdraw : words.decline}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+export function ErasurePage(props: Props) {
+  const { visit, person, erasure } = props;
+  const { erasure: words, frame, joining } = visit.words;
+  const isOwn = visit.viewer.person === person;
+  const status = statusOf(props);
+  const isOpen = erasure?.state !== 'erased';
+  const isMember = visit.people.member.get(person) !== undefined;
+  const [back, backTo] = isOwn
+    ? [frame.me, '/my-page']
+    : isMember && isOpen
+      ? [visit.name(person), `/members/${person}`]
+      : [joining.members.back, '/members'];
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to(backTo)}>{back}</a>
+      </p>
+      <h1>
+        <b>{isOwn ? words.ownTitle : words.title}</b>
+      </h1>
+      <Mend visit={visit} />
+      {status !== undefined && <p class="big">{status}</p>}
+      {isOwn && (
+        <section>
+          <p>{words.downloadHow}</p>
+          <p>
+            <a class="btn line" href="/my-page/data">
+              {words.download}
+            </a>
+          </p>
+        </section>
+      )}
+      {isOpen && <Points title={words.goesTitle} points={words.goes} />}
+      <Points title={words.staysTitle} points={words.stays} />
+      {isOpen && !visit.isPast && (erasure?.state === 'requested' ? <Decide {...props} /> : <Request {...props} />)}
+    </div>
+  );
+}
+
+/** For a former member's page. */
+export function ErasureLink({ visit, person }: Pick<Props, 'visit' | 'person'>) {
+  const { erasure: words } = visit.words;
+  const hasGone = ['left', 'expelled', 'refused'].includes(visit.people.member.get(person)?.status ?? '');
+  if (!hasGone || visit.isPast) return null;
+  if (visit.nameOf(person) === undefined) return <p>{words.wasErased}</p>;
+  if (!visit.viewer.roles.includes('steward')) return null;
+  return (
+    <p>
+      <a class="btn line" href={`/persons/${person}/erasure`}>
+        {words.title}
+      </a>
+    </p>
+  );
+}

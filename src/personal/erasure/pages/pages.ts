@@ -1,0 +1,23 @@
+// Downloading your data, and erasing a person's name and personal texts.
+import { erasuresView } from '../index.ts';
+import type { Task } from '../../my-page/index.ts';
+import type { FeaturePages } from '#web/feature-pages.ts';
+import type { Visit } from '#web/visit.ts';
+import { ErasurePages } from './erasure.controller.ts';
+
+async function requestsWaiting(visit: Visit): Promise<Task[]> {
+  const { viewer, words } = visit;
+  if (!viewer.roles.includes('steward')) return [];
+  const { erasure } = await visit.read(erasuresView);
+  return [...erasure.scan({ state: 'requested' })]
+    .filter(({ by }) => by !== viewer.person)
+    .map(({ key: person }) => ({
+      kind: 'erasures',
+      urgency: 'normal',
+      href: `/persons/${person}/erasure`,
+      title: words.erasure.task(visit.name(person)),
+      action: words.erasure.taskAction,
+    }));
+}
+
+export const erasurePages: FeaturePages = { routes: [ErasurePages], tasks: requestsWaiting };

@@ -1,0 +1,18 @@
+// Commands on secret addresses of the own calendar.
+import { IsUUID } from 'class-validator';
+import { Personal } from '#runtime';
+import { Doc, IsText, Optional } from '#validation';
+
+export class GiveCalendarAddress {
+  @Doc('A label to tell this address from your others. Stored encrypted.')
+  @Optional()
+  @IsText(60)
+  @Personal()
+  readonly label?: string;
+}
+
+export class RevokeCalendarAddress {
+  @Doc('Id of the calendar address.')
+  @IsUUID()
+  readonly address!: string;
+}

@@ -1,0 +1,128 @@
+// Secret addresses of my calendar, for calendar programs, which can send no token: each can be revoked by itself, and only a hash of its code is kept.
+import { hash, timingSafeEqual } from 'node:crypto';
+import { codeHash, invitationCode, type PersonErased, type PersonEvent } from '#community';
+import {
+  accept,
+  decider,
+  defineRejections,
+  describeEvents,
+  refuse,
+  type Act,
+  type Event,
+  type Recorded,
+} from '#kernel';
+import { temporal, view, type ReaderOf, type RowsOf, type Sealed } from '#runtime';
+import type { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
+
+export const calendarStream = (person: string): string => `calendar-${person}`;
+
+export type CalendarAddressEvent =
+  /** `label`: what it is for, in the person's words. */
+  | Event<
+      'CalendarAddressGiven',
+      { readonly person: string; readonly address: string; readonly codeHash: string; readonly label?: Sealed }
+    >
+  | Event<'CalendarAddressRevoked', { readonly person: string; readonly address: string }>;
+
+const own = ({ person }: { readonly person: string }) => [{ person }];
+
+export const calendarAddressEvents = describeEvents<CalendarAddressEvent>({
+  CalendarAddressGiven: { wire: 'my-page.calendar-address-given.v1', visibility: own },
+  CalendarAddressRevoked: { wire: 'my-page.calendar-address-revoked.v1', visibility: own },
+});
+
+export const calendarRejections = defineRejections({
+  TooManyCalendarAddresses: [
+    409,
+    'you have reached the limit of ten calendar addresses',
+    'Revoke one before creating another.',
+  ],
+  NoSuchCalendarAddress: [
+    404,
+    'this is not one of your active calendar addresses',
+    'Reload to see where things stand.',
+  ],
+});
+
+const MOST = 10;
+
+/** Purpose of the service-wide key that codes are made with. */
+export const CALENDAR_KEY = 'calendar';
+
+/** The code of an address, 43 base64url characters: the same when its giving is answered again. */
+export const calendarCode = invitationCode;
+
+/** The last part of an address's URL. */
+export const calendarSecret = (key: Uint8Array, address: string): string =>
+  `${address}.${calendarCode(key, address)}.ics`;
+
+interface Context {
+  readonly codeOf: (address: string) => string;
+}
+
+/** Ids of addresses in use. */
+type Addresses = readonly string[];
+
+export const calendarAddresses = decider<CalendarAddressEvent, Addresses>()({
+  name: 'calendar-addresses',
+  initial: [],
+  decide: {
+    GiveCalendarAddress({ label }: GiveCalendarAddress, state, { actor, newId, codeOf }: Context & Act) {
+      if (state.length >= MOST) return refuse(calendarRejections.TooManyCalendarAddresses());
+      const address = newId();
+      return accept({
+        type: 'CalendarAddressGiven',
+        data: {
+          person: actor,
+          address,
+          codeHash: codeHash(codeOf(address)),
+          ...(label === undefined ? {} : { label }),
+        },
+      });
+    },
+
+    RevokeCalendarAddress({ address }: RevokeCalendarAddress, state, { actor }: Context & Act) {
+      if (!state.includes(address)) return refuse(calendarRejections.NoSuchCalendarAddress());
+      return accept({ type: 'CalendarAddressRevoked', data: { person: actor, address } });
+    },
+  },
+  evolve(state: Addresses, { type, data: { address } }: Recorded<CalendarAddressEvent>): Addresses {
+    return type === 'CalendarAddressGiven' ? [...state, address] : state.filter((one) => one !== address);
+  },
+});
+
+const tables = {
+  /** Those that are not revoked, by id, with the position at which each was given. The label is sealed. */
+  address: temporal({ person: 'text', codeHash: 'text', label: 'text?', given: 'integer' }, [['person']]),
+  /** By person: the position at which another identity took the place of the last one, or they were erased. */
+  identity: temporal({ replaced: 'integer' }),
+};
+
+function endAddresses({ identity }: RowsOf<typeof tables>, person: string, replaced: number): void {
+  if (identity.current(person)) identity.change(person, { replaced });
+  else identity.open(person, { replaced });
+}
+
+export const calendarAddressesView = view<CalendarAddressEvent | PersonErased | PersonEvent>()({
+  name: 'calendar-addresses',
+  version: 2,
+  tables,
+  project: {
+    CalendarAddressGiven: ({ data: { address, person, codeHash: hashed, label = null }, position }, rows) =>
+      rows.address.open(address, { person, codeHash: hashed, label, given: position }),
+    CalendarAddressRevoked: ({ data: { address } }, rows) => rows.address.close(address),
+    IdentityReplaced: ({ data, position }, rows) => endAddresses(rows, data.person, position),
+    PersonErased: ({ data, position }, rows) => endAddresses(rows, data.person, position),
+  },
+});
+
+/** `<id>.<code>`, and what some programs want to see at the end. */
+const SECRET = /^([0-9a-f-]{36})\.([A-Za-z0-9_-]{43})(?:\.ics)?$/;
+
+/** Whose calendar a secret address opens; undefined for one that is none, or not any more: what was given to an identity ends with it. */
+export function ownerOf({ address, identity }: ReaderOf<typeof tables>, secret: string): string | undefined {
+  const [, id = '', code = ''] = SECRET.exec(secret) ?? [];
+  const row = id === '' ? undefined : address.get(id);
+  if (!row || row.given < (identity.get(row.person)?.replaced ?? 0)) return undefined;
+  return timingSafeEqual(hash('sha256', code, 'buffer'), Buffer.from(row.codeHash, 'hex')) ? row.person : undefined;
+}

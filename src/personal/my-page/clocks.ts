@@ -1,0 +1,46 @@
+// What runs out next, in one list: the soonest first, with what happens at zero.
+import { clockOf, endings, type Clock, type ProposalRow, type RunsOut } from '#governance';
+import type { Instant } from '#kernel';
+import type { TransferRow } from '#custody';
+
+/** An offer to the reader, or to whom the reader acts for, that lapses by itself. */
+type Lapse = Omit<Clock, 'what'> & { readonly what: 'offer-lapses' };
+export type Runs = Clock | Lapse;
+
+const PATHS: Readonly<Record<RunsOut | 'offer-lapses', string>> = {
+  'vote-opens': '/proposals',
+  'vote-closes': '/proposals',
+  'canvass-ends': '/proposals',
+  'unsealing-ends': '/proposals',
+  'contest-ends': '/proposals',
+  'veto-ends': '/proposals',
+  'timelock-ends': '/proposals',
+  'protocol-ends': '/protocols',
+  'barrier-ends': '/barriers',
+  'rally-ends': '/rallies',
+  'offer-lapses': '/transfers',
+};
+
+export const pathOf = ({ what, about }: Runs): string =>
+  what === 'rally-ends' ? PATHS[what] : `${PATHS[what]}/${about}`;
+
+interface Of {
+  readonly underWay: readonly ProposalRow[];
+  readonly endings: ReturnType<typeof endings>;
+  readonly offers?: readonly TransferRow[];
+  readonly materials: (code: string) => string;
+}
+
+export function clocksIn(
+  { underWay, endings: ends, offers = [], materials }: Of,
+  now: Instant,
+  most: number,
+): readonly Runs[] {
+  const lapses = offers.flatMap(({ key, material, expiresAt }): Lapse[] =>
+    expiresAt === null || expiresAt <= now
+      ? []
+      : [{ what: 'offer-lapses', at: expiresAt, about: key, title: materials(material) }],
+  );
+  const all: readonly Runs[] = [...underWay.flatMap((row) => clockOf(row, now) ?? []), ...ends, ...lapses];
+  return all.toSorted((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0)).slice(0, most);
+}

@@ -1,0 +1,80 @@
+// The route that lists what runs out next.
+import { Controller, Get } from '@nestjs/common';
+import { communityView } from '#community';
+import type { Viewer } from '#kernel';
+import { materialCustody, offersTo } from '#custody';
+import { endings, mandatesView, protocolStatus, RUNS_OUT, underWay } from '#governance';
+import {
+  Answers,
+  Describes,
+  LogReader,
+  momentOf,
+  objectOf,
+  Public,
+  Reading,
+  ServiceClock,
+  timedAnswer,
+  Viewing,
+  Views,
+} from '#http';
+import { clocksIn, pathOf, type Runs } from './clocks.ts';
+import { moversOf } from './my-page.ts';
+
+const MOST = 500;
+
+const DEADLINE = objectOf<Runs & { readonly path: string }, 'unratified'>(
+  {
+    what: { enum: [...RUNS_OUT, 'offer-lapses'], description: 'What happens.' },
+    at: { type: 'string', format: 'date-time', description: 'When it happens.' },
+    about: { type: 'string', description: 'Id of the proposal, barrier, rally or transfer, or code of the protocol.' },
+    title: { type: 'string', description: 'Its title; for an offer, the name of the material.' },
+    path: { type: 'string', description: 'Where to read more.' },
+  },
+  {
+    unratified: {
+      type: 'string',
+      description: 'Id of the emergency decision that ends then, unless an ordinary vote ratifies it.',
+    },
+  },
+);
+
+@Controller('deadlines')
+export class DeadlineController {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+  ) {}
+
+  @Get()
+  @Public()
+  @Describes(
+    'Upcoming deadlines, soonest first',
+    'The next deadline of each frozen proposal and the end dates of protocols, barriers and rallies, up to 50 of each kind. ' +
+      'Also lists expiring offers to you.',
+  )
+  @Answers(DEADLINE, 'page')
+  async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, tables: governance } = await this.views.read(protocolStatus, at);
+    const same = { asOf: position, waitFor: position };
+    const [{ tables: community }, { tables: custody }, { tables: mandates }] = await Promise.all([
+      this.views.read(communityView, same),
+      this.views.read(materialCustody, same),
+      this.views.read(mandatesView, same),
+    ]);
+    const now = momentOf(at, this.log, this.clock);
+    const { person } = viewer;
+    const recipients = person === undefined ? [] : moversOf({ community }, { ...viewer, person });
+    const clocks = clocksIn(
+      {
+        underWay: underWay(governance, viewer),
+        endings: endings(governance, mandates, now),
+        offers: recipients.flatMap((party) => offersTo(custody, party, MOST)),
+        materials: (code) => custody.material.get(code)?.name ?? code,
+      },
+      now,
+      MOST,
+    );
+    return timedAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: pathOf(clock) })) });
+  }
+}

@@ -1,0 +1,171 @@
+// Routes of my calendar: with a token, and for calendar programs by a secret address.
+import { Controller, Delete, Get, Post } from '@nestjs/common';
+import { IsString } from 'class-validator';
+import { communityShown, communityView, localeOf, nameOfAnybody, shown, type Somebody } from '#community';
+import { materialCustody } from '#custody';
+import { calendarEntries, councilDeadlines, mandatesView, protocolStatus, sessionsView, withNames } from '#governance';
+import {
+  Acknowledgement,
+  Acting,
+  answer,
+  Answers,
+  CALENDAR,
+  calendarOf,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  LogReader,
+  notFound,
+  PathId,
+  Public,
+  PublicUrl,
+  Reading,
+  Rejects,
+  rowOf,
+  Secrets,
+  timeOfPosition,
+  Viewing,
+  Views,
+  type Answer,
+} from '#http';
+import { Standing } from '#community/services';
+import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
+import {
+  calendarAddressesView,
+  calendarSecret,
+  CALENDAR_KEY,
+  ownerOf,
+  type CalendarAddressEvent,
+} from './calendar-address.ts';
+import { myDeadlines } from './my-calendar.ts';
+import { Doc } from '#validation';
+
+type Given = Extract<CalendarAddressEvent, { type: 'CalendarAddressGiven' }>;
+
+/** Of a new address: its URL is told here, and nowhere else. */
+export class CalendarAddressAnswer extends Acknowledgement {
+  @Doc('The URL to subscribe to. Anyone who has it can read the calendar.')
+  @IsString()
+  readonly url: string;
+
+  constructor(done: Acknowledgement, url: string) {
+    super(done);
+    this.url = url;
+  }
+}
+
+const ADDRESS = shown(rowOf(calendarAddressesView.tables.address, {}), ['person', 'codeHash', 'label', 'given'], {
+  address: { type: 'string', format: 'uuid', description: 'Id of the calendar address.' },
+  label: { type: ['string', 'null'], description: 'A label to tell this address from your others. Stored encrypted.' },
+});
+
+@Controller()
+export class MyCalendarController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly secrets: Secrets,
+    private readonly standing: Standing,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Get('my-page/calendar')
+  @ForLinkedPersons()
+  @Describes(
+    'Your calendar',
+    'The deadlines you may see, including those for your ballots and for offers to you, in iCalendar format.',
+  )
+  @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
+  mine(@Reading() at: Reading, @Viewing() viewer: Somebody): Promise<Answer> {
+    return this.calendarOf(viewer, at);
+  }
+
+  @Post('my-page/calendar/addresses')
+  @ForLinkedPersons()
+  @Describes(
+    'Create a secret address for your calendar',
+    'For calendar apps, which cannot send a token. The URL gives access to the calendar and nothing else.',
+  )
+  @Answers(CalendarAddressAnswer)
+  @Rejects('TooManyCalendarAddresses')
+  async give(
+    @Command(GiveCalendarAddress) command: GiveCalendarAddress,
+    @Acting() acting: Acting,
+  ): Promise<CalendarAddressAnswer> {
+    const ack = await this.commands.run(command, acting);
+    const { address } = ack.dataOf<Given>('CalendarAddressGiven');
+    return new CalendarAddressAnswer(
+      ack,
+      `${this.site.url}/calendars/${calendarSecret(this.secrets.key(CALENDAR_KEY), address)}`,
+    );
+  }
+
+  @Get('my-page/calendar/addresses')
+  @ForLinkedPersons()
+  @Describes('Your calendar’s secret addresses', 'The secret codes are not stored, so they are not shown.')
+  @Answers(ADDRESS, 'list')
+  async addresses(@Reading() at: Reading, @Viewing() { person }: Somebody) {
+    const { position, tables } = await this.views.read(calendarAddressesView, at);
+    const { rows } = tables.address.list({ where: { person } });
+    return answer(
+      position,
+      rows.map(({ key: address, label }) => ({
+        address,
+        label: label === null ? null : (this.secrets.open(label) ?? null),
+      })),
+    );
+  }
+
+  @Delete('my-page/calendar/addresses/:address')
+  @ForLinkedPersons()
+  @Describes('Revoke a secret calendar address', 'The URL stops working at once.')
+  @Rejects('NoSuchCalendarAddress')
+  revoke(@Command(RevokeCalendarAddress) command: RevokeCalendarAddress, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Get('calendars/:secret')
+  @Public()
+  @Describes(
+    'A personal calendar, by its secret address',
+    'The same calendar that its owner gets from `/my-page/calendar`.',
+  )
+  @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
+  async bySecret(@PathId('secret', 'The last part of the calendar’s secret URL.') secret: string): Promise<Answer> {
+    // As of now: what was revoked opens nothing any more.
+    const { position } = this.log.head();
+    const { tables } = await this.views.read(calendarAddressesView, { waitFor: position });
+    const owner = ownerOf(tables, secret) ?? notFound('calendar', 'of this address');
+    return this.calendarOf(this.standing.viewerOf(owner) as Somebody, { waitFor: position });
+  }
+
+  private async calendarOf(viewer: Somebody, at: Reading): Promise<Answer> {
+    const { position, tables: community } = await this.views.read(communityView, at);
+    const same = { asOf: position, waitFor: position };
+    const [governance, custody, sessions, mandates] = await Promise.all([
+      this.views.read(protocolStatus, same),
+      this.views.read(materialCustody, same),
+      this.views.read(sessionsView, same),
+      this.views.read(mandatesView, same),
+    ]);
+    const here = communityShown(community) ?? notFound('community', 'self');
+    const open = (sealed: string) => this.secrets.open(sealed);
+    const named = withNames(governance.tables, (person) => nameOfAnybody(community, person, viewer, open));
+    const deadlines = [
+      ...myDeadlines({ community, governance: named, custody: custody.tables }, viewer),
+      ...councilDeadlines(sessions.tables, mandates.tables),
+    ];
+    return answer(
+      position,
+      calendarOf({
+        ...here,
+        language: localeOf(here.language),
+        entries: calendarEntries(deadlines, here, this.site.url),
+        timeOf: timeOfPosition(this.log),
+      }),
+      CALENDAR,
+    );
+  }
+}

@@ -1,0 +1,35 @@
+// My calendar: what falls due for a linked person.
+import { admissionsOf, type Somebody } from '#community';
+import { offersTo } from '#custody';
+import { ballotDeadlines, deadlinesFor, type Deadline } from '#governance';
+import { moversOf, type MyPageTables } from './my-page.ts';
+
+const MOST_OFFERS = 100;
+
+/** What somebody may see of the community's deadlines, until when its ballots are awaited, and when offers to it lapse. */
+export function myDeadlines(
+  tables: Pick<MyPageTables, 'community' | 'governance' | 'custody'>,
+  viewer: Somebody,
+): Deadline[] {
+  const { person } = viewer;
+  const offers = moversOf(tables, viewer).flatMap((party) => offersTo(tables.custody, party, MOST_OFFERS));
+  return [
+    ...deadlinesFor(tables.governance, viewer),
+    ...ballotDeadlines(tables.governance, person, admissionsOf(tables.community, person)),
+    ...offers.flatMap(({ key, lot, material, expiresAt, since }): Deadline[] =>
+      expiresAt === null
+        ? []
+        : [
+            {
+              id: `${key}.lapses`,
+              at: expiresAt,
+              what: 'offer-lapses',
+              title: material,
+              fact: lot,
+              path: `/lots/${lot}`,
+              since,
+            },
+          ],
+    ),
+  ];
+}

@@ -1,0 +1,118 @@
+// Routes of my page.
+import { Controller, Get, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { actsOf, actsView, communityView, nameOfAnybody, paging, type Somebody } from '#community';
+import { accounts, materialCustody } from '#custody';
+import { defenceLog } from '#defence/defence-log';
+import {
+  amendmentsView,
+  commentsView,
+  delegationsView,
+  disputesView,
+  pollingView,
+  protocolStatus,
+  sessionsView,
+  trusteesView,
+  withNames,
+} from '#governance';
+import {
+  Answers,
+  Describes,
+  ForLinkedPersons,
+  Listing,
+  LogReader,
+  Paging,
+  Reading,
+  Secrets,
+  ServiceClock,
+  timeOfPosition,
+  Viewing,
+  Views,
+  answer,
+  timedAnswer,
+} from '#http';
+import { instantOf } from '#kernel';
+import { contactOf, noticesView } from '../notices/index.ts';
+import { act, page } from './my-page.schemas.ts';
+import { myPage } from './my-page.ts';
+import { TaskSource } from './task-source.service.ts';
+
+@Controller('my-page')
+export class MyPageController {
+  constructor(
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+    private readonly tasks: TaskSource,
+  ) {}
+
+  @Get()
+  @ForLinkedPersons()
+  @Describes('Your membership, to-do list and recent acts', 'All parts reflect the same log position.')
+  @Answers(page)
+  async mine(@Reading() at: Reading, @Viewing() viewer: Somebody, @Req() request: FastifyRequest) {
+    const { position, tables: community } = await this.views.read(communityView, at);
+    const same = { asOf: position, waitFor: position };
+    const [
+      acts,
+      governance,
+      sessions,
+      trustees,
+      polling,
+      delegations,
+      disputes,
+      comments,
+      amendments,
+      custody,
+      held,
+      defence,
+    ] = await Promise.all([
+      this.views.read(actsView, same),
+      this.views.read(protocolStatus, same),
+      this.views.read(sessionsView, same),
+      this.views.read(trusteesView, same),
+      this.views.read(pollingView, same),
+      this.views.read(delegationsView, same),
+      this.views.read(disputesView, same),
+      this.views.read(commentsView, same),
+      this.views.read(amendmentsView, same),
+      this.views.read(materialCustody, same),
+      this.views.read(accounts, same),
+      this.views.read(defenceLog, same),
+    ]);
+    const open = (sealed: string) => this.secrets.open(sealed);
+    const tables = {
+      community,
+      acts: acts.tables,
+      governance: withNames(governance.tables, (person) => nameOfAnybody(community, person, viewer, open)),
+      sessions: sessions.tables,
+      trustees: trustees.tables,
+      polling: polling.tables,
+      delegations: delegations.tables,
+      disputes: disputes.tables,
+      comments: comments.tables,
+      amendments: amendments.tables,
+      custody: custody.tables,
+      accounts: held.tables,
+      defence: defence.tables,
+    };
+    const now = instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position));
+    const notices = await this.views.read(noticesView, same);
+    const mine = myPage(tables, viewer, open, now);
+    return timedAnswer(position, {
+      ...mine,
+      tasks: await this.tasks.tasksFor(request, position, now, mine.waiting),
+      contact: contactOf(notices.tables, this.secrets, viewer.person),
+    });
+  }
+
+  @Get('acts')
+  @ForLinkedPersons()
+  @Describes('Acts by you or in your name, newest first')
+  @Answers(act, 'page')
+  async acts(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Somebody) {
+    const { position, tables } = await this.views.read(actsView, at);
+    return answer(position, actsOf(tables, viewer.person, paging({ after: cursor, limit })));
+  }
+}

@@ -1,0 +1,11 @@
+// Handlers for commands on what is one's own alone.
+import { handles, type CommandBinding } from '#runtime';
+import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
+import { calendarAddresses, calendarCode, calendarStream, CALENDAR_KEY } from './calendar-address.ts';
+
+export const myPageBindings: readonly CommandBinding[] = [
+  handles(calendarAddresses, [GiveCalendarAddress, RevokeCalendarAddress], {
+    stream: (_, { actor }) => calendarStream(actor),
+    context: (_, load) => ({ codeOf: (address) => calendarCode(load.key(CALENDAR_KEY), address) }),
+  }),
+];

@@ -1,0 +1,79 @@
+// What was done in the reader's name, and to what.
+import type { ActShown } from '#community';
+import { proposalFor, type GovernanceTables } from '#governance';
+import type { Visit } from '#web/visit.ts';
+import { actName } from './act-name.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly acts: readonly ActShown[];
+  readonly status: GovernanceTables;
+}
+
+const FIRST_ID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
+
+/** The proposal, party or other member that an act was about. A stream's name begins with its subject's id. */
+function Subject({ visit, status, stream }: Omit<Props, 'acts'> & { readonly stream: string }) {
+  const { viewer, people } = visit;
+  const id = FIRST_ID.exec(stream)?.[0];
+  if (id === undefined || id === viewer.person) return null;
+  const proposal = proposalFor(status, viewer, id);
+  if (proposal) return <a href={visit.to(`/proposals/${id}`)}>{proposal.title}</a>;
+  if (people.party.get(id)) return <a href={visit.to(`/parties/${id}`)}>{visit.name(id)}</a>;
+  return viewer.member && people.member.get(id) ? <a href={visit.to(`/members/${id}`)}>{visit.name(id)}</a> : null;
+}
+
+function ActList({ visit, acts, status }: Props) {
+  const { mine } = visit.words.joining;
+  return (
+    <ul class="news done">
+      {acts.map(({ what, stream, at, by, onBehalfOf }) => (
+        <li>
+          <b>{actName(visit.words, what)}</b>
+          {onBehalfOf === null ? '' : ` ${mine.inNameOf(visit.name(onBehalfOf))}`}
+          <span>
+            {visit.when(at)}
+            {by === visit.viewer.person ? '' : `, ${mine.byOperator}`}
+          </span>
+          <Subject visit={visit} status={status} stream={stream} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Everything that was done in the reader's name, the newest first. */
+export function ActsPage({ next, ...list }: Props & { readonly next: string | undefined }) {
+  const { visit } = list;
+  const { joining, frame, readable } = visit.words;
+  return (
+    <>
+      <a class="back" href="/my-page">
+        {frame.me}
+      </a>
+      <h1>
+        <b>{joining.mine.allActs}</b>
+      </h1>
+      <ActList {...list} />
+      {next !== undefined && (
+        <p class="foot">
+          <a href={visit.to(`/my-page/acts?cursor=${encodeURIComponent(next)}`)}>{readable.next}</a>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function RecentActs(list: Props) {
+  const { visit } = list;
+  const { mine } = visit.words.joining;
+  return (
+    <section>
+      <h2>{mine.lastActs}</h2>
+      <ActList {...list} />
+      <p>
+        <a href={visit.to('/my-page/acts')}>{mine.allActs}</a>
+      </p>
+    </section>
+  );
+}

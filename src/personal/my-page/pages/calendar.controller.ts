@@ -1,0 +1,51 @@
+// Secret addresses by which a calendar app follows the reader's deadlines.
+import { Controller } from '@nestjs/common';
+import { Acting, Command, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
+import { GiveCalendarAddress, RevokeCalendarAddress } from '../commands/index.ts';
+import { CALENDAR_KEY, calendarAddressesView, calendarSecret, ownerOf } from '../index.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { CalendarPage } from './calendar.page.tsx';
+import { reachedAt } from '#community/people/pages/reach.ts';
+import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+
+const PATH = '/my-page/calendar/addresses';
+
+@Controller(PATH)
+export class CalendarPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly secrets: Secrets,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Page('')
+  async addresses(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (visit.isPast) return new SeeOther(visit.to('/my-page'));
+    const tables = await visit.read(calendarAddressesView);
+    const { rows } = tables.address.list({ where: { person: visit.viewer.person }, order: 'newest' });
+    const addresses = rows.map(({ key: address, label }) => {
+      const secret = calendarSecret(this.secrets.key(CALENDAR_KEY), address);
+      const url = ownerOf(tables, secret) && `${reachedAt(visit.origin, this.site)}/calendars/${secret}`;
+      return { address, url, label: label === null ? undefined : visit.open(label) };
+    });
+    const main = CalendarPage({ visit, addresses });
+    return this.pages.show(visit, { title: visit.words.membership.calendar.title, main });
+  }
+
+  @Form('', 'addresses')
+  @ForLinkedPersons()
+  give(@Command(GiveCalendarAddress) command: GiveCalendarAddress, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+
+  @Form(':address/end', 'addresses')
+  @ForLinkedPersons()
+  revoke(@Command(RevokeCalendarAddress) command: RevokeCalendarAddress, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+}

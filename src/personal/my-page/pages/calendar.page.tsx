@@ -1,0 +1,58 @@
+// The reader's calendar links, and the form for another.
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+
+interface Address {
+  readonly address: string;
+  readonly label: string | undefined;
+  /** undefined if it stopped working when the reader was let back in on a new device. */
+  readonly url: string | undefined;
+}
+
+function Link({ visit, shown: { address, label, url } }: { readonly visit: Visit; readonly shown: Address }) {
+  const { calendar: words } = visit.words.membership;
+  return (
+    <section>
+      <h2>{label ?? words.unlabelled}</h2>
+      <p class="address">{url ?? words.ended}</p>
+      <PostForm action={`/my-page/calendar/addresses/${address}/end`}>
+        <div class="acts">
+          {url !== undefined && (
+            <a class="btn" href={url.replace(/^https?/, 'webcal')}>
+              {words.subscribe}
+            </a>
+          )}
+          <button class="as-link">{words.revoke}</button>
+        </div>
+      </PostForm>
+    </section>
+  );
+}
+
+export function CalendarPage({ visit, addresses }: { readonly visit: Visit; readonly addresses: readonly Address[] }) {
+  const { calendar: words } = visit.words.membership;
+  const isFirst = addresses.length === 0;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href="/my-page">{visit.words.joining.mine.back}</a>
+      </p>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{words.how}</p>
+      <Mend visit={visit} labels={{ label: words.label }} />
+      {addresses.map((shown) => (
+        <Link visit={visit} shown={shown} />
+      ))}
+      {!isFirst && <h2>{words.another}</h2>}
+      <PostForm action="/my-page/calendar/addresses">
+        <Field visit={visit} name="label" label={visit.words.form.optional(words.label)} hint={words.labelHint} />
+        <p class="consequence">{words.secret}</p>
+        <div class="acts">
+          <button class={isFirst ? 'btn' : 'btn line'}>{words.create}</button>
+        </div>
+      </PostForm>
+    </div>
+  );
+}

@@ -1,0 +1,212 @@
+// Letters: where they go, in which language, and of what.
+import { NOTICE_LANGUAGES } from '#community';
+import type { ContactShown, MyNotices } from '../../notices/index.ts';
+import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { nameOfLanguage } from '#web/kit/locales.ts';
+
+export function AddressForm({ visit }: { readonly visit: Visit }) {
+  const {
+    signIn,
+    joining: { letters },
+  } = visit.words;
+  return (
+    <PostForm action="/my-page/contact">
+      <Field visit={visit} name="address" label={signIn.address} type="email" autocomplete="email" required />
+      <div class="acts">
+        <button class="btn">{letters.sendCode}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+interface CodeProps {
+  readonly visit: Visit;
+  readonly awaiting: NonNullable<ContactShown['awaiting']>;
+  /** Whether letters leave the service at all. */
+  readonly isPosted: boolean;
+  /** Whether the one that was sent is of no use. */
+  readonly needsNewCode: boolean;
+}
+
+/** Mail did not work when the address was given, or the code has expired: one tap sends another. */
+function NewCode({ visit, address }: { readonly visit: Visit; readonly address: string }) {
+  const {
+    joining: { letters },
+  } = visit.words;
+  return (
+    <div class="yours inner">
+      <h3>{letters.notConfirmed(address)}</h3>
+      <p>{letters.newCode}</p>
+      <PostForm action="/my-page/contact">
+        <input type="hidden" name="address" value={address} />
+        <div class="acts">
+          <button class="btn">{letters.sendCode}</button>
+        </div>
+      </PostForm>
+      <details>
+        <summary>{letters.other}</summary>
+        <AddressForm visit={visit} />
+      </details>
+    </div>
+  );
+}
+
+export function CodeForm({ visit, awaiting: { address, until }, isPosted, needsNewCode }: CodeProps) {
+  const {
+    joining: { letters },
+  } = visit.words;
+  if (visit.isPast) return null;
+  if (needsNewCode && isPosted) return <NewCode visit={visit} address={address} />;
+  return (
+    <div class="yours inner">
+      <h3>{isPosted ? letters.confirm(address) : letters.unconfirmed(address)}</h3>
+      {!isPosted && <p>{letters.codeInFile}</p>}
+      <PostForm action="/my-page/contact/confirmation" data-code="">
+        <Field
+          visit={visit}
+          name="code"
+          label={letters.code}
+          hint={letters.codeHint(visit.say.end.day(until))}
+          autocomplete="one-time-code"
+          required
+        />
+        <div class="acts">
+          <button class="btn">{letters.confirmIt}</button>
+        </div>
+      </PostForm>
+      <details>
+        <summary>{letters.other}</summary>
+        <AddressForm visit={visit} />
+      </details>
+    </div>
+  );
+}
+
+interface LettersProps {
+  readonly visit: Visit;
+  readonly notices: MyNotices;
+}
+
+/** For stewards: whether letters arrive, with what the mail server has just said. */
+function Test({ visit, notices: { address, awaiting }, isPosted }: LettersProps & { readonly isPosted: boolean }) {
+  const { post } = visit.words.joining;
+  const to = address ?? awaiting?.address;
+  const cause =
+    visit.refused?.rejection.name === 'LetterNotTaken' ? String(visit.refused.rejection.details['cause']) : undefined;
+  return (
+    <section id="test">
+      <h2>{post.test}</h2>
+      {visit.query['tested'] !== undefined && (
+        <p>
+          <b>{isPosted ? post.sent(to ?? '') : post.filed}</b>
+        </p>
+      )}
+      {cause !== undefined && (
+        <p>
+          <b>{post.said}</b> <code>{cause}</code>
+        </p>
+      )}
+      {to === undefined ? (
+        <p>{post.addressFirst}</p>
+      ) : (
+        <PostForm action="/my-page/test-letter">
+          <p>{post.testHow(to)}</p>
+          <div class="acts">
+            <button class="btn line">{post.sendTest}</button>
+          </div>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+/** Each kind that one can do without, in groups that belong together. */
+function Choices({ visit, notices: { off, optional, language } }: LettersProps) {
+  const { letters } = visit.words.joining;
+  return (
+    <PostForm action="/my-page/notices">
+      <Select
+        visit={visit}
+        name="language"
+        label={letters.language}
+        hint={letters.languageHint}
+        value={language ?? visit.say.language}
+        options={NOTICE_LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const)}
+      />
+      {letters.groups.map(([title, kinds]) => (
+        <fieldset class="group">
+          <legend>{title}</legend>
+          {kinds
+            .filter((kind) => (optional as readonly string[]).includes(kind))
+            .map((kind) => (
+              <label class="tick-box">
+                <input
+                  type="checkbox"
+                  name="wanted[]"
+                  value={kind}
+                  checked={!(off as readonly string[]).includes(kind)}
+                />
+                {letters.of[kind]}
+              </label>
+            ))}
+        </fieldset>
+      ))}
+      <div class="acts">
+        <button class="btn">{letters.save}</button>
+      </div>
+    </PostForm>
+  );
+}
+
+export function Letters({
+  visit,
+  notices,
+  isPosted,
+  needsNewCode,
+}: LettersProps & Pick<CodeProps, 'isPosted' | 'needsNewCode'>) {
+  const { mine, letters } = visit.words.joining;
+  const { address, state, awaiting } = notices;
+  const [letterTo, whom] = state === 'in-use' ? letters.to(address ?? '') : letters.toNowhere;
+  return (
+    <>
+      <p class="when">
+        <a href={visit.to('/my-page')}>{mine.back}</a>
+      </p>
+      <h1>
+        {letterTo} <b>{whom}</b>
+      </h1>
+      <Mend visit={visit} labels={{ address: visit.words.signIn.address, code: letters.code }} />
+      <div class="two">
+        <section>
+          <h2>{letters.which}</h2>
+          {visit.isPast ? <p>{letters.notThen}</p> : <Choices visit={visit} notices={notices} />}
+          <p class="quiet apart">{letters.always}</p>
+        </section>
+        {!visit.isPast && (
+          <div>
+            <section>
+              <h2>{letters.where}</h2>
+              {state === 'refused' && <p>{mine.cameBack(address ?? '')}</p>}
+              {awaiting ? (
+                <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
+              ) : (
+                <>
+                  {state === 'none' && <p>{mine.noAddress}</p>}
+                  {state === 'in-use' && <p>{letters.another}</p>}
+                  <AddressForm visit={visit} />
+                </>
+              )}
+              {(state !== 'none' || awaiting) && (
+                <PostForm action="/my-page/contact/withdrawal">
+                  <button class="as-link">{letters.withdraw}</button>
+                </PostForm>
+              )}
+            </section>
+            {visit.viewer.roles.includes('steward') && <Test visit={visit} notices={notices} isPosted={isPosted} />}
+          </div>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,223 @@
+// My page: standing, letters, devices, parties, delegations, and the last acts.
+import { Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { publicPushKey, PUSH_KEY } from '../../alerts/dispatch/index.ts';
+import { alertsView } from '../../alerts/index.ts';
+import { actsOf, actsView, OPTIONAL_NOTICES } from '#community';
+import {
+  AppealDecision,
+  ChooseNotices,
+  ConfirmContact,
+  EnterContact,
+  SignOut,
+  StopRelinking,
+  StopStriking,
+  WithdrawContact,
+} from '#community/commands';
+import { delegationsView, protocolStatus } from '#governance';
+import {
+  Acting,
+  BrowserSessions,
+  Command,
+  Commands,
+  ForIdentified,
+  ForLinkedPersons,
+  LogReader,
+  OpenIdIssuer,
+  Post,
+  PublicUrl,
+  Secrets,
+  SeeOther,
+  type Html,
+} from '#http';
+import { Standing } from '#community/services';
+import { derivedId } from '#kernel';
+import { contactOf, needsNewCode, noticesOf, noticesView, reachNobody } from '../../notices/index.ts';
+import { caseTasks } from '#history/cases/pages/tasks.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { actName } from './act-name.ts';
+import { ActsPage } from './acts.page.tsx';
+import { ComingBack } from '#community/people/pages/coming-back.ts';
+import { Letters } from './contact.page.tsx';
+import { stepsFor } from '#community/people/pages/joining.ts';
+import { devicesSeen, mineIn } from './mine.ts';
+import { EndOthers, WantNotices } from './my-page.commands.ts';
+import { MyPage, NextDevice } from './my-page.page.tsx';
+import { reachedAt } from '#community/people/pages/reach.ts';
+import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+
+const PATH = '/my-page';
+
+@Controller()
+export class MyPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly secrets: Secrets,
+    private readonly standing: Standing,
+    private readonly browsers: BrowserSessions,
+    private readonly site: PublicUrl,
+    private readonly comingBack: ComingBack,
+    private readonly pages: Pages,
+    private readonly post: Post,
+    private readonly log: LogReader,
+    @Optional() @Inject(OpenIdIssuer) private readonly issuer?: OpenIdIssuer,
+  ) {}
+
+  @Page('my-page')
+  async mine(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    const { viewer, people, words, open } = visit;
+    const [acts, delegations, notices, status, alerts] = await Promise.all([
+      visit.read(actsView),
+      visit.read(delegationsView),
+      visit.read(noticesView),
+      visit.read(protocolStatus),
+      visit.read(alertsView),
+    ]);
+    const mine = mineIn(
+      { community: people, acts, delegations },
+      viewer,
+      open,
+      (what) => actName(words, what) !== undefined,
+    );
+    const contact = contactOf(notices, this.secrets, viewer.person);
+    const isPosted = this.post.means !== 'file';
+    const devices = this.standing.devicesOf(viewer.person).filter(({ expiresAt }) => expiresAt > visit.now);
+    return this.pages.show(visit, {
+      title: words.frame.me,
+      scripts: ['code', 'push'],
+      manifest: 'my-page',
+      main: MyPage({
+        visit,
+        mine,
+        isPosted,
+        status,
+        isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
+        noLetters: reachNobody(this.post.means, viewer) && !visit.isPast,
+        contact,
+        needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),
+        devices: devicesSeen(devices, visit.signedInBy),
+        push: { tables: alerts, publicKey: publicPushKey(this.secrets.key(PUSH_KEY)) },
+        tasks: viewer.member ? [] : await caseTasks(visit),
+        steps: mine.member?.status === 'applied' ? stepsFor(visit, 'member') : [],
+      }),
+    });
+  }
+
+  @Page('my-page/notices')
+  async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    const notices = noticesOf(await visit.read(noticesView), this.secrets, visit.viewer.person);
+    return this.pages.show(visit, {
+      title: visit.words.joining.mine.letters,
+      scripts: ['code'],
+      main: Letters({
+        visit,
+        notices,
+        isPosted: this.post.means !== 'file',
+        needsNewCode: needsNewCode(this.log, visit.viewer.person, notices, visit.now),
+      }),
+    });
+  }
+
+  @Page('my-page/next-device')
+  async nextDevice(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    const link = this.comingBack.linkFor(visit.viewer.person);
+    const url = reachedAt(visit.origin, this.site) + this.comingBack.pathOf(link);
+    return this.pages.show(visit, {
+      title: visit.words.joining.mine.nextDevice,
+      alone: true,
+      main: NextDevice({ visit, url, until: link.until }),
+    });
+  }
+
+  @Page('my-page/acts')
+  async acts(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    const { viewer, query, words } = visit;
+    const { rows, next } = actsOf(await visit.read(actsView), viewer.person, {
+      limit: 100,
+      ...(query['cursor'] ? { after: query['cursor'] } : {}),
+    });
+    const acts = rows.filter(({ what }) => actName(words, what) !== undefined);
+    const main = ActsPage({ visit, acts, next, status: await visit.read(protocolStatus) });
+    return this.pages.show(visit, { title: words.frame.me, main });
+  }
+
+  @Form('my-page/contact', 'letters')
+  @ForLinkedPersons()
+  enter(@Command(EnterContact) command: EnterContact, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.choose(command, acting, `${PATH}/notices`);
+  }
+
+  @Form('my-page/contact/confirmation', 'letters')
+  @ForLinkedPersons()
+  confirm(@Command(ConfirmContact) command: ConfirmContact, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `${PATH}/notices`);
+  }
+
+  @Form('my-page/contact/withdrawal', 'letters')
+  @ForLinkedPersons()
+  withdraw(@Command(WithdrawContact) command: WithdrawContact, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `${PATH}/notices`);
+  }
+
+  @Form('my-page/notices', 'letters')
+  @ForLinkedPersons()
+  choose(@Command(WantNotices) { wanted = [], language }: WantNotices, @Acting() acting: Acting): Promise<SeeOther> {
+    const off = OPTIONAL_NOTICES.filter((notice) => !wanted.includes(notice));
+    return this.forms.choose(Object.assign(new ChooseNotices(), { off, language }), acting, `${PATH}/notices`);
+  }
+
+  @Form('my-page/devices/:signIn/end', 'mine')
+  @ForIdentified()
+  end(@Command(SignOut) command: SignOut, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(
+      command,
+      acting.as(this.standing.signedInAs(acting.actor, command.signIn)),
+      `${PATH}#devices`,
+    );
+  }
+
+  /** Every browser but the one that asks. */
+  @Form('my-page/devices/end', 'mine')
+  @ForIdentified()
+  async endOthers(
+    @Command(EndOthers) _: EndOthers,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    const here = this.browsers.proven(request)?.signIn;
+    for (const { signIn } of this.standing.devicesOf(acting.actor)) {
+      if (signIn !== here)
+        await this.commands.run(Object.assign(new SignOut(), { signIn }), {
+          ...acting.as(this.standing.signedInAs(acting.actor, signIn)),
+          commandId: derivedId(acting.commandId, signIn),
+        });
+    }
+    return new SeeOther(`${PATH}#devices`);
+  }
+
+  @Form('my-page/appeal', 'mine')
+  @ForLinkedPersons()
+  appeal(@Command(AppealDecision) command: AppealDecision, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+
+  @Form('my-page/relinking/end', 'mine')
+  @ForLinkedPersons()
+  stopRelinking(@Command(StopRelinking) command: StopRelinking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+
+  @Form('my-page/striking/end', 'mine')
+  @ForLinkedPersons()
+  stopStriking(@Command(StopStriking) command: StopStriking, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, PATH);
+  }
+}

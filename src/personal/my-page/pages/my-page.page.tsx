@@ -1,0 +1,373 @@
+// My page: who I am here, how I am reached, which browsers act for me, and what was done in my name.
+import type { MemberShown } from '#community';
+import { proposalFor, type GovernanceTables } from '#governance';
+import type { ContactShown } from '../../notices/index.ts';
+import type { Task } from '../index.ts';
+import { AlertDevices, type PushFacts } from '../../alerts/pages/devices.tsx';
+import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { NoLetters } from '#web/kit/no-letters.tsx';
+import { Qr } from '#web/kit/qr.tsx';
+import { scopeInWords } from '#web/kit/scope.ts';
+import { AskLink, mayAsk } from '#custody/handovers/pages/ask-link.tsx';
+import { TaskList } from '#web/today/tasks.page.tsx';
+import type { Visit } from '#web/visit.ts';
+import { RecentActs } from './acts.page.tsx';
+import { AddressForm, CodeForm } from './contact.page.tsx';
+import { Reach } from '#community/people/pages/link.tsx';
+import type { DeviceSeen, Mine } from './mine.ts';
+import { Steps, type Step } from '#community/people/pages/steps.tsx';
+
+interface MineProps {
+  readonly visit: Visit;
+  readonly mine: Mine;
+  readonly contact: ContactShown;
+  readonly devices: readonly DeviceSeen[];
+  readonly push: PushFacts;
+  /** Whether letters leave the service at all. */
+  readonly isPosted: boolean;
+  /** Whether the code for a new address is of no use. */
+  readonly needsNewCode: boolean;
+  /** Whether a steward is to know that they do not. */
+  readonly noLetters: boolean;
+  /** For applicants: who lets them in, and from when on they vote. */
+  readonly steps: readonly Step[];
+  /** For the titles of proposals. */
+  readonly status: GovernanceTables;
+  /** Whether signing out here would lock the reader out: no other device, no account elsewhere, no link by mail. */
+  readonly isOnlyWayIn: boolean;
+  /** For outsiders, who arrive here from their invitation: the sale or case that they were invited for. */
+  readonly tasks: readonly Task[];
+}
+
+/** `You are a member and a steward.` */
+function Who({
+  visit,
+  member,
+  parties,
+}: {
+  readonly visit: Visit;
+  readonly member: MemberShown | undefined;
+  readonly parties: Mine['parties'];
+}) {
+  const { mine } = visit.words.joining;
+  const { status = 'none', roles = [] } = member ?? {};
+  const what =
+    status === 'member'
+      ? mine.member(visit.say.list(roles.map((role) => mine.roles[role])))
+      : status === 'none'
+        ? mine.actsFor(visit.say.list(parties.map(({ name }) => name)))
+        : mine.standing[status];
+  return (
+    <h1>
+      {visit.name(visit.viewer.person ?? '')}, <b>{what}</b>
+    </h1>
+  );
+}
+
+/** What others have decided about me, and how I can answer. */
+function AboutMe({ visit, mine: { member, suspension, relinking } }: { readonly visit: Visit; readonly mine: Mine }) {
+  const { mine } = visit.words.joining;
+  const person = visit.viewer.person ?? '';
+  const canAppeal =
+    member?.status === 'refused' ||
+    (suspension?.state === 'suspended' && suspension.nextUntil !== null && suspension.nextUntil > visit.now);
+  return (
+    <>
+      {suspension && (
+        <section>
+          <h2>{mine.suspended(visit.say.end.day(suspension.until))}</h2>
+          <p>{mine.grounds[suspension.ground]}</p>
+          <p>
+            <a href={`/members/${person}/suspension`}>{mine.reasons}</a>
+          </p>
+        </section>
+      )}
+      {canAppeal && (
+        <section class="yours">
+          <h2>{mine.appeal}</h2>
+          <PostForm action="/my-page/appeal">
+            <Field visit={visit} name="statement" label={mine.statement} rows={4} required />
+            <button class="btn wide">{mine.appeal}</button>
+          </PostForm>
+        </section>
+      )}
+      {member && ['refused', 'left', 'expelled'].includes(member.status) && (
+        <p class="acts">
+          <a class={canAppeal ? 'btn line' : 'btn'} href="/membership/application">
+            {visit.words.membership.apply.title}
+          </a>
+        </p>
+      )}
+      {relinking?.effectiveAt && (
+        <section class="yours">
+          <h2>{mine.relinked}</h2>
+          <p>{mine.relinkedFrom(visit.when(relinking.effectiveAt))}</p>
+          <PostForm action="/my-page/relinking/end">
+            <input type="hidden" name="person" value={person} />
+            <button class="btn wide">{mine.notMe}</button>
+          </PostForm>
+        </section>
+      )}
+      {member?.endsAt && (
+        <section class="yours">
+          <h2>{mine.gone}</h2>
+          <p>{mine.goneFrom(visit.deadline(member.endsAt))}</p>
+          <PostForm action="/my-page/striking/end">
+            <input type="hidden" name="person" value={person} />
+            <button class="btn wide">{mine.stillHere}</button>
+          </PostForm>
+        </section>
+      )}
+    </>
+  );
+}
+
+function Reached({
+  visit,
+  contact,
+  isPosted,
+  needsNewCode,
+}: Pick<MineProps, 'visit' | 'contact' | 'isPosted' | 'needsNewCode'>) {
+  const { mine } = visit.words.joining;
+  const { state, address, awaiting } = contact;
+  return (
+    <section id="letters" class={isPosted && !awaiting && state !== 'in-use' && !visit.isPast ? 'yours' : undefined}>
+      <h2>{mine.letters}</h2>
+      {state === 'in-use' && (
+        <p>
+          {mine.goTo} <b>{address}</b>
+        </p>
+      )}
+      {state === 'refused' && <p>{mine.cameBack(address ?? '')}</p>}
+      {awaiting && <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />}
+      {!awaiting && state !== 'in-use' && !visit.isPast && (
+        <>
+          <p>{mine.noAddress}</p>
+          <AddressForm visit={visit} />
+        </>
+      )}
+      <p class="apart">
+        <a href={visit.to('/my-page/notices')}>{mine.chooseLetters}</a>
+      </p>
+    </section>
+  );
+}
+
+function Devices({ visit, devices, isOnlyWayIn }: Pick<MineProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
+  const { mine } = visit.words.joining;
+  const signOut = (
+    <PostForm action="/sign-out">
+      <button class="as-link">{mine.signOut}</button>
+    </PostForm>
+  );
+  return (
+    <section id="devices">
+      <h2>{mine.devices}</h2>
+      <ul class="devices">
+        {devices.map(({ signIn, device, since, isThis }) => (
+          <li>
+            <span>
+              <b>{device ?? mine.browser}</b>
+              {isThis ? mine.thisOne : mine.since(visit.when(since))}
+            </span>
+            {isThis ? (
+              !isOnlyWayIn && signOut
+            ) : (
+              <PostForm action={`/my-page/devices/${signIn}/end`}>
+                <button class="as-link" aria-label={mine.endOf(device ?? mine.browser)}>
+                  {mine.end}
+                </button>
+              </PostForm>
+            )}
+          </li>
+        ))}
+      </ul>
+      {devices.filter(({ isThis }) => !isThis).length > 1 && (
+        <PostForm action="/my-page/devices/end">
+          <button class="as-link">{mine.endOthers}</button>
+        </PostForm>
+      )}
+      <p class="apart">
+        <a class="btn line" href="/my-page/next-device">
+          {mine.nextDevice}
+        </a>
+      </p>
+      {isOnlyWayIn && devices[0]?.isThis && (
+        <details class="apart">
+          <summary>{mine.leaveDevice}</summary>
+          <p>{mine.onlyWayIn}</p>
+          {signOut}
+        </details>
+      )}
+    </section>
+  );
+}
+
+function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties: Mine['parties'] }) {
+  const { mine } = visit.words.joining;
+  return (
+    <section>
+      <h2>{mine.parties}</h2>
+      <ul class="news">
+        {parties.map(({ party, name, scope, until }) => (
+          <li>
+            <a href={visit.to(party === visit.community?.community ? '/lots' : `/parties/${party}`)}>{name}</a>
+            <span>
+              {visit.say.list(scope.map((one) => mine.scopes[one]))}
+              {until === null ? '' : `, ${mine.until(visit.say.end.day(until))}`}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Delegations({
+  visit,
+  delegations,
+  status,
+}: Pick<MineProps, 'visit' | 'status'> & { readonly delegations: Mine['delegations'] }) {
+  const titleOf = (proposal: string): string => proposalFor(status, visit.viewer, proposal)?.title ?? '';
+  const { mine } = visit.words.joining;
+  return (
+    <section id="delegations">
+      <h2>{mine.delegations}</h2>
+      <ul class="news">
+        {delegations.map(({ to, scope, givenAt }) => (
+          <li>
+            <b>{visit.name(to)}</b>
+            <span>{scopeInWords(visit, scope, titleOf)}</span>
+            <span>{mine.givenOn(visit.say.day(givenAt))}</span>
+          </li>
+        ))}
+      </ul>
+      <p class="soft">
+        {mine.ownVote} <a href="/delegations">{mine.change}</a>
+      </p>
+    </section>
+  );
+}
+
+function More({ visit, member }: { readonly visit: Visit; readonly member: MemberShown | undefined }) {
+  const { membership: words } = visit.words;
+  const { isPast, viewer } = visit;
+  const belongs = member?.status === 'member' || member?.status === 'suspended';
+  const links = [
+    [!isPast, '/my-page/calendar/addresses', words.calendar.title],
+    [!isPast, `/persons/${viewer.person}/name`, words.renameMe],
+    [true, visit.to('/disclosures'), words.disclosures.title],
+    [!isPast && belongs, '/membership/resignation', words.resign.title],
+    [!isPast, '/my-page/data', visit.words.erasure.download],
+    [!isPast, `/persons/${viewer.person}/erasure`, visit.words.erasure.ownTitle],
+  ] as const;
+  return (
+    <section>
+      <h2>{words.more}</h2>
+      <ul class="news">
+        {links
+          .filter(([isOffered]) => isOffered)
+          .map(([, href, label]) => (
+            <li>
+              <a href={href}>{label}</a>
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}
+
+export function MyPage({
+  visit,
+  mine,
+  contact,
+  devices,
+  push,
+  steps,
+  isPosted,
+  needsNewCode,
+  noLetters,
+  status,
+  isOnlyWayIn,
+  tasks,
+}: MineProps) {
+  const { joining } = visit.words;
+  const { subscription } = visit.words.alerts.devices;
+  return (
+    <>
+      <Who visit={visit} member={mine.member} parties={mine.parties} />
+      <TaskList visit={visit} tasks={tasks} />
+      {!visit.viewer.member && tasks.length === 0 && mayAsk(visit) && (
+        <>
+          <p class="big">{visit.words.materials.stock.ownEmptyWhy}</p>
+          <AskLink visit={visit} />
+        </>
+      )}
+      <Mend
+        visit={visit}
+        labels={{
+          address: visit.words.signIn.address,
+          code: visit.words.signIn.code,
+          statement: joining.mine.statement,
+          endpoint: subscription,
+          p256dh: subscription,
+          auth: subscription,
+        }}
+      />
+      <div class="two">
+        <div>
+          {noLetters && <NoLetters visit={visit} />}
+          {!visit.isPast && <AboutMe visit={visit} mine={mine} />}
+          {steps.length > 0 && (
+            <section>
+              <h2>{joining.join.next}</h2>
+              <Steps steps={steps} done={0} />
+            </section>
+          )}
+          {visit.viewer.member && !visit.isPast && <AlertDevices visit={visit} push={push} browsers={devices} />}
+          <Reached visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />
+          {mine.acts.length > 0 && <RecentActs visit={visit} acts={mine.acts} status={status} />}
+        </div>
+        <div>
+          {!visit.isPast && <Devices visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
+          {mine.parties.length > 0 && <ActingFor visit={visit} parties={mine.parties} />}
+          {mine.delegations.length > 0 && <Delegations visit={visit} delegations={mine.delegations} status={status} />}
+          <More visit={visit} member={mine.member} />
+        </div>
+      </div>
+    </>
+  );
+}
+
+/** A code for the device beside this one: whoever scans it is signed in as me. */
+export function NextDevice({
+  visit,
+  url,
+  until,
+}: {
+  readonly visit: Visit;
+  readonly url: string;
+  readonly until: string;
+}) {
+  const { mine, link } = visit.words.joining;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href="/my-page">{mine.back}</a>
+      </p>
+      <h1>
+        {mine.scan[0]} <b>{mine.scan[1]}</b>
+      </h1>
+      <section class="yours">
+        <Reach visit={visit} url={url} />
+        <Qr text={url} label={link.label} />
+        <p>{mine.scanHow(visit.say.end.time(until))}</p>
+      </section>
+      <details>
+        <summary>{link.read}</summary>
+        <p class="address">{url}</p>
+      </details>
+      <p class="soft">{mine.onlyYou}</p>
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+// Who gets a receipt for an entry, and what it states.
+import type { LogReader } from '#event-log';
+import { instantOf } from '#kernel';
+import type { Statement } from '#history/proofs';
+
+/** What is said of an entry to the person who made it; undefined to everybody else. */
+export function statementOf(
+  log: Pick<LogReader, 'readAll' | 'chainAt'>,
+  community: string,
+  position: number,
+  person: string,
+): Statement | undefined {
+  const entry = log.readAll(position - 1, 1)[0];
+  const hash = log.chainAt(position);
+  if (entry?.position !== position || entry.void || entry.metadata.actor !== person || hash === undefined)
+    return undefined;
+  return { format: 'biolithic-receipt-1', community, position, hash, time: instantOf(entry.time) };
+}

@@ -1,0 +1,353 @@
+// Whom a notice is for, and what it says: asked when it is sent, so that nobody is told of what is over, or has done it already.
+import { judgesOf, speakersOf, type CaseTables } from '#history/cases';
+import { admissionsOf, communityShown, hasSuffrage, type CommunityTables } from '#community';
+import type { CustodyTables } from '#custody';
+import {
+  awaitsBallot,
+  awaitsHands,
+  claimantsOf,
+  isOnItsRoll,
+  isOpen,
+  leftWithout,
+  partiesConcernedBy,
+  personsConcernedBy,
+  type Aftermath,
+  type Certificate,
+  type DelegationTables,
+  type DisputeTables,
+  type GovernanceTables,
+  type Measure,
+  type Sealing,
+} from '#governance';
+import { alertedBy, type IncidentKind } from '#defence/incidents';
+import { after, type Instant } from '#kernel';
+import { isBinding, type NoticeOwed } from './notice.ts';
+
+/** The views that notices are written from, all as of one position. */
+export interface NoticeTables {
+  readonly community: CommunityTables;
+  readonly governance: GovernanceTables;
+  readonly custody: CustodyTables;
+  readonly delegations: DelegationTables;
+  readonly disputes: DisputeTables;
+  readonly cases: CaseTables;
+}
+
+/** What a letter is filled in with. */
+export interface Facts {
+  /** Of a proposal or protocol, the material of an offer, a role, or a party. */
+  readonly title: string;
+  /** The instant that it is about. */
+  readonly at?: Instant;
+  /** Of a vote that was counted. */
+  readonly certificate?: Certificate;
+  /** The vote is a show of hands, at a session that begins `at`. */
+  readonly byHands?: true;
+  /** Of an alarm, whose title is its place. */
+  readonly alarm?: IncidentKind;
+  /** Where to read more: a path of this service. */
+  readonly path: string;
+}
+
+export interface Addressed {
+  /** PersonIds; absent: everybody with an address whom it concerns. */
+  readonly persons?: readonly string[];
+  readonly concerns?: (person: string) => boolean;
+  readonly facts: Facts;
+}
+
+/** A notice that could not be delivered for so long is of no use any more, unless somebody's rights hang on it. */
+const USEFUL = { days: 7 };
+
+const MY_PAGE = '/my-page';
+
+type People = Pick<NoticeTables, 'community'>;
+
+const isMember = ({ community }: People, person: string): boolean => community.member.get(person)?.status === 'member';
+
+/** undefined when it has become pointless. */
+export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant): Addressed | undefined {
+  const { kind, subject, since, persons = [], facts = {} } = owed;
+  if (!isBinding(kind) && now > after(since, USEFUL)) return undefined;
+  switch (kind) {
+    case 'vote-opens':
+    case 'vote-closes':
+      return onVote(owed, tables, now);
+    case 'result':
+      return onResult(subject, tables, now);
+    case 'inadmissible':
+    case 'freeze':
+    case 'rebase':
+    case 'veto':
+      return onProposal(subject, tables, ({ proposer }) => [proposer]);
+    case 'hearing':
+      // Everybody whose matter it is, but who brought it up.
+      return onProposal(facts['proposal'], tables, (row) => partiesTo(row, tables, now), {
+        path: `/disputes/${subject}`,
+        but: facts['by'],
+      });
+    case 'ruling': {
+      const about = onProposal(
+        facts['proposal'],
+        tables,
+        (row) => [...partiesTo(row, tables, now), ...claimantsOf(tables.disputes, subject)],
+        { path: `/disputes/${subject}` },
+      );
+      if (!about) return undefined;
+      // A whole town can have joined: too many to be named in what is still owed.
+      const whom = new Set(about.persons);
+      return { facts: about.facts, concerns: (person) => whom.has(person) };
+    }
+    case 'on-paper':
+      return onProposal(facts['proposal'], tables, () => persons);
+    case 'objection':
+      // Of a roll that has had its vote nobody needs to hear any more.
+      return tables.governance.proposal.get(facts['proposal'] ?? '')?.certificate === null
+        ? onProposal(facts['proposal'], tables, () => persons, { path: '/objections' })
+        : undefined;
+    case 'arbiter':
+      return onProposal(facts['proposal'], tables, () => persons, { path: `/disputes/${facts['dispute'] ?? subject}` });
+    case 'case-opened':
+    case 'case-judge':
+    case 'case-closed':
+      return onCase(owed, tables, now);
+    case 'appointment':
+    case 'term-ends': {
+      const title = facts['role'] ?? tables.community.party.get(facts['party'] ?? '')?.name;
+      return title === undefined
+        ? undefined
+        : { persons, facts: { title, path: MY_PAGE, ...(facts['until'] === undefined ? {} : { at: facts['until'] }) } };
+    }
+    case 'trustee':
+      // Without enough of their keys the ballots stay closed.
+      return onProposal(
+        subject,
+        tables,
+        ({ sealing }) => ((sealing as Sealing | null)?.trustees ?? []).map(({ trustee }) => trustee),
+        { at: facts['until'] },
+      );
+    case 'suspension':
+    case 'judge':
+    case 'relinking':
+    case 'striking':
+    case 'refusal': {
+      const community = communityShown(tables.community);
+      return (
+        community && {
+          persons,
+          facts: {
+            title: community.name,
+            path: MY_PAGE,
+            ...(facts['until'] === undefined ? {} : { at: facts['until'] }),
+          },
+        }
+      );
+    }
+    case 'sunset':
+      return onSunset(subject, tables, now);
+    case 'delegate-gone':
+      return onDelegateGone(owed, tables);
+    case 'emergency':
+    case 'session':
+    case 'session-off': {
+      const { title = '', at = since, until = since } = facts;
+      // Whoever may be there is called, suspended or not.
+      return until <= now
+        ? undefined
+        : {
+            facts: { title, at, path: `/sessions/${subject}/agenda` },
+            concerns: (person) => hasSuffrage(admissionsOf(tables.community, person)),
+          };
+    }
+    case 'offer-lapses':
+      return onOffer(subject, tables, now);
+    case 'correction':
+      return onCorrection(owed, tables, now);
+    case 'alarm':
+      return onAlarm(owed, tables);
+    case 'call-for-help':
+      return onCallForHelp(owed, tables, now);
+    case 'token':
+    case 'confirmation':
+      return { persons, facts: { title: communityShown(tables.community)?.name ?? '', path: MY_PAGE, at: since } };
+  }
+}
+
+export function onAlarm({ subject, since, facts = {} }: NoticeOwed, { community }: People): Addressed {
+  const { title = '', alarm, by = '', contacts = '', at = since } = facts;
+  return {
+    persons: alertedBy({ by, contacts: contacts.split(',').filter(Boolean) }, community),
+    concerns: (person) => isMember({ community }, person),
+    facts: { title, alarm: alarm as IncidentKind, at, path: `/incidents/${subject}` },
+  };
+}
+
+export function onCallForHelp(
+  { subject, since, facts = {} }: NoticeOwed,
+  tables: People,
+  now: Instant,
+): Addressed | undefined {
+  const { title = '', by, until = since } = facts;
+  if (until <= now) return undefined;
+  return {
+    concerns: (person) => person !== by && isMember(tables, person),
+    facts: { title, at: until, path: `/calls-for-help/${subject}` },
+  };
+}
+
+function onDelegateGone({ subject, facts = {} }: NoticeOwed, tables: NoticeTables): Addressed | undefined {
+  const community = communityShown(tables.community);
+  const without = leftWithout(tables.delegations, subject, Number(facts['endedAt']));
+  return community && without.size > 0
+    ? {
+        facts: { title: community.name, path: '/delegations' },
+        concerns: (person) => without.has(person) && isMember(tables, person),
+      }
+    : undefined;
+}
+
+function onSunset(subject: string, tables: NoticeTables, now: Instant): Addressed | undefined {
+  const protocol = tables.governance.protocol.get(subject);
+  if (!protocol?.until || protocol.until <= now) return undefined;
+  // Clauses bind parties, too.
+  const represents = (person: string): boolean =>
+    (protocol.clauses as readonly unknown[]).length > 0 &&
+    tables.community.representative.list({ where: { person }, limit: 100 }).rows.some(({ until }) => until > now);
+  return {
+    facts: { title: protocol.title, at: protocol.until, path: `/protocols/${subject}` },
+    concerns: (person) => isMember(tables, person) || represents(person),
+  };
+}
+
+type ProposalRow = NonNullable<ReturnType<GovernanceTables['proposal']['get']>>;
+
+export function onVote(
+  { kind, subject, since }: NoticeOwed,
+  { governance, community }: Pick<NoticeTables, 'governance' | 'community'>,
+  now: Instant,
+): Addressed | undefined {
+  const row = governance.proposal.get(subject);
+  if (row?.opensAt && awaitsHands(row))
+    return {
+      facts: { title: row.title, at: row.opensAt, byHands: true, path: `/proposals/${subject}` },
+      concerns: (person) => isOnItsRoll(row, person, admissionsOf(community, person)),
+    };
+  if (!row?.closesAt || !isOpen(row) || row.closesAt <= now) return undefined;
+  // After an outage the reminder alone is enough.
+  const reminded =
+    kind === 'vote-opens' &&
+    now > after(since, { hours: 12 }) &&
+    Date.parse(row.closesAt) - Date.parse(now) < 86_400_000;
+  if (reminded) return undefined;
+  return {
+    facts: { title: row.title, at: row.closesAt, path: `/proposals/${subject}` },
+    concerns: (person) => awaitsBallot(governance, row, person, admissionsOf(community, person)),
+  };
+}
+
+function onResult(proposal: string, { governance, community }: NoticeTables, now: Instant): Addressed | undefined {
+  const row = governance.proposal.get(proposal);
+  if (!row?.certificate || row.state === 'annulled') return undefined;
+  const { title, certificate, contestableUntil: until, aftermath } = row;
+  // Without arbiters a contest is no time for disputes.
+  const isDisputable = until !== null && now < until && (aftermath as Aftermath | null)?.disputes !== undefined;
+  return {
+    facts: {
+      title,
+      certificate: certificate as Certificate,
+      path: `/proposals/${proposal}`,
+      ...(isDisputable ? { at: until } : {}),
+    },
+    // Of a vote in an emergency also who was not there, and can dispute it.
+    concerns: (person) => isOnItsRoll(row, person, admissionsOf(community, person)),
+  };
+}
+
+/** Who proposed it, whom it is about, and who acts for the parties that it is about. */
+const partiesTo = (
+  { proposer, measure }: ProposalRow,
+  { community }: NoticeTables,
+  now: Instant,
+): readonly string[] => [
+  proposer,
+  ...personsConcernedBy(measure as Measure),
+  ...partiesConcernedBy(measure as Measure).flatMap((party) =>
+    [...community.representative.scan({ party })].flatMap(({ person, until }) => (until > now ? person : [])),
+  ),
+];
+
+function onProposal(
+  id: string | undefined,
+  { governance }: NoticeTables,
+  whom: (row: ProposalRow) => readonly string[],
+  {
+    path = '',
+    but,
+    at,
+  }: { readonly path?: string; readonly but?: string | undefined; readonly at?: Instant | undefined } = {},
+): Addressed | undefined {
+  const row = id === undefined ? undefined : governance.proposal.get(id);
+  if (!row) return undefined;
+  const persons = [...new Set(whom(row))].filter((person) => person !== but);
+  const when = at ?? row.opensAt;
+  return {
+    persons,
+    facts: { title: row.title, path: `/proposals/${row.key}${path}`, ...(when === null ? {} : { at: when }) },
+  };
+}
+
+/** Who handles a party's material: the community's keepers, a party's representatives, or the member. */
+function actingFor(party: string, community: CommunityTables, now: Instant): readonly string[] {
+  if (communityShown(community)?.community === party)
+    return [...community.role.scan({ role: 'keeper' })].map(({ person }) => person);
+  if (!community.party.get(party)) return [party];
+  return [...community.representative.scan({ party })]
+    .filter(({ scope, until }) => (scope as readonly string[]).includes('transfers') && until > now)
+    .map(({ person }) => person);
+}
+
+function onOffer(transfer: string, { custody, community }: NoticeTables, now: Instant): Addressed | undefined {
+  const row = custody.transfer.get(transfer);
+  if (row?.state !== 'offered' || !row.expiresAt || row.expiresAt <= now) return undefined;
+  return {
+    persons: actingFor(row.to, community, now),
+    facts: { title: row.material, at: row.expiresAt, path: `/transfers/${transfer}` },
+  };
+}
+
+function onCorrection(
+  { subject, facts = {} }: NoticeOwed,
+  { custody, community }: NoticeTables,
+  now: Instant,
+): Addressed {
+  const { material = '', parties = '' } = facts;
+  const persons = [...new Set(parties.split(',').flatMap((party) => actingFor(party, community, now)))];
+  return {
+    persons,
+    facts: { title: custody.material.get(material)?.name ?? material, path: `/corrections/${subject}` },
+  };
+}
+
+/** The judges get a letter of their own, and whoever opened the case need not be told that they did. */
+function onCase(
+  { kind, subject }: NoticeOwed,
+  { cases, custody, community }: NoticeTables,
+  now: Instant,
+): Addressed | undefined {
+  const row = cases.case.get(subject);
+  if (!row) return undefined;
+  const judges = judgesOf(row);
+  const actors = (row.acted as readonly string[]).filter((person) => isMember({ community }, person));
+  const sides = [
+    ...(row.parties as readonly string[]).flatMap((party) => speakersOf(party, community, now)),
+    ...actors,
+  ];
+  const persons =
+    kind === 'case-judge'
+      ? judges
+      : kind === 'case-opened'
+        ? sides.filter((person) => person !== row.by && !judges.includes(person))
+        : [row.by, ...sides, ...judges];
+  const title = custody.material.get(row.material)?.name ?? row.material;
+  return { persons: [...new Set(persons)], facts: { title, at: row.until, path: `/cases/${subject}` } };
+}

@@ -1,0 +1,59 @@
+// Letters that somebody asks for: the way back in, and a test. They are no notices: nobody is owed them.
+import type { NoticeLanguage } from '#community';
+import { defineRejections } from '#kernel';
+import { inOneLine } from './letters.ts';
+
+export interface SignInWords {
+  readonly community: string;
+  /** Of who is signed in by it: two may share a mailbox. */
+  readonly name: string;
+  readonly url: string;
+  /** As it is read there. */
+  readonly until: string;
+}
+
+interface Said {
+  readonly subject: string;
+  readonly text: string;
+}
+
+const SIGN_IN: Readonly<Record<NoticeLanguage, (words: SignInWords) => Said>> = {
+  en: ({ community, name, url, until }) => ({
+    subject: `Sign in to ${inOneLine(community)}`,
+    text: `Use this link to sign in as ${name}. It works once, until ${until}:\n\n${url}\n\n-- \nSomebody asked for this link using your address. If it was not you, you can ignore it: nobody can sign in without the link.\n`,
+  }),
+  de: ({ community, name, url, until }) => ({
+    subject: `Anmelden bei ${inOneLine(community)}`,
+    text: `Mit diesem Link melden Sie sich als ${name} an. Er gilt einmal, bis ${until}:\n\n${url}\n\n-- \nJemand hat diesen Link für Ihre Adresse angefordert. Wenn Sie das nicht waren, ignorieren Sie diese Nachricht: Ohne den Link kann sich niemand anmelden.\n`,
+  }),
+  pt: ({ community, name, url, until }) => ({
+    subject: `Entrar em ${inOneLine(community)}`,
+    text:
+      `Esta ligação inicia sessão como ${name}, uma só vez, até ${until}:\n\n${url}\n\n-- \n` +
+      'Alguém pediu esta ligação com o seu endereço. Se o pedido não foi seu, ignore a mensagem: sem ela, ninguém consegue entrar.\n',
+  }),
+};
+
+export const signInLetter = (language: NoticeLanguage, words: SignInWords): Said => SIGN_IN[language](words);
+
+const TEST: Readonly<Record<NoticeLanguage, (community: string) => Said>> = {
+  en: (community) => ({
+    subject: `Test email from ${inOneLine(community)}`,
+    text: 'This is the test you asked for. Email is working.\n',
+  }),
+  de: (community) => ({
+    subject: `Test-E-Mail von ${inOneLine(community)}`,
+    text: 'Sie haben diese Test-E-Mail angefordert. Der Versand funktioniert.\n',
+  }),
+  pt: (community) => ({
+    subject: `Os e-mails de ${inOneLine(community)} estão a chegar`,
+    text: 'Este é o e-mail de teste que pediu. O envio funciona.\n',
+  }),
+};
+
+export const testLetter = (language: NoticeLanguage, community: string): Said => TEST[language](community);
+
+export const testLetterRejections = defineRejections({
+  NoAddressToTest: [409, 'there is no address to send the test to', 'Add your email address first.'],
+  LetterNotTaken: [409, 'the mail server did not accept the email', 'Pass the error on to whoever runs the service.'],
+});

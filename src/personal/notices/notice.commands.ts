@@ -1,0 +1,48 @@
+// Commands by which it is put on record what people were told. But for `ReturnLetter`, no route takes them.
+import { Matches } from 'class-validator';
+import type { Instant } from '#kernel';
+import type { Means, NoticeEvent, NoticeKind } from './notice.ts';
+import { Doc } from '#validation';
+
+export class RecordNotice {
+  readonly notice!: string;
+  readonly kind!: NoticeKind;
+  readonly subject!: string;
+  readonly by!: Means;
+  /** Letters that left. */
+  readonly sent!: number;
+  /** Who was told, by which letter. */
+  readonly served!: readonly { readonly person: string; readonly letter: string }[];
+  readonly failed!: readonly { readonly person: string; readonly cause: string; readonly contact?: string }[];
+  /** How many have no address in use, where all are called. */
+  readonly unaddressed?: number;
+  readonly rest!: Extract<NoticeEvent, { type: 'NoticesSent' }>['data']['rest'];
+}
+
+/** Of a letter that was looked up by its id. */
+export class RecordReturn {
+  readonly notice!: string;
+  readonly kind!: NoticeKind;
+  readonly subject!: string;
+  readonly person!: string;
+  readonly contact!: string;
+  readonly cause!: string;
+  /** Whether the cause proves that there is no such mailbox. */
+  readonly isGone!: boolean;
+}
+
+export class ReturnLetter {
+  @Doc('The Message-ID of the email, as quoted in the bounce.')
+  @Matches(/^<?[a-z-]{1,32}-[0-9a-f]{12}\.[\w-]{22}(@[^\s<>@]{1,255}>?)?$/)
+  readonly letter!: string;
+
+  @Doc('The mail server’s enhanced status code, such as 5.1.1.')
+  @Matches(/^5\.\d{1,3}\.\d{1,3}$/)
+  readonly status!: string;
+}
+
+export class HoldPost {
+  /** Which run of which replica. */
+  readonly by!: string;
+  readonly until!: Instant;
+}

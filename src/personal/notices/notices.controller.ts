@@ -1,0 +1,163 @@
+// Routes of notices: the own address and wishes, and for stewards whom a notice did not reach.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
+import { IsIn } from 'class-validator';
+import { BINDING_NOTICES, listing, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody } from '#community';
+import type { Viewer } from '#kernel';
+import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/shared-commands';
+import {
+  Acting,
+  answer,
+  Answers,
+  Command,
+  Commands,
+  Describes,
+  ForLinkedPersons,
+  ForOperator,
+  ForRoles,
+  Listing,
+  LogReader,
+  notFound,
+  objectOf,
+  Paging,
+  Reading,
+  Rejects,
+  rowOf,
+  Secrets,
+  Viewing,
+  Views,
+} from '#http';
+import { Disclosures } from '#community/services';
+import { provesNoMailbox } from '#runtime';
+import { Doc, Optional } from '#validation';
+import { RecordReturn, ReturnLetter } from './notice.commands.ts';
+import { noticesOf, noticesOnRecord, returned, CONTACT_PROPERTIES, type MyNotices } from './notices.queries.ts';
+import { noticesView, SERVICE_STATES } from './notices.view.ts';
+
+const list = (items: object) => ({ type: 'array', items });
+const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'];
+
+const service = rowOf(noticesView.tables.service, {
+  kind: { enum: KINDS, description: 'The kind of notice.' },
+  subject: 'Id of the notice’s subject, such as a proposal.',
+  state: { enum: SERVICE_STATES, description: 'The delivery status.' },
+  cause: 'Why it did not arrive: `NoAddress`, `AddressRefused`, `Unavailable`, or the status that a mail server gave.',
+  by: { enum: ['smtp', 'file'], description: 'Whether it went out by SMTP or was written to a file.' },
+  letter: 'The part of its Message-ID before the @.',
+  person: 'The recipient’s id.',
+  at: 'When the delivery status was recorded.',
+  key: '`<notice id>/<person id>`.',
+});
+const mine = objectOf<MyNotices>({
+  ...CONTACT_PROPERTIES,
+  language: {
+    type: ['string', 'null'],
+    enum: [...NOTICE_LANGUAGES, null],
+    description: 'The language you chose for notices; null for the default.',
+  },
+  off: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you have turned off.' },
+  optional: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you can turn off.' },
+  binding: {
+    ...list({ type: 'string', enum: BINDING_NOTICES }),
+    description: 'The notices you cannot turn off, because a decision’s validity depends on them.',
+  },
+  onRecord: { ...list(service), description: 'Your latest individually recorded notices.' },
+});
+
+class NoticeFilter extends Paging {
+  @Doc('Only notices with this delivery status.')
+  @Optional()
+  @IsIn(SERVICE_STATES)
+  readonly state?: (typeof SERVICE_STATES)[number];
+}
+
+@Controller()
+export class NoticesController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+    private readonly disclosures: Disclosures,
+  ) {}
+
+  @Get('my-page/notices')
+  @ForLinkedPersons()
+  @Describes('Your email address and notice settings', 'The address is stored encrypted and shown only to you.')
+  @Answers(mine)
+  async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
+    const { position, tables } = await this.views.read(noticesView, at);
+    return answer(position, noticesOf(tables, this.secrets, person));
+  }
+
+  @Put('my-page/notices')
+  @ForLinkedPersons()
+  @Describes('Choose notices and their language', 'Binding notices cannot be turned off.')
+  choose(@Command(ChooseNotices) command: ChooseNotices, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('my-page/contact')
+  @ForLinkedPersons()
+  @Describes(
+    'Set your email address',
+    'Confirm it within seven days with the code sent to it. Your previous address stays in use until then.',
+  )
+  @Rejects('TooManyAddresses')
+  enter(@Command(EnterContact) command: EnterContact, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('my-page/contact/confirmation')
+  @ForLinkedPersons()
+  @Describes('Confirm the address with its code')
+  @Rejects('NothingToConfirm', 'WrongCode')
+  confirm(@Command(ConfirmContact) command: ConfirmContact, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete('my-page/contact')
+  @ForLinkedPersons()
+  @Describes('Remove your email address', 'You get no more email.')
+  @Rejects('NoContact')
+  withdraw(@Command(WithdrawContact) command: WithdrawContact, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('notices/returns')
+  @ForOperator()
+  @Describes(
+    'Report a bounced email',
+    'The notice is recorded as undelivered, which its recipient can see. After status 5.1.x or 5.2.1, nothing more is sent to the address.',
+  )
+  @Rejects('ReturnedBefore', 'NotFound')
+  async returned(@Command(ReturnLetter) { letter, status }: ReturnLetter, @Acting() acting: Acting) {
+    const { tables } = await this.views.read(noticesView, { waitFor: this.log.head().position });
+    const found = returned(tables, letter) ?? notFound('letter', letter);
+    return this.commands.run(
+      Object.assign(new RecordReturn(), { ...found, cause: status, isGone: provesNoMailbox(status) }),
+      acting,
+    );
+  }
+
+  @Get('notices')
+  @ForRoles('steward', 'auditor')
+  @Describes(
+    'Individually recorded notices, newest first',
+    'Lists binding and undelivered notices, so that you can reach people another way.',
+  )
+  @Answers(service, 'page')
+  async list(
+    @Reading() at: Reading,
+    @Listing(NoticeFilter) { state, ...paging }: NoticeFilter,
+    @Viewing() viewer: Viewer,
+  ) {
+    const { position, tables } = await this.views.read(noticesView, at);
+    const page = noticesOnRecord(tables, { ...listing(paging), ...(state === undefined ? {} : { state }) });
+    await this.disclosures.record(
+      viewer,
+      'notice',
+      page.rows.map(({ person }) => person),
+    );
+    return answer(position, page);
+  }
+}

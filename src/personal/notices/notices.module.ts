@@ -1,0 +1,18 @@
+// Notices' wiring: routes, the deciders of their records, view and process.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { noticeBindings } from './notice.handlers.ts';
+import { NoticesController } from './notices.controller.ts';
+import { telling } from './notices.process.ts';
+import { noticesView } from './notices.view.ts';
+import { UnsubscriptionController } from './unsubscription.controller.ts';
+
+@Module(
+  featureModule({
+    controllers: [NoticesController, UnsubscriptionController],
+    bindings: noticeBindings,
+    views: [noticesView],
+    processes: [telling],
+  }),
+)
+export class NoticesModule {}

@@ -1,0 +1,138 @@
+// What is asked of notices: the own address and wishes, and which notices reached whom.
+import {
+  BINDING_NOTICES,
+  contactEvents,
+  contactStream,
+  OPTIONAL_NOTICES,
+  type NoticeLanguage,
+  type OptionalNotice,
+} from '#community';
+import type { LogReader } from '#event-log';
+import type { Viewer, Instant } from '#kernel';
+import type { Page, Read, ReaderOf, Secrets } from '#runtime';
+import type { RecordReturn } from './notice.commands.ts';
+import { noticeEvents, noticeStream, partsOfLetter, type Means } from './notice.ts';
+import { noticeKey } from './notices.process.ts';
+import { CONTACT_STATES, type noticesView } from './notices.view.ts';
+
+type T = (typeof noticesView)['tables'];
+export type NoticesTables = ReaderOf<T>;
+export type ServiceRow = Read<T['service']['columns']>;
+
+export interface ContactShown {
+  readonly state: (typeof CONTACT_STATES)[number];
+  /** In the clear; null where there is none. */
+  readonly address: string | null;
+  /** Why nothing is sent there any more, as the mail server said it. */
+  readonly cause: string | null;
+  /** An address that a code was sent to, and until when it can be confirmed. */
+  readonly awaiting: { readonly address: string; readonly until: Instant } | null;
+}
+
+const textOrNull = { type: ['string', 'null'] };
+const awaiting = {
+  address: { type: 'string', description: 'The new email address.' },
+  until: { type: 'string', format: 'date-time', description: 'The deadline for confirming it.' },
+};
+
+/** JSON schemas of the contact's properties. */
+export const CONTACT_PROPERTIES: Readonly<Record<keyof ContactShown, object>> = {
+  state: {
+    type: 'string',
+    enum: CONTACT_STATES,
+    description: 'The status of your address. `refused` means an email bounced: enter an address again to get more.',
+  },
+  address: { ...textOrNull, description: 'Your confirmed email address, if any.' },
+  cause: { ...textOrNull, description: 'What the mail server said.' },
+  awaiting: {
+    type: ['object', 'null'],
+    properties: awaiting,
+    required: Object.keys(awaiting),
+    description: 'A new address awaiting confirmation, if any.',
+  },
+};
+
+export interface MyNotices extends ContactShown {
+  readonly language: NoticeLanguage | null;
+  readonly off: readonly OptionalNotice[];
+  /** What can be switched off. */
+  readonly optional: readonly OptionalNotice[];
+  /** What cannot: the validity of something hangs on it. */
+  readonly binding: readonly (typeof BINDING_NOTICES)[number][];
+  /** The newest that are on record by name. */
+  readonly onRecord: readonly ServiceRow[];
+}
+
+/** The own contact, for its owner alone. */
+export function contactOf({ contact }: NoticesTables, secrets: Pick<Secrets, 'open'>, person: string): ContactShown {
+  const row = contact.get(person);
+  const clear = (sealed: string | null | undefined): string | null => (sealed ? (secrets.open(sealed) ?? null) : null);
+  const awaiting = clear(row?.awaitingAddress);
+  return {
+    state: (row?.state ?? 'none') as ContactShown['state'],
+    address: clear(row?.address),
+    cause: row?.cause ?? null,
+    awaiting: awaiting !== null && row?.awaitingUntil ? { address: awaiting, until: row.awaitingUntil } : null,
+  };
+}
+
+export function noticesOf(tables: NoticesTables, secrets: Pick<Secrets, 'open'>, person: string): MyNotices {
+  const row = tables.contact.get(person);
+  return {
+    ...contactOf(tables, secrets, person),
+    language: (row?.language ?? null) as NoticeLanguage | null,
+    off: (row?.off ?? []) as readonly OptionalNotice[],
+    optional: OPTIONAL_NOTICES,
+    binding: BINDING_NOTICES,
+    onRecord: tables.service.list({ where: { person }, order: 'newest' }).rows,
+  };
+}
+
+/** Whether the code for an address went only into a file, or has expired: then whoever gave it needs a new one. */
+export function needsNewCode(
+  log: Pick<LogReader, 'readStream'>,
+  person: string,
+  { awaiting }: ContactShown,
+  now: Instant,
+): boolean {
+  if (!awaiting) return false;
+  const last = (stream: string, type: string) =>
+    log.readStream(stream).findLast((entry) => !entry.void && entry.type === type);
+  const sent = last(noticeStream(noticeKey('confirmation', person)), noticeEvents.NoticesSent.wire);
+  const entered = last(contactStream(person), contactEvents.ContactEntered.wire);
+  const wasFiled =
+    sent !== undefined &&
+    sent.position > (entered?.position ?? 0) &&
+    (sent.data as { readonly by: Means }).by === 'file';
+  return wasFiled || awaiting.until <= now;
+}
+
+/** Whether letters go only to files, so that nobody is told of anything, and who asks is to know it. */
+export const reachNobody = (means: Means, { roles }: Viewer): boolean => means === 'file' && roles.includes('steward');
+
+/** What came back: the letter's id names its kind and the address; whom it was for, and of which notice it was, is looked up. */
+export function returned(
+  { contact, service }: NoticesTables,
+  id: string,
+): Omit<RecordReturn, 'cause' | 'isGone'> | undefined {
+  const { letter, kind, contact: to } = partsOfLetter(id);
+  const person = contact.list({ where: { contact: to }, limit: 1 }).rows[0]?.key;
+  if (person === undefined) return undefined;
+  // Only what is on record by name says of which notice it was.
+  const row = service
+    .list({ where: { person }, order: 'newest', limit: 500 })
+    .rows.find((one) => one.letter === letter);
+  return {
+    notice: row ? row.key.slice(0, row.key.lastIndexOf('/')) : letter,
+    kind,
+    subject: row?.subject ?? '',
+    person,
+    contact: to,
+  };
+}
+
+/** Newest first: served, failed, or both. */
+export const noticesOnRecord = (
+  { service }: NoticesTables,
+  { state, ...page }: { readonly state?: string; readonly after?: string; readonly limit?: number },
+): Page<ServiceRow> => service.list({ order: 'newest', ...page, ...(state === undefined ? {} : { where: { state } }) });

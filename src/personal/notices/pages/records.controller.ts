@@ -1,0 +1,50 @@
+// Two records about people: whom a notice failed to reach, and who has read something restricted.
+import { Controller } from '@nestjs/common';
+import { COMMON_MATTERS, disclosuresShown, disclosuresView } from '#community';
+import { Disclosures } from '#community/services';
+import { edgeRejections, Post, SeeOther, type Html } from '#http';
+import { noticesOnRecord, noticesView } from '../index.ts';
+import { Pages } from '#web/pages.ts';
+import { Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { DisclosuresPage, UnreachedPage } from './records.page.tsx';
+import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+
+const pageOf = ({ query: { cursor } }: Visit) => ({ limit: 100, ...(cursor ? { after: cursor } : {}) });
+
+@Controller()
+export class RecordPages {
+  constructor(
+    private readonly pages: Pages,
+    private readonly disclosures: Disclosures,
+    private readonly post: Post,
+  ) {}
+
+  @Page('notices')
+  async unreached(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    const { viewer, words } = visit;
+    const roles = ['steward', 'auditor'] as const;
+    if (!roles.some((role) => viewer.roles.includes(role))) throw edgeRejections.RoleRequired({ roles });
+    // Without mail, a notice that counts as served has only been written to a file.
+    const state = this.post.means === 'file' ? {} : { state: 'failed' };
+    const { rows: all, next } = noticesOnRecord(await visit.read(noticesView), { ...pageOf(visit), ...state });
+    const rows = all.filter((row) => row.state === 'failed' || row.by === 'file');
+    const persons = rows.map(({ person }) => person);
+    await this.disclosures.record(viewer, 'notice', persons);
+    const main = UnreachedPage({ visit, rows, next });
+    return this.pages.show(visit, { title: words.membership.unreached.title, section: 'people', main });
+  }
+
+  @Page('disclosures')
+  async disclosed(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    const { viewer, query, words } = visit;
+    if (viewer.roles.includes('auditor')) await this.disclosures.record(viewer, 'disclosures');
+    const matter = COMMON_MATTERS.find((one) => one === query['matter']);
+    const asked = { ...pageOf(visit), ...(matter && { matter }) };
+    const { rows, next } = disclosuresShown(await visit.read(disclosuresView), viewer, asked);
+    const main = DisclosuresPage({ visit, rows, next, matter });
+    return this.pages.show(visit, { title: words.membership.disclosures.title, main });
+  }
+}

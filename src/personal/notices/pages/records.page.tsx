@@ -1,0 +1,97 @@
+// Whom a notice failed to reach, and who has read something restricted.
+import { COMMON_MATTERS, type DisclosedMatter, type disclosuresShown } from '#community';
+import type { NoticeKind, ServiceRow } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+interface Listed<Row> {
+  readonly visit: Visit;
+  readonly rows: readonly Row[];
+  readonly next: string | undefined;
+}
+
+type Disclosure = ReturnType<typeof disclosuresShown>['rows'][number];
+
+function Next({ visit, next, query = '' }: Omit<Listed<never>, 'rows'> & { readonly query?: string }) {
+  return next === undefined ? null : (
+    <p class="foot">
+      <a href={visit.to(`${visit.path}?${query}cursor=${encodeURIComponent(next)}`)}>{visit.words.readable.next}</a>
+    </p>
+  );
+}
+
+const causeOf = ({ state, cause }: ServiceRow) =>
+  state !== 'failed' ? 'filed' : cause === 'NoAddress' ? 'noAddress' : cause === 'Unavailable' ? 'down' : 'bounced';
+
+export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
+  const { membership, joining } = visit.words;
+  const { unreached: words } = membership;
+  const kinds: Readonly<Partial<Record<NoticeKind, string>>> = { ...joining.letters.of, ...words.kinds };
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/members')}>{joining.members.back}</a>
+      </p>
+      <h1>
+        <b>{words.title}</b>
+      </h1>
+      <p class="big">{rows.length === 0 ? words.none : words.how}</p>
+      <ul class="news">
+        {rows.map((row) => (
+          <li>
+            {visit.people.member.get(row.person) ? (
+              <a href={visit.to(`/members/${row.person}`)}>{visit.name(row.person)}</a>
+            ) : (
+              <b>{visit.name(row.person)}</b>
+            )}
+            <span>{words.about(kinds[row.kind as NoticeKind] ?? row.kind, visit.when(row.at))}</span>
+            <span>{words.causes[causeOf(row)]}</span>
+          </li>
+        ))}
+      </ul>
+      <Next visit={visit} next={next} />
+    </div>
+  );
+}
+
+/** `matter`: one that concerns everybody, if the reader has asked for it. */
+export function DisclosuresPage({
+  visit,
+  rows,
+  next,
+  matter,
+}: Listed<Disclosure> & { readonly matter: DisclosedMatter | undefined }) {
+  const { disclosures: words } = visit.words.membership;
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={visit.to('/my-page')}>{visit.words.joining.mine.back}</a>
+      </p>
+      <h1>
+        <b>{matter ? words.matters[matter] : words.title}</b>
+      </h1>
+      <p class="big">
+        {words.how} {rows.length === 0 && words.none}
+      </p>
+      <ul class="news">
+        {rows.map(({ reader, matter: read, person, at }) => (
+          <li>
+            <b>{visit.name(reader)}</b>
+            <span>
+              {words.matters[read as DisclosedMatter]}
+              {person !== null && person !== visit.viewer.person && ` (${visit.name(person)})`}, {visit.when(at)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <Next visit={visit} next={next} query={matter ? `matter=${matter}&` : ''} />
+      <h2>{words.common}</h2>
+      <ul class="news">
+        {COMMON_MATTERS.map((one) => (
+          <li>
+            <a href={visit.to(`/disclosures?matter=${one}`)}>{words.matters[one]}</a>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+// A steward's letter to themselves, to see whether letters arrive: sent at once, so that what the mail server says is told at once.
+import { Controller, Req } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
+import { randomUUID } from 'node:crypto';
+import type { FastifyRequest } from 'fastify';
+import { communityRejections, communityShown, communityView, languageOf, type Somebody } from '#community';
+import { callerOf, ForLinkedPersons, HourlyLimits, Post, Secrets, SeeOther, Views, type Html } from '#http';
+import { noticesOf, noticesView, testLetter, testLetterRejections } from '../index.ts';
+import { MailUnavailable, type Delivery } from '#runtime';
+import { Form } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { MyPages } from '../../my-page/pages/my-page.controller.ts';
+
+const TESTS_AN_HOUR = 10;
+
+@Controller()
+export class TestLetters {
+  constructor(
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly post: Post,
+    private readonly limits: HourlyLimits,
+    private readonly modules: ModuleRef,
+  ) {}
+
+  /** @throws Rejection StewardRequired, NoAddressToTest, LetterNotTaken */
+  @Form('my-page/test-letter', 'letters')
+  @ForLinkedPersons()
+  async send(@Req() request: FastifyRequest): Promise<SeeOther> {
+    const viewer = callerOf(request).viewer as Somebody;
+    if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+    const [{ tables: notices }, { tables: people }] = await Promise.all([
+      this.views.read(noticesView),
+      this.views.read(communityView),
+    ]);
+    const { address, awaiting, language } = noticesOf(notices, this.secrets, viewer.person);
+    const to = address ?? awaiting?.address;
+    if (to === undefined) throw testLetterRejections.NoAddressToTest();
+    this.limits.take('test letter', request, TESTS_AN_HOUR);
+    const community = communityShown(people);
+    const spoken = languageOf(language, community?.language ?? null);
+    const delivery = await this.post
+      .send({ id: `test-${randomUUID()}`, to, language: spoken, ...testLetter(spoken, community?.name ?? '') })
+      .catch(unavailable);
+    if (delivery.outcome !== 'sent') throw testLetterRejections.LetterNotTaken({ cause: delivery.cause });
+    return new SeeOther('/my-page/notices?tested#test');
+  }
+
+  /** Where the form stands. */
+  letters(visit: Visit): Promise<Html | SeeOther> {
+    return this.modules.get(MyPages, { strict: false }).letters(visit);
+  }
+}
+
+function unavailable(error: unknown): Exclude<Delivery, { outcome: 'sent' }> {
+  if (!(error instanceof MailUnavailable)) throw error;
+  return { outcome: 'deferred', cause: error.message };
+}

@@ -1,0 +1,344 @@
+// The postman: writes to people what they are owed to be told, and puts on record what became of it. It takes the place of the command executor for a runner
+// of obligations of its own, so that a slow mail server holds up no vote.
+import { hash } from 'node:crypto';
+import { setImmediate as turn } from 'node:timers/promises';
+import { casesView } from '#history/cases';
+import { communityShown, communityView, contactCode, CONTACT_KEY, languageOf, type OptionalNotice } from '#community';
+import { materialCustody } from '#custody';
+import { delegationsView, disputesView, protocolStatus, withNames } from '#governance';
+import { after, derivedId, instantOf, msOf, SYSTEM_ACTOR, type Clock, type Duration, type Instant } from '#kernel';
+import {
+  MailUnavailable,
+  type CommandExecutor,
+  type Delivery,
+  type Mail,
+  type ReaderOf,
+  type Secrets,
+  type Submission,
+  type Views,
+} from '#runtime';
+import { addressed, type Addressed, type NoticeTables } from './addressing.ts';
+import { worded, type Place } from './letters.ts';
+import type { HoldPost, RecordNotice } from './notice.commands.ts';
+import { isBinding, isByName, isCall, letterOf, type NoticeKind, type NoticeOwed } from './notice.ts';
+import { noticesView } from './notices.view.ts';
+import { receiptOf } from './unsubscribing.ts';
+
+export interface PostmanParts {
+  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed'>;
+  readonly views: Views;
+  readonly log: { head(): { readonly position: number } };
+  readonly secrets: Pick<Secrets, 'open' | 'key'>;
+  readonly mail: Mail;
+  readonly clock: Clock;
+  /** Where links lead: a URL without a slash at the end. */
+  readonly site: { readonly url: string };
+  /** What became of a letter. */
+  readonly written?: (outcome: 'sent' | 'refused' | 'deferred' | 'unavailable') => void;
+  /** Id of this run, where other replicas send as well; absent: there are none. */
+  readonly replica?: string;
+}
+
+/** Addresses that are looked at together, and letters after which it is put on record how far things are: after a crash, no more of them go out twice. */
+const BATCH = 50;
+const MOST = 250;
+/** … or when this long was spent, ms. */
+const LONGEST = 30_000;
+/** What is put off is tried again after these; then it has failed. */
+const WAITS: readonly Duration[] = [{ minutes: 5 }, { minutes: 30 }, { hours: 3 }, { hours: 12 }];
+const OUTAGE: Duration = { minutes: 1 };
+const HOLDING: Duration = { minutes: 3 };
+const RENEWED_BEFORE = 90_000;
+
+/** Kinds that nothing settles but having been told. */
+const ENDLESS: readonly NoticeKind[] = [
+  'result',
+  'ruling',
+  'token',
+  'confirmation',
+  'delegate-gone',
+  'session-off',
+  'objection',
+];
+
+interface Tables extends NoticeTables {
+  readonly notices: ReaderOf<(typeof noticesView)['tables']>;
+}
+
+type Written =
+  | (Delivery & { readonly letter: string })
+  | { readonly outcome: 'unavailable'; readonly error: MailUnavailable }
+  | { readonly outcome: 'nowhere' };
+
+/** What one go has come to. */
+interface Round {
+  sent: number;
+  readonly served: RecordNotice['served'][number][];
+  readonly failed: RecordNotice['failed'][number][];
+  readonly deferred: string[];
+  /** What is left, from the first one who was not written to. */
+  left?: { readonly owed: NoticeOwed; readonly due?: Instant };
+}
+
+const triedIn = ({ sent, failed, deferred }: Round): number => sent + failed.length + deferred.length;
+const isIdle = (round: Round): boolean => triedIn(round) === 0;
+
+export class Postman {
+  private readonly parts: PostmanParts;
+  private stopping = false;
+  private heldUntil = 0;
+  private holds = 0;
+
+  constructor(parts: PostmanParts) {
+    this.parts = parts;
+  }
+
+  /** What a process owes, as it says it. */
+  readonly commandNamed = (_name: string, body: object): object => body;
+
+  /** Lets what is being written be put on record, and begins nothing more. */
+  stop(): void {
+    this.stopping = true;
+  }
+
+  /**
+   * @returns where it is on record; 0 where nobody was to be written to: then it stays owed until it is pointless
+   * @throws MailUnavailable when nothing could be sent; Rejection
+   */
+  async execute({
+    command,
+    commandId,
+  }: Pick<Submission, 'command' | 'commandId'>): Promise<{ readonly position: number }> {
+    const { notice, owed } = command as { readonly notice: string; readonly owed: NoticeOwed };
+    await this.hold();
+    const { clock, mail, executor } = this.parts;
+    const tables = await this.read();
+    const about = addressed(owed, tables, instantOf(clock.now()));
+    const round: Round = about
+      ? await this.write(owed, about, tables)
+      : { sent: 0, served: [], failed: [], deferred: [] };
+    const isResumed = owed.after !== undefined || owed.tries !== undefined;
+    // A call that reaches nobody is on record as such.
+    const unaddressed = about && isCall(owed.kind) && !isResumed ? await unaddressedBy(about, tables) : undefined;
+    if (isIdle(round) && !round.left && !isResumed && !unaddressed && (about || !ENDLESS.includes(owed.kind)))
+      return { position: 0 };
+    const body: RecordNotice = {
+      notice,
+      kind: owed.kind,
+      subject: owed.subject,
+      by: mail.kind,
+      sent: round.sent,
+      served: isByName(owed.kind) ? round.served : [],
+      failed: round.failed,
+      ...(unaddressed === undefined ? {} : { unaddressed }),
+      rest: this.rest(notice, owed, round),
+    };
+    return executor.execute({ command: executor.commandNamed('RecordNotice', body), actor: SYSTEM_ACTOR, commandId });
+  }
+
+  private async read(): Promise<Tables> {
+    const { views, log } = this.parts;
+    const { position } = log.head();
+    const at = { asOf: position, waitFor: position };
+    const [community, governance, custody, delegations, disputes, cases, notices] = await Promise.all([
+      views.read(communityView, at),
+      views.read(protocolStatus, at),
+      views.read(materialCustody, at),
+      views.read(delegationsView, at),
+      views.read(disputesView, at),
+      views.read(casesView, at),
+      views.read(noticesView, at),
+    ]);
+    return {
+      community: community.tables,
+      // Letters about proposals go to members, so generated titles name the person.
+      governance: withNames(governance.tables, (person) => {
+        const name = community.tables.person.get(person)?.name;
+        return name ? this.parts.secrets.open(name) : undefined;
+      }),
+      custody: custody.tables,
+      delegations: delegations.tables,
+      disputes: disputes.tables,
+      cases: cases.tables,
+      notices: notices.tables,
+    };
+  }
+
+  private async write(owed: NoticeOwed, about: Addressed, tables: Tables): Promise<Round> {
+    const { clock } = this.parts;
+    const round: Round = { sent: 0, served: [], failed: [], deferred: [] };
+    const began = clock.monotonic();
+    for (const { persons, from } of batches(owed, about, tables)) {
+      if (this.stopping && isIdle(round)) throw new MailUnavailable('the service stops');
+      if (!isIdle(round) && (this.stopping || triedIn(round) >= MOST || clock.monotonic() - began > LONGEST))
+        return { ...round, left: { owed: from } };
+      const written = await Promise.all(persons.map((person) => this.writeTo(person, owed, about, tables)));
+      const tried = written.filter(({ outcome }) => outcome !== 'nowhere');
+      for (const { outcome } of written) if (outcome !== 'nowhere') this.parts.written?.(outcome);
+      const [first] = tried;
+      if (
+        first?.outcome === 'unavailable' &&
+        tried.every(({ outcome }) => outcome === 'unavailable') &&
+        !(await this.parts.mail.works())
+      ) {
+        if (isIdle(round)) throw first.error;
+        return { ...round, left: { owed: from, due: this.in(OUTAGE) } };
+      }
+      persons.forEach((person, index) => this.note(round, owed, person, written[index] as Written, tables));
+      await turn();
+    }
+    return round;
+  }
+
+  private note(
+    round: Round,
+    { kind, tries = 0 }: NoticeOwed,
+    person: string,
+    written: Written,
+    { notices }: Tables,
+  ): void {
+    const row = notices.contact.get(person);
+    const contact = (kind === 'confirmation' ? row?.awaiting : row?.contact) ?? undefined;
+    const fail = (cause: string, of?: string): void =>
+      void round.failed.push({ person, cause, ...(of === undefined ? {} : { contact: of }) });
+    if (written.outcome === 'sent') {
+      round.sent += 1;
+      round.served.push({ person, letter: written.letter });
+    } else if (written.outcome === 'refused') fail(written.cause, contact);
+    else if (written.outcome === 'nowhere') {
+      if (isByName(kind)) fail(row?.state === 'refused' ? 'AddressRefused' : 'NoAddress');
+    } else if (tries < WAITS.length) round.deferred.push(person);
+    // Not the address's fault.
+    else fail(written.outcome === 'deferred' ? written.cause : 'Unavailable');
+  }
+
+  private async writeTo(
+    person: string,
+    owed: NoticeOwed,
+    { facts }: Addressed,
+    { notices, community }: Tables,
+  ): Promise<Written> {
+    const { secrets, mail, site } = this.parts;
+    const row = notices.contact.get(person);
+    const shown = communityShown(community);
+    const sealed = row && addressIn(row, owed);
+    if (!row || !shown || sealed === undefined) return { outcome: 'nowhere' };
+    const to = this.opened(sealed);
+    if (to === undefined) return { outcome: 'nowhere' };
+    if (to instanceof MailUnavailable) return { outcome: 'unavailable', error: to };
+    const place: Place = { timeZone: shown.timeZone, url: site.url };
+    const language = languageOf(row.language, shown.language);
+    const contact = owed.kind === 'confirmation' ? row.awaiting : row.contact;
+    const key = secrets.key(CONTACT_KEY);
+    const letter = letterOf(owed, contact ?? '');
+    const code = owed.kind === 'confirmation' ? contactCode(key, contact ?? '') : '';
+    const leaving =
+      owed.kind === 'confirmation' || isBinding(owed.kind)
+        ? {}
+        : { unsubscribe: `${site.url}/unsubscriptions/${receiptOf(key, letter)}` };
+    try {
+      return {
+        letter,
+        ...(await mail.send({
+          id: letter,
+          to,
+          language,
+          ...leaving,
+          ...worded(owed.kind, facts, language, place, { code, ...leaving }),
+        })),
+      };
+    } catch (error) {
+      if (error instanceof MailUnavailable) return { outcome: 'unavailable', error };
+      throw error;
+    }
+  }
+
+  /** undefined where its key was destroyed. One that is missing or damaged must not keep the letters of all others. */
+  private opened(sealed: string): string | undefined | MailUnavailable {
+    try {
+      return this.parts.secrets.open(sealed);
+    } catch (error) {
+      return new MailUnavailable((error as Error).name);
+    }
+  }
+
+  /** What is still owed of a notice, as obligations of their own. */
+  private rest(
+    notice: string,
+    { tries = 0, after: _after, ...owed }: NoticeOwed,
+    { left, deferred }: Round,
+  ): RecordNotice['rest'] {
+    const again = WAITS[tries];
+    const rest: RecordNotice['rest'][number][] = left ? [{ notice, ...left }] : [];
+    if (deferred.length === 0 || !again) return rest;
+    const key = `${notice}.${hash('sha256', [tries, ...deferred].join(' ')).slice(0, 12)}`;
+    return [...rest, { notice: key, due: this.in(again), owed: { ...owed, persons: deferred, tries: tries + 1 } }];
+  }
+
+  private in(time: Duration): Instant {
+    return after(instantOf(this.parts.clock.now()), time);
+  }
+
+  /** Where there are other replicas: has the post for a while, or leaves it to who has it. @throws Rejection PostHeldElsewhere */
+  private async hold(): Promise<void> {
+    const { replica, clock, executor } = this.parts;
+    if (replica === undefined || this.heldUntil - clock.now() > RENEWED_BEFORE) return;
+    const body: HoldPost = { by: replica, until: this.in(HOLDING) };
+    await executor.execute({
+      command: executor.commandNamed('HoldPost', body),
+      actor: SYSTEM_ACTOR,
+      commandId: derivedId(replica, String((this.holds += 1))),
+    });
+    this.heldUntil = msOf(body.until);
+  }
+}
+
+type ContactRow = NonNullable<ReturnType<Tables['notices']['contact']['get']>>;
+
+/** The sealed address to which a notice goes; undefined where it is not wanted, or there was none when it fell due. */
+function addressIn(
+  { state, address, confirmedAt, off, awaiting, awaitingAddress }: ContactRow,
+  { kind, since, facts }: NoticeOwed,
+): string | undefined {
+  if (kind === 'confirmation') return awaiting === facts?.['contact'] ? (awaitingAddress ?? undefined) : undefined;
+  if (state !== 'in-use' || address === null || confirmedAt === null) return undefined;
+  if (isBinding(kind)) return address;
+  return confirmedAt <= since && !(off as readonly string[]).includes(kind as OptionalNotice) ? address : undefined;
+}
+
+/** How many it concerns who have no address in use. */
+async function unaddressedBy({ concerns = () => true }: Addressed, { community, notices }: Tables): Promise<number> {
+  let [read, number] = [0, 0];
+  for (const { key } of community.member.scan()) {
+    if (++read % 1_000 === 0) await turn();
+    if (concerns(key) && notices.contact.get(key)?.state !== 'in-use') number += 1;
+  }
+  return number;
+}
+
+/** Who is to be written to, some at a time, each with what is owed from there on. */
+function* batches(
+  owed: NoticeOwed,
+  { persons: named, concerns = () => true }: Addressed,
+  { notices }: Tables,
+): Generator<{ readonly persons: readonly string[]; readonly from: NoticeOwed }> {
+  const persons = owed.persons ?? named;
+  if (persons) {
+    for (let at = 0; at < persons.length; at += BATCH)
+      yield { persons: persons.slice(at, at + BATCH).filter(concerns), from: { ...owed, persons: persons.slice(at) } };
+    return;
+  }
+  for (let { after: cursor } = owed; ;) {
+    const { rows, next } = notices.contact.list({
+      where: { state: 'in-use' },
+      limit: BATCH,
+      ...(cursor === undefined ? {} : { after: cursor }),
+    });
+    yield {
+      persons: rows.map(({ key }) => key).filter(concerns),
+      from: cursor === undefined ? owed : { ...owed, after: cursor },
+    };
+    if (next === undefined) return;
+    cursor = next;
+  }
+}

@@ -1,0 +1,50 @@
+// Leaving off without a token: each letter that one can do without has an address that ends all of its kind (RFC 8058), for mail programs and for browsers.
+import { createHmac, timingSafeEqual } from 'node:crypto';
+import type { NoticeLanguage } from '#community';
+import { partsOfLetter } from './notice.ts';
+
+const macOf = (key: Uint8Array, letter: string): string =>
+  createHmac('sha256', key).update(`unsubscribe ${letter}`).digest('base64url').slice(0, 22);
+
+/** What proves that somebody has got a letter. `key`: of the purpose `CONTACT_KEY`. */
+export const receiptOf = (key: Uint8Array, letter: string): string => `${letter}.${macOf(key, letter)}`;
+
+/** Id of the address that a receipt is of; undefined for one that is none. */
+export function contactOfReceipt(key: Uint8Array, receipt: string): string | undefined {
+  const { letter, contact } = partsOfLetter(receipt);
+  const [given, own] = [Buffer.from(receipt), Buffer.from(receiptOf(key, letter))];
+  return letter !== '' && given.length === own.length && timingSafeEqual(given, own) ? contact : undefined;
+}
+
+const SAID: Readonly<
+  Record<
+    NoticeLanguage,
+    { readonly title: string; readonly ask: string; readonly button: string; readonly done: string }
+  >
+> = {
+  en: {
+    title: 'Notices by mail',
+    ask: 'Do you want no more notices? You will still be told where a decision about you depends on it.',
+    button: 'No more notices',
+    done: 'You get no more notices. On your page you can have them again.',
+  },
+  de: {
+    title: 'Mitteilungen per Mail',
+    ask: 'Möchten Sie keine Mitteilungen mehr? Wovon eine Entscheidung über Sie abhängt, erfahren Sie weiterhin.',
+    button: 'Keine Mitteilungen mehr',
+    done: 'Sie bekommen keine Mitteilungen mehr. Auf Ihrer Seite können Sie sie wieder bestellen.',
+  },
+  pt: {
+    title: 'Avisos por e-mail',
+    ask: 'Quer deixar de receber avisos? Continuará a receber aqueles de que dependa uma decisão sobre si.',
+    button: 'Deixar de receber avisos',
+    done: 'Deixou de receber avisos. Pode voltar a ativá-los na sua página.',
+  },
+};
+
+/** A page for browsers. Opening it changes nothing: links in letters are opened by machines, too. */
+export function leavingPage(language: NoticeLanguage, isDone: boolean): string {
+  const { title, ask, button, done } = SAID[language];
+  const body = isDone ? `<p>${done}</p>` : `<p>${ask}</p>\n<form method="post"><button>${button}</button></form>`;
+  return `<!doctype html>\n<html lang="${language}">\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${title}</title>\n<h1>${title}</h1>\n${body}\n</html>\n`;
+}

@@ -1,0 +1,101 @@
+// The routes by which letters are ended without a token.
+import { Controller, Get, HttpCode, Post } from '@nestjs/common';
+import {
+  communityShown,
+  communityView,
+  CONTACT_KEY,
+  languageOf,
+  OPTIONAL_NOTICES,
+  type NoticeLanguage,
+} from '#community';
+import { ChooseNotices } from '#community/shared-commands';
+import {
+  Answers,
+  answer,
+  Commands,
+  Describes,
+  FileContent,
+  IgnoresBody,
+  LogReader,
+  notFound,
+  PathId,
+  Public,
+  Secrets,
+  Views,
+  type Acting,
+} from '#http';
+import { commandIdOfRequest } from '#kernel';
+import { noticesView } from './notices.view.ts';
+import { contactOfReceipt, leavingPage } from './unsubscribing.ts';
+
+const RECEIPT = 'The code in the email’s unsubscribe link.';
+const PAGE = 'text/html; charset=utf-8';
+
+interface Reader {
+  readonly person: string;
+  readonly language: NoticeLanguage;
+  /** Chosen by the person; null: the community's holds. */
+  readonly chosen: NoticeLanguage | null;
+  readonly position: number;
+}
+
+@Controller('unsubscriptions')
+export class UnsubscriptionController {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+  ) {}
+
+  @Get(':receipt')
+  @Public()
+  @Describes('The unsubscribe page', 'Emails link to this page. Nothing changes until the reader presses its button.')
+  @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
+  async ask(@PathId('receipt', RECEIPT) receipt: string) {
+    const { language, position } = await this.reader(receipt);
+    return answer(position, leavingPage(language, false), PAGE);
+  }
+
+  @Post(':receipt')
+  @HttpCode(200)
+  @Public()
+  @IgnoresBody()
+  @Describes(
+    'Unsubscribe from optional notices',
+    'Supports one-click unsubscribe (RFC 8058). The body is ignored. Binding notices are still sent.',
+  )
+  @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
+  async leave(@PathId('receipt', RECEIPT) receipt: string, @FileContent() { content }: FileContent) {
+    content.resume();
+    const { person, language, chosen } = await this.reader(receipt);
+    const command = Object.assign(new ChooseNotices(), {
+      off: OPTIONAL_NOTICES,
+      ...(chosen === null ? {} : { language: chosen }),
+    });
+    const acting = (actor: string): Acting => ({
+      actor,
+      commandId: commandIdOfRequest(actor, `unsubscription ${receipt}`),
+      as: acting,
+    });
+    const { position } = await this.commands.run(command, acting(person));
+    return answer(position, leavingPage(language, true), PAGE);
+  }
+
+  private async reader(receipt: string): Promise<Reader> {
+    const { position } = this.log.head();
+    const [{ tables }, community] = await Promise.all([
+      this.views.read(noticesView, { waitFor: position }),
+      this.views.read(communityView, { waitFor: position }),
+    ]);
+    const contact = contactOfReceipt(this.secrets.key(CONTACT_KEY), receipt) ?? notFound('letter', 'of this address');
+    // An address that is not used any more speaks for nobody.
+    const row = tables.contact.list({ where: { contact }, limit: 1 }).rows[0] ?? notFound('letter', 'of this address');
+    return {
+      person: row.key,
+      language: languageOf(row.language, communityShown(community.tables)?.language ?? null),
+      chosen: row.language as NoticeLanguage | null,
+      position,
+    };
+  }
+}

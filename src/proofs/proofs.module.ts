@@ -1,9 +1,0 @@
-// The wiring for proofs of the log. They have no events and no views.
-import { Global, Module } from '@nestjs/common';
-import { featureModule } from '../http/index.ts';
-import { ProofsController } from './proofs.controller.ts';
-import { Proofs } from './proofs.service.ts';
-
-@Global()
-@Module({ ...featureModule({ controllers: [ProofsController], views: [], providers: [Proofs] }), exports: [Proofs] })
-export class ProofsModule {}

@@ -1,5 +1,0 @@
-// What worker threads need for the record.
-import type { Registered } from '../runtime/index.ts';
-import { recordView } from './record.view.ts';
-
-export const recordRegistry: Registered = { events: [], views: [recordView], processes: [], inquiries: [] };

@@ -1,0 +1,58 @@
+// What browsers see where a route has no page: a refusal, or data in words.
+import { Injectable } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import {
+  AccessGuard,
+  BrowserPages,
+  type Answer,
+  type Html,
+  type SheetFile,
+  type SheetFormat,
+  type WholeList,
+} from '#http';
+import type { Rejection } from '#kernel';
+import { Readable, titleOf } from './frame/readable.tsx';
+import { Refused } from './frame/refused.tsx';
+import { Pages } from './pages.ts';
+import { asCsv, asWorkbook, sheetFor } from './spreadsheets/download.ts';
+import { Visits } from './visits.ts';
+
+@Injectable()
+export class PlainPages extends BrowserPages {
+  constructor(
+    private readonly visits: Visits,
+    private readonly pages: Pages,
+    private readonly guard: AccessGuard,
+  ) {
+    super();
+  }
+
+  async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
+    if (rejection.name === 'NoSuchRoute' || rejection.name === 'MethodNotAllowed' || rejection.name === 'RoleRequired')
+      await this.guard.recognise(request);
+    // The moment that was asked for may be what is refused.
+    const visit = await this.visits.begin(
+      Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
+      rejection,
+    );
+    return this.pages.show(visit, {
+      title: visit.words.refused.title(rejection.status),
+      main: Refused({ visit, request, rejection }),
+      status: rejection.status,
+    });
+  }
+
+  async readable(request: FastifyRequest, { body }: Answer): Promise<Html> {
+    const visit = await this.visits.begin(request);
+    return this.pages.show(visit, { title: titleOf(visit.path), main: Readable({ visit, body }) });
+  }
+
+  rowsIn(route: string, body: unknown): WholeList['rows'] | undefined {
+    return sheetFor(route).rowsIn?.(body);
+  }
+
+  async sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile> {
+    const visit = await this.visits.begin(request);
+    return format === 'xlsx' ? asWorkbook(visit, list) : asCsv(visit, list);
+  }
+}

@@ -1,0 +1,206 @@
+// Accepting what has arrived: less or more than was offered, and perhaps not all of it.
+import { useState } from 'preact/hooks';
+import type { Quantity } from '#kernel';
+import { patternOf } from '../../kit/material.tsx';
+import {
+  areAlike,
+  checked,
+  Choice,
+  exceeds,
+  Fault,
+  fieldClass,
+  Heading,
+  isSome,
+  minus,
+  options,
+  plus,
+  Scale,
+  Submit,
+  Text,
+  textFault,
+  useForm,
+  type Checked,
+  type Fields,
+  type Filled,
+  type Form,
+  type FormScreen,
+  type Voice,
+  type YardOffer,
+} from '#custody/intake/pages/screens';
+
+interface Arrival {
+  readonly say: Voice;
+  readonly offer: YardOffer;
+}
+
+function amounts(
+  {
+    say,
+    offer: {
+      quantity: { unit },
+    },
+  }: Arrival,
+  fields: Fields,
+) {
+  const [arrived, refused] = [say.read(fields['amount'], unit), say.read(fields['refused'], unit)];
+  const accepted = arrived && refused ? minus(arrived, refused) : arrived;
+  return { arrived, refused, accepted: accepted && isSome(accepted) ? accepted : undefined };
+}
+
+function checkAcceptance({ say, offer }: Arrival, fields: Fields): Checked {
+  const {
+    id: lot,
+    material,
+    transfer,
+    custodian: party,
+    quantity: { unit },
+  } = offer;
+  const {
+    faults: words,
+    accept: { otherReason },
+  } = say.words;
+  const { arrived, refused, accepted } = amounts({ say, offer }, fields);
+  const reason = refused && (fields['reason'] === otherReason ? fields['ownReason']?.trim() : fields['reason']);
+  const isUnreadable = !refused && /[^0\s]/.test(fields['refused'] ?? '');
+  const most = plus(offer.quantity, offer.quantity);
+  const tooMuch = arrived && exceeds(arrived, most) ? words.atMost(say.amount(most)) : undefined;
+  const faults = {
+    amount: arrived ? tooMuch : say.noAmount(unit),
+    refused: isUnreadable ? say.noAmount(unit) : arrived && !accepted ? words.allRefused : undefined,
+    ...(refused && (fields['reason'] ? { ownReason: textFault(say, reason ?? '') } : { reason: words.choose })),
+  };
+  const body = { transfer, arrived, refused, reason, place: fields['place'] || undefined };
+  return checked(
+    faults,
+    accepted && { kind: 'acceptance', material, quantity: accepted, lot, party, hasMoved: true, body },
+  );
+}
+
+function Shares({ say, offer, fields }: Arrival & { readonly fields: Fields }) {
+  const { accept: words } = say.words;
+  const offered = offer.quantity;
+  const nothing = { ...offered, amount: '0' };
+  const { arrived = nothing, refused = nothing, accepted = nothing } = amounts({ say, offer }, fields);
+  const missing = exceeds(offered, arrived) ? minus(offered, arrived) : nothing;
+  const surplus = exceeds(arrived, offered) ? words.surplus(say.amount(minus(arrived, offered))) : words.allThere;
+  const share = ({ amount }: Quantity) =>
+    `${(100 * Number(amount)) / Math.max(Number(offered.amount), Number(arrived.amount))}%`;
+  const parts = [
+    [words.accepted, accepted],
+    [words.refused, refused],
+    [words.missing, missing],
+  ] as const;
+  return (
+    <>
+      <p class="yard-say">
+        {words.offered(offer.giver, say.what(offer))}{' '}
+        <b>{isSome(missing) ? words.short(say.amount(missing)) : surplus}</b>
+      </p>
+      <svg class="roll" aria-hidden="true">
+        <rect width={share(arrived)} height="100%" fill="url(#p-no)" />
+        <rect width={share(accepted)} height="100%" fill={patternOf(offer.material)} />
+        <rect x={share(arrived)} width={share(missing)} height="100%" class="yard-missing" />
+      </svg>
+      <dl class="key">
+        {parts.map(([name, part]) => (
+          <div>
+            <dt>{name}</dt>
+            <dd>{say.number(part)}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
+
+function Reasons({
+  say: {
+    words: { accept: words },
+  },
+  form,
+}: {
+  readonly say: Voice;
+  readonly form: Form;
+}) {
+  const chosen = form.fields['reason'];
+  const option = (reason: string) => (
+    <label class="tick-box">
+      <input type="radio" name="reason" checked={reason === chosen} onChange={() => form.set({ reason })} />
+      {reason}
+    </label>
+  );
+  return (
+    <fieldset class={fieldClass(form, 'reason')}>
+      <legend>
+        {words.why}
+        <Fault form={form} name="reason" />
+      </legend>
+      <div class="yard-reasons">{[...words.reasons, words.otherReason].map(option)}</div>
+      {chosen === words.otherReason && <Text form={form} name="ownReason" label={words.ownReason} />}
+    </fieldset>
+  );
+}
+
+export function Accept({ offer, photo: taken, ...screen }: FormScreen & Arrival & Pick<Filled, 'photo'>) {
+  const { yard, say } = screen;
+  const { accept: words, scale, howMuch, takeIn, entries } = say.words;
+  const { unit } = offer.quantity;
+  const [photo, setPhoto] = useState(taken);
+  const choosePhoto = (input: HTMLInputElement) => {
+    const file = input.files?.[0];
+    if (!file || !yard.photos || file.size <= yard.photos.limit) return setPhoto(file);
+    input.value = '';
+    alert(yard.photos.tooLarge);
+  };
+  const places = yard.places.filter(({ party }) => party === offer.to);
+  const defaults = { amount: say.number(offer.quantity), place: places[0]?.id };
+  const save = (filled: Filled) => screen.save?.({ ...filled, photo });
+  const form = useForm(
+    { ...screen, save },
+    (typed) => ({ ...defaults, ...typed }),
+    (fields) => checkAcceptance({ say, offer }, fields),
+  );
+  const { refused, accepted } = amounts({ say, offer }, form.fields);
+  return (
+    <form onSubmit={form.submit}>
+      <Heading say={say} title={words.title(offer.giver)} />
+      {offer.hold && <p class="wrong">{offer.hold}</p>}
+      <Scale form={form} label={areAlike(unit, 'KGM') ? scale : howMuch}>
+        {say.unit(unit)}
+      </Scale>
+      <Shares say={say} offer={offer} fields={form.fields} />
+      <Text form={form} name="refused" label={words.refuse(say.unit(unit))} isNumber />
+      {refused && <Reasons say={say} form={form} />}
+      {(photo || (accepted && exceeds(offer.quantity, accepted)) || refused) && (
+        <label class="yours yard-photo">
+          <b>{photo ? words.photoTaken : words.show(offer.giver)}</b>
+          <input
+            class="unseen"
+            type="file"
+            accept="image/*"
+            capture="environment"
+            onChange={(event) => choosePhoto(event.currentTarget)}
+          />
+          <span class="btn wide">{words.takePhoto}</span>
+          <span class="hint">{yard.photos?.whoSees}</span>
+        </label>
+      )}
+      {photo && (
+        <button type="button" class="as-link" onClick={() => setPhoto(undefined)}>
+          {words.removePhoto}
+        </button>
+      )}
+      {places.length > 0 && (
+        <Choice form={form} name="place" label={takeIn.place}>
+          {options(places)}
+        </Choice>
+      )}
+      <p class="yard-note">
+        {words.signsFor(say.name(offer.to))} {offer.passesOwnership && words.owned}{' '}
+        {refused && words.goesBack(offer.giver)}
+      </p>
+      {offer.needsSecond && <p class="wait">{entries.needsSecond}</p>}
+      <Submit text={words.act(accepted ? say.amount(accepted) : '')} />
+    </form>
+  );
+}

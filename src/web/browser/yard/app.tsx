@@ -1,0 +1,182 @@
+// Which screen an address shows, and what becomes of a filled form.
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { MaterialPatterns } from '../../kit/material.tsx';
+import {
+  FindLot,
+  Heading,
+  Home,
+  isChangeable,
+  TakeIn,
+  voiceOf,
+  type Entry,
+  type Fields,
+  type Filled,
+  type Voice,
+} from '#custody/intake/pages/screens';
+import { Accept } from './accept.tsx';
+import { Camera } from './camera.tsx';
+import { Drop, Entries } from './entries.tsx';
+import { currentId, expectedYard } from './expected.ts';
+import { Offer } from './offer.tsx';
+import type { Outbox } from './outbox.ts';
+import { useRoute } from './route.ts';
+
+interface Props {
+  readonly outbox: Outbox;
+  readonly say: Voice;
+  readonly commit: (change: () => Promise<boolean | void>) => void;
+}
+
+const hrefOf = (lot: string): string => `/yard/hand-over?lot=${lot}`;
+
+/** A new entry, or a change to one. The form keeps the yard that it opened with: nothing moves under a finger. */
+function EntryForm({
+  outbox,
+  say,
+  commit,
+  typed,
+  lot,
+  entry,
+}: Props & { typed: Fields; lot?: string | undefined; entry?: Entry }) {
+  const [{ yard, id, into, isOffline }] = useState(() => ({
+    yard: expectedYard(
+      outbox.yard,
+      outbox.entries.filter(({ order }) => !entry || order < entry.order),
+    ),
+    id: lot && currentId(lot, outbox.entries),
+    into: typed['into'] && currentId(typed['into'], outbox.entries),
+    isOffline: outbox.connection !== 'online',
+  }));
+  const save = (filled: Filled) => commit(() => (entry ? outbox.change(entry, filled) : outbox.add(filled)));
+  const screen = { yard, say, save, typed: { ...typed, into } };
+  if (id === undefined) return <TakeIn {...screen} />;
+  const [offer, held] = [
+    yard.offers.find((one) => one.id === id && one.mayAccept),
+    yard.lots.find((one) => one.id === id),
+  ];
+  if (offer && entry?.draft.kind !== 'offer') return <Accept {...screen} offer={offer} photo={entry?.photo} />;
+  if (held && entry?.draft.kind !== 'acceptance') return <Offer {...screen} lot={held} isOffline={isOffline} />;
+  if (entry)
+    return (
+      <>
+        <Heading say={say} title={say.what(entry.draft)} />
+        <p class="big">{say.words.entries.lotGone}</p>
+      </>
+    );
+  return <FindLot yard={yard} say={say} hrefOf={hrefOf} title={say.words.offer.title} sought={say.label(id)} />;
+}
+
+function Change(props: Props & { readonly entry: Entry }) {
+  const {
+    outbox,
+    entry: { order, draft, fields },
+  } = props;
+  useLayoutEffect(() => {
+    outbox.held = order;
+    return () => {
+      outbox.held = undefined;
+      void outbox.sync();
+    };
+  }, []);
+  return (
+    <>
+      <EntryForm {...props} typed={fields} lot={draft.kind === 'intake' ? undefined : draft.lot} />
+      <Drop {...props} />
+    </>
+  );
+}
+
+const SignedOut = ({
+  outbox,
+  say: {
+    words: { entries: words },
+  },
+}: Props) => (
+  <>
+    <h1 class="yard-say" tabindex={-1}>
+      <b>{words.signedOut(outbox.yard.keeper.name)}</b>
+    </h1>
+    {outbox.hasPending && <p class="big">{words.kept}</p>}
+    <a class="btn wide" href="/yard" target="_self">
+      {words.goOn}
+    </a>
+  </>
+);
+
+/** A facility's page links here with its place and itself as the holder. */
+const atFacility = ({ searchParams }: URL): Fields =>
+  Object.fromEntries([...searchParams].filter(([name]) => name === 'place' || name === 'custodian'));
+
+function Shown({ url, go, typed, ...props }: Props & { url: URL; go: (href: string) => void; typed: Fields }) {
+  const { outbox, say } = props;
+  const [lot, order, material, into] = ['lot', 'entry', 'material', 'into'].map(
+    (name) => url.searchParams.get(name) ?? undefined,
+  );
+  const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
+  // A form can be finished after the sign-in has ended: its entry waits like any other.
+  if (entry) return <Change {...props} entry={entry} />;
+  if (lot || url.pathname === '/yard/take-in')
+    return <EntryForm {...props} lot={lot} typed={{ material, into, ...atFacility(url), ...typed }} />;
+  if (outbox.connection === 'signed-out') return <SignedOut {...props} />;
+  const listing = { yard: expectedYard(outbox.yard, outbox.entries), say, hrefOf };
+  if (url.pathname === '/yard/hand-over') return <FindLot {...listing} title={say.words.offer.title} />;
+  if (url.pathname === '/yard/scan') {
+    return (
+      <FindLot {...listing} title={say.words.scan.title}>
+        <Camera say={say} found={(id) => go(hrefOf(id))} />
+      </FindLot>
+    );
+  }
+  const offlineSince = outbox.connection === 'offline' ? outbox.yard.now : undefined;
+  return (
+    <Home {...listing} offlineSince={offlineSince}>
+      <Entries {...props} yard={outbox.yard} />
+    </Home>
+  );
+}
+
+/** `typed`: what the first screen held when the script took over. */
+export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed: Fields }) {
+  const [url, go] = useRoute();
+  const [first] = useState(url);
+  const [, redraw] = useState({});
+  const isSaving = useRef(false);
+  const say = useMemo(
+    () => voiceOf(expectedYard(outbox.yard, outbox.entries), outbox.words),
+    [outbox.yard, outbox.entries],
+  );
+  const address = url.pathname + url.search;
+  outbox.onChange = () => redraw({});
+  useLayoutEffect(() => {
+    if (url !== first) document.querySelector<HTMLElement>('.yard h1')?.focus();
+  }, [address]);
+
+  async function commit(change: () => Promise<boolean | void>): Promise<void> {
+    // A double tap makes one entry.
+    if (isSaving.current) return;
+    isSaving.current = true;
+    try {
+      if ((await change()) === false) alert(say.words.entries.tooLate);
+      go('/yard', 'replaceState');
+      void outbox.sync();
+    } catch {
+      alert(say.words.entries.notStored);
+    }
+    isSaving.current = false;
+  }
+
+  return (
+    <>
+      <MaterialPatterns codes={outbox.yard.materials.map(({ id }) => id)} />
+      <Shown
+        key={address}
+        url={url}
+        go={go}
+        typed={url === first ? typed : {}}
+        outbox={outbox}
+        say={say}
+        commit={commit}
+      />
+    </>
+  );
+}

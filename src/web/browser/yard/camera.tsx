@@ -1,0 +1,36 @@
+// Reads a lot's label with the camera.
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Voice } from '#custody/intake/pages/screens';
+import { failureOf, watch, type Failure } from './scanner.ts';
+
+export function Camera({
+  say: {
+    words: { scan: words },
+  },
+  found,
+}: {
+  readonly say: Voice;
+  readonly found: (lot: string) => void;
+}) {
+  const video = useRef<HTMLVideoElement>(null);
+  const [failure, setFailure] = useState<Failure>();
+  const [otherCode, setOtherCode] = useState('');
+  function saw(code: string): void {
+    const lot = /\/lots\/([0-9a-f-]{36})/.exec(code)?.[1];
+    if (lot) found(lot);
+    else setOtherCode(code);
+  }
+  useEffect(() => {
+    if (video.current) void watch(video.current, saw).catch(failureOf).then(setFailure);
+  }, []);
+  const container = /\/containers\/[0-9a-f-]{36}/.exec(otherCode)?.[0];
+  const note = container ? <a href={container}>{words.container}</a> : words[otherCode ? 'foreign' : 'aim'];
+  return (
+    <>
+      {!failure && <video ref={video} muted playsInline aria-hidden="true" />}
+      <p class="yard-note" role="status">
+        {failure ? words[failure] : note}
+      </p>
+    </>
+  );
+}

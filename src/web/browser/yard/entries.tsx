@@ -1,0 +1,205 @@
+// The entries in this phone, each with its state.
+import { Swatch } from '../../kit/material.tsx';
+import {
+  isChangeable,
+  isPending,
+  isSome,
+  type CountQuestion,
+  type Entry,
+  type Screen,
+} from '#custody/intake/pages/screens';
+import { currentId, isHeldUp } from './expected.ts';
+import type { Outbox } from './outbox.ts';
+
+interface Props extends Screen {
+  readonly outbox: Outbox;
+  /** Stores a change, and returns to the first screen. */
+  readonly commit: (change: () => Promise<boolean | void>) => void;
+}
+
+type OfEntry = Props & { readonly entry: Entry };
+
+function did({ say, entry: { draft, at, status } }: OfEntry): string {
+  const went = status.state === 'recorded' ? status.went : undefined;
+  const party = say.name(went?.to ?? draft.party, draft.newParty);
+  return `${say.words.did[draft.kind](party)}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
+}
+
+function remark({
+  yard,
+  say: {
+    words: { entries: words },
+  },
+  outbox,
+  entry,
+}: OfEntry): string | undefined {
+  const { status } = entry;
+  if (isHeldUp(entry, outbox.entries)) return words.heldUp;
+  if (status.state === 'sent') return words.sent;
+  if (status.state === 'needs-second') return words.needsSecond;
+  if (status.state === 'open-matter') return [status.why, ...(status.rules ?? []).map(({ name }) => name)].join(' ');
+  const offer = status.state === 'recorded' ? yard.offers.find(({ transfer }) => transfer === status.id) : undefined;
+  return offer && (offer.needsSecond ? words.needsSecond : words.notAccepted);
+}
+
+/** The page of what an entry put on record. */
+function pageOf({ outbox, entry: { status, draft } }: OfEntry): string | undefined {
+  if (outbox.connection !== 'online') return undefined;
+  if (status.state !== 'recorded') return status.state === 'open-matter' ? '/open-matters' : undefined;
+  if (draft.kind === 'intake') return `/lots/${status.id}`;
+  return `/lots/${status.went?.lot ?? currentId(draft.lot ?? '', outbox.entries)}`;
+}
+
+/** A load that was corrected since shows what the books say now. */
+function Summary(props: OfEntry) {
+  const {
+    yard,
+    say,
+    entry: { draft, status },
+  } = props;
+  const { entries: words } = say.words;
+  const quantity = status.state === 'recorded' ? yard.corrected[status.id] : undefined;
+  if (!quantity)
+    return (
+      <>
+        <b>{say.what(draft)}</b> {did(props)} <em>{remark(props)}</em>
+      </>
+    );
+  if (!isSome(quantity))
+    return (
+      <>
+        <b>
+          <s>{say.what(draft)}</s>
+        </b>{' '}
+        {did(props)} <em>{words.struckOut}</em>
+      </>
+    );
+  return (
+    <>
+      <b>{say.what({ ...draft, quantity })}</b> {did(props)} <em>{words.corrected(say.amount(draft.quantity))}</em>
+    </>
+  );
+}
+
+function Row(props: OfEntry) {
+  const { say, entry } = props;
+  const href = pageOf(props);
+  const text = <Summary {...props} />;
+  return (
+    <li>
+      <Swatch code={entry.draft.material} />
+      {href ? <a href={href}>{text}</a> : <span>{text}</span>}
+      {isChangeable(entry) && <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>}
+    </li>
+  );
+}
+
+export function Drop({ say, outbox, commit, entry }: Omit<OfEntry, 'yard'>) {
+  const { drop, reallyDrop } = say.words.entries;
+  const ask = () => confirm(reallyDrop(say.what(entry.draft))) && commit(() => outbox.change(entry, null));
+  return (
+    <button class="as-link" onClick={ask}>
+      {drop}
+    </button>
+  );
+}
+
+/** The entry stays in the phone until the keeper answers. */
+function Question({ question, why, ...props }: OfEntry & { readonly question: CountQuestion; readonly why: string }) {
+  const { say, outbox, commit, entry } = props;
+  const { draft, fields } = entry;
+  const answer = (inCount: 'yes' | 'no') => {
+    const answered = { draft: { ...draft, body: { ...draft.body, inCount } }, fields };
+    return (
+      <button class="btn line" onClick={() => commit(() => outbox.change(entry, answered))}>
+        {question[inCount]}
+      </button>
+    );
+  };
+  return (
+    <div class="yours yard-refused" role="alert">
+      <h2>{question.text}</h2>
+      <p>
+        <b>{say.what(draft)}</b> {did(props)}
+      </p>
+      <p>{why}</p>
+      <div class="acts">
+        {answer('yes')}
+        {answer('no')}
+        <a href={`/yard?entry=${entry.order}`}>{say.words.entries.change}</a>
+      </div>
+    </div>
+  );
+}
+
+function Refusal(props: OfEntry) {
+  const { say, outbox, commit, entry } = props;
+  const { entries: words } = say.words;
+  if (entry.status.state !== 'refused') return null;
+  const { why, question, rules = [] } = entry.status;
+  if (question) return <Question {...props} question={question} why={why} />;
+  return (
+    <div class="yours yard-refused" role="alert">
+      <svg aria-hidden="true">
+        <rect width="100%" height="100%" fill="url(#p-no)" />
+      </svg>
+      <h2>{words.refused(say.what(entry.draft))}</h2>
+      <p>{did(props)}</p>
+      <p>{why}</p>
+      {rules.map(({ name, decided, link }) => (
+        <p>
+          <b>{name}</b>
+          <br />
+          {decided} <a href={link.href}>{link.text}</a>
+        </p>
+      ))}
+      <div class="acts">
+        <a class="btn" href={`/yard?entry=${entry.order}`}>
+          {words.change}
+        </a>
+        {!entry.draft.hasMoved && (
+          <button class="btn line" onClick={() => commit(() => outbox.insist(entry))}>
+            {words.hasMoved}
+          </button>
+        )}
+        <Drop {...props} />
+      </div>
+    </div>
+  );
+}
+
+export function Entries(props: Props) {
+  const {
+    outbox: { entries, ofOthers, opensOffline, isPersistent, hasUnrecorded },
+    say: {
+      words: { entries: words },
+    },
+  } = props;
+  const list = (title: string, belongs: (entry: Entry) => boolean) =>
+    entries.some(belongs) && (
+      <>
+        <h2>{title}</h2>
+        <ul class="yard-rows" aria-label={title} aria-live="polite">
+          {entries
+            .filter(belongs)
+            .toReversed()
+            .map((entry) => (
+              <Row key={entry.order} {...props} entry={entry} />
+            ))}
+        </ul>
+      </>
+    );
+  return (
+    <>
+      {entries.map((entry) => (
+        <Refusal key={entry.order} {...props} entry={entry} />
+      ))}
+      {list(words.waiting, isPending)}
+      {list(words.openMatters, ({ status }) => status.state === 'open-matter')}
+      {list(words.recorded, ({ status }) => status.state === 'recorded')}
+      {ofOthers > 0 && <p class="yard-note">{words.ofOthers(ofOthers)}</p>}
+      {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
+      {!isPersistent && <p class={hasUnrecorded ? 'yard-note' : 'yard-note soft small'}>{words.mayBeCleared}</p>}
+    </>
+  );
+}

@@ -1,0 +1,89 @@
+// The yard as it will be once the phone's entries are on record, so that one entry can build on another without a network.
+import {
+  BEGUN_BY,
+  isPending,
+  isSome,
+  minus,
+  plus,
+  type Entry,
+  type Yard,
+  type YardLot,
+} from '#custody/intake/pages/screens';
+
+/** A heap that was begun in this phone goes by its real id as soon as that is known. */
+export function currentId(lot: string, entries: readonly Entry[]): string {
+  const status = entries.find(({ key }) => BEGUN_BY + key === lot)?.status;
+  return status?.state === 'recorded' ? status.id : lot;
+}
+
+const lotOf = ({ draft, key }: Entry, entries: readonly Entry[]): string =>
+  currentId(draft.lot ?? BEGUN_BY + key, entries);
+
+/** An entry that counts on material whose own entry is stuck would only be refused as well. Other entries pass it. */
+export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
+  const isStuck = ({ order, draft, status }: Entry) =>
+    order < entry.order && draft.kind !== 'offer' && (status.state === 'refused' || status.state === 'needs-second');
+  return (
+    entry.status.state === 'waiting' &&
+    entries.some((one) => isStuck(one) && lotOf(one, entries) === lotOf(entry, entries))
+  );
+}
+
+const changed = ({ lots }: Yard, id: string, by: (lot: YardLot) => YardLot['quantity']): YardLot[] =>
+  lots
+    .map((lot) => (lot.id === id ? { ...lot, quantity: by(lot) } : lot))
+    .filter((lot) => lot.id !== id || isSome(lot.quantity));
+
+const requestsAfter = ({ requests }: Yard, { body, quantity }: Entry['draft']): Yard['requests'] =>
+  requests
+    .filter(({ id }) => id !== body['request'] || body['moreToCome'])
+    .map((request) => (request.id === body['request'] ? { ...request, sent: [...request.sent, quantity] } : request));
+
+function withMaterial(yard: Yard, { material: id, newMaterial, quantity: { unit } }: Entry['draft']): Yard {
+  if (!newMaterial || yard.materials.some((one) => one.id === id)) return yard;
+  const { name } = newMaterial;
+  return { ...yard, materials: [...yard.materials, { id, name, stuff: name, unit, limits: {} }] };
+}
+
+function after(yard: Yard, { draft, fields }: Entry, id: string): Yard {
+  const { kind, material, quantity, newPlace, body } = draft;
+  const location = newPlace ?? yard.places.find((place) => place.id === fields['place'])?.name;
+  if (kind === 'offer')
+    return {
+      ...yard,
+      requests: requestsAfter(yard, draft),
+      lots: changed(yard, id, (lot) => minus(lot.quantity, quantity)),
+    };
+  if (kind === 'acceptance') {
+    const offer = yard.offers.find((one) => one.id === id);
+    if (!offer) return yard;
+    const owner = offer.passesOwnership ? offer.to : offer.owner;
+    const accepted = { id, material, quantity, location: location ?? offer.location, owner, custodian: offer.to };
+    return { ...yard, offers: yard.offers.filter((one) => one !== offer), lots: [accepted, ...yard.lots] };
+  }
+  const sources = [...new Set([String(body['provenance']), ...yard.sources])];
+  if (draft.lot)
+    return {
+      ...yard,
+      sources,
+      heaps: [id, ...yard.heaps],
+      lots: changed(yard, id, (lot) => plus(lot.quantity, quantity)),
+    };
+  const heap = {
+    id,
+    material,
+    quantity,
+    location: location ?? '',
+    owner: String(body['owner']),
+    custodian: String(body['custodian']),
+  };
+  return { ...yard, sources, lots: yard.actsFor.includes(heap.custodian) ? [heap, ...yard.lots] : yard.lots };
+}
+
+export function expectedYard(known: Yard, entries: readonly Entry[]): Yard {
+  const isNews = (entry: Entry) =>
+    isPending(entry) || (entry.status.state === 'recorded' && entry.status.position > known.position);
+  return entries
+    .filter(isNews)
+    .reduce((yard, entry) => after(withMaterial(yard, entry.draft), entry, lotOf(entry, entries)), known);
+}

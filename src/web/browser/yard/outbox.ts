@@ -1,0 +1,171 @@
+// The keeper's entries on their way. Each is stored before it is sent, and is sent unchanged under the same key until an answer comes.
+import {
+  isChangeable,
+  isPending,
+  type Entry,
+  type Filled,
+  type Yard,
+  type YardWords,
+} from '#custody/intake/pages/screens';
+import { forgetCopiesExcept } from '../copy.ts';
+import { newKey } from '../new-key.ts';
+import { keepYard } from './copy.ts';
+import { isHeldUp } from './expected.ts';
+import { fetchYard, send } from './service.ts';
+import type { EntryStore } from './store.ts';
+
+/** How long the phone shows what is on record, ms. */
+const SHOWN_FOR = 86_400_000;
+/** Where the phone remembers how far its clock is behind the service's. */
+const CLOCK = 'yard-clock';
+
+const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' || status.state === 'open-matter';
+
+/** `navigator.storage` is missing over plain HTTP and in some builds of WebKit. That counts as a no. */
+async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
+  const { storage } = navigator as { readonly storage?: Partial<StorageManager> };
+  return (await storage?.[question]?.().catch(() => false)) ?? false;
+}
+
+export class Outbox {
+  entries: readonly Entry[] = [];
+  /** How many entries wait for somebody else to sign in on this phone. */
+  ofOthers = 0;
+  connection: 'online' | 'offline' | 'signed-out' = 'online';
+  opensOffline = true;
+  /** Otherwise the browser may clear the entries, as Safari does after seven days without a visit. */
+  isPersistent = true;
+  /** The entry that is being changed. It holds up those behind it. */
+  held: number | undefined;
+  onChange: () => void = () => {};
+  private isSyncing = false;
+  private isDue = false;
+
+  constructor(
+    private readonly store: EntryStore,
+    public yard: Yard,
+    readonly words: YardWords,
+  ) {}
+
+  get hasPending(): boolean {
+    return this.entries.some(isPending);
+  }
+
+  get hasUnrecorded(): boolean {
+    return !this.entries.every(isOnRecord);
+  }
+
+  async load(): Promise<void> {
+    this.isPersistent = await askStorage('persisted');
+    const all = await this.store.all();
+    this.entries = all.filter(({ keeper }) => keeper === this.yard.keeper.id);
+    this.ofOthers = all.filter((entry) => entry.keeper !== this.yard.keeper.id && !isOnRecord(entry)).length;
+    this.onChange();
+  }
+
+  async add(filled: Filled): Promise<void> {
+    const at = Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK)));
+    await this.store.add({ ...filled, key: newKey(), keeper: this.yard.keeper.id, at, status: { state: 'waiting' } });
+    // Firefox asks the keeper, so the entry does not wait for the answer.
+    if (this.connection !== 'online') void askStorage('persist');
+    await this.load();
+  }
+
+  /** With null it is dropped. @returns false if it has left the phone in the meantime */
+  async change({ order }: Entry, filled: Filled | null): Promise<boolean> {
+    // A handover that was tried may have used up its key, since attempts and photos go on record. Later entries name an intake by its key.
+    const keyOf = ({ key, draft, status }: Entry) =>
+      draft.kind === 'intake' || status.state === 'waiting' ? key : newKey();
+    return this.requeue(
+      order,
+      (stored) => filled && { ...stored, ...filled, key: keyOf(stored), status: { state: 'waiting' } },
+    );
+  }
+
+  /** Sends a refused entry again, to be kept as an open matter if it is still refused. */
+  insist({ order }: Entry): Promise<boolean> {
+    return this.requeue(order, (stored) => ({
+      ...stored,
+      draft: { ...stored.draft, hasMoved: true },
+      status: { state: 'waiting' },
+    }));
+  }
+
+  /** One round at a time. A call during a round makes another one follow. */
+  async sync(): Promise<void> {
+    this.isDue = true;
+    if (this.isSyncing) return;
+    this.isSyncing = true;
+    while (this.isDue) {
+      this.isDue = false;
+      await this.round().catch((error: unknown) => {
+        console.info('The yard will try again.', error);
+        if (this.connection === 'online') this.connection = 'offline';
+      });
+      this.onChange();
+    }
+    this.isSyncing = false;
+  }
+
+  private async requeue(order: number, by: (stored: Entry) => Entry | null): Promise<boolean> {
+    const replacement = await this.store.replace(order, isChangeable, by);
+    await this.load();
+    return replacement !== undefined;
+  }
+
+  /** It asks for the yard first: without a network no entry is sent, so they all stay changeable. */
+  private async round(): Promise<void> {
+    await this.load();
+    await this.refresh();
+    if (this.connection !== 'online') return;
+    if (!this.hasPending) return this.prune();
+    for (const entry of this.entries.filter(isPending)) {
+      if (entry.order === this.held) break;
+      if (!isHeldUp(entry, this.entries)) await this.deliver(entry.order);
+    }
+    await this.refresh();
+  }
+
+  private async deliver(order: number): Promise<void> {
+    const isSent = ({ status }: Entry) => status.state === 'sent';
+    // A phone whose clock has jumped must not date an entry in the future.
+    const asSent = (entry: Entry): Entry => ({
+      ...entry,
+      at: Math.min(entry.at, this.yard.now),
+      status: { state: 'sent' },
+    });
+    const entry = await this.store.replace(order, isPending, (stored) => (isSent(stored) ? stored : asSent(stored)));
+    if (!entry) return;
+    try {
+      const status = await send(entry, this.words);
+      await this.store.replace(
+        order,
+        (stored) => stored.key === entry.key && isSent(stored),
+        (stored) => ({ ...stored, status }),
+      );
+    } finally {
+      await this.load();
+    }
+  }
+
+  private async refresh(): Promise<void> {
+    const { yard, html, headers } = await fetchYard();
+    await forgetCopiesExcept(yard?.keeper.id);
+    if (yard?.keeper.id !== this.yard.keeper.id) {
+      this.connection = 'signed-out';
+      return;
+    }
+    this.connection = 'online';
+    this.yard = yard;
+    localStorage.setItem(CLOCK, String(yard.now - Date.now()));
+    this.opensOffline = await keepYard(yard.keeper.id, html, headers).then(
+      () => 'serviceWorker' in navigator,
+      () => false,
+    );
+  }
+
+  private async prune(): Promise<void> {
+    const old = (await this.store.all()).filter((entry) => isOnRecord(entry) && entry.at < this.yard.now - SHOWN_FOR);
+    await Promise.all(old.map(({ order }) => this.store.replace(order, isOnRecord, () => null)));
+  }
+}

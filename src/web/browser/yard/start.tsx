@@ -1,0 +1,35 @@
+// Takes over the yard, so that it goes on without a network. In a browser that cannot store entries, the page stays as it was sent.
+import { render } from 'preact';
+import { YARD_DATA, type Fields, type Yard, type YardWords } from '#custody/intake/pages/screens';
+import { workerAddress } from '../worker-address.ts';
+import { App } from './app.tsx';
+import { Outbox } from './outbox.ts';
+import { EntryStore } from './store.ts';
+
+/** How often the outbox looks for the network and for news, ms. */
+const RETRY = 30_000;
+
+/** On a slow network the keeper may have begun before the script arrived. */
+function typedSoFar(root: Element): Fields {
+  const form = root.querySelector<HTMLFormElement>('form[method=post]');
+  const typed: Record<string, string> = {};
+  if (form) new FormData(form).forEach((value, name) => (typed[name] = String(value)));
+  return typed['amount'] ? typed : {};
+}
+
+export async function start(words: YardWords): Promise<void> {
+  const [root, json] = [document.querySelector('.yard'), document.getElementById(YARD_DATA)?.textContent];
+  if (!root || !json) return;
+  const outbox = new Outbox(await EntryStore.open(), JSON.parse(json) as Yard, words);
+  await outbox.load();
+  const [typed, focused] = [typedSoFar(root), document.activeElement?.id];
+  root.replaceChildren();
+  render(<App outbox={outbox} typed={typed} />, root);
+  if (focused) document.getElementById(focused)?.focus();
+
+  const sync = () => void outbox.sync();
+  for (const event of ['online', 'offline', 'visibilitychange']) addEventListener(event, sync);
+  setInterval(() => (!document.hidden || outbox.hasPending) && sync(), RETRY);
+  sync();
+  if ('serviceWorker' in navigator) await navigator.serviceWorker.register(workerAddress('yard'), { scope: '/yard' });
+}

@@ -1,0 +1,148 @@
+// Derives a form, with its page and its route, from a command class.
+import { Body, Controller, Req, type Type } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import {
+  Acting,
+  checked,
+  Commands,
+  edgeRejections,
+  ForLinkedPersons,
+  SeeOther,
+  typedIn,
+  type Acknowledgement,
+  type Html,
+} from '#http';
+import { Forms } from '../forms.ts';
+import type { Shown } from '../frame/frame.tsx';
+import type { Named } from '../kit/members.ts';
+import { Pages } from '../pages.ts';
+import { Form, Page, Visiting } from '../routing.ts';
+import type { Visit } from '../visit.ts';
+import { WORDS, type Words } from '../words/index.ts';
+import { fieldsOf, FIND, isSearching, readFields, searchedFor, type FieldText, type Kind } from './fields.tsx';
+import { FormPage, HIDDEN, type FormText, type Subject } from './form.page.tsx';
+
+type PathParams<P> = P extends `${string}:${infer Name}/${infer Rest}`
+  ? Name | PathParams<Rest>
+  : P extends `${string}:${infer Name}`
+    ? Name
+    : never;
+
+/** A choice needs a label for each of its options. */
+type TextFor<V> = [V] extends [readonly (infer Item)[]]
+  ? TextFor<Item>
+  : [V] extends [string]
+    ? string extends V
+      ? FieldText
+      : FieldText & { readonly options: Record<V, string> }
+    : FieldText;
+
+/** Lists what a field offers by name, as `membersNamed` does. */
+type Picker<S> = (visit: Visit, search: string | undefined, subject: S) => readonly Named[] | Promise<readonly Named[]>;
+
+interface FormSpec<C, P extends string, S, H> {
+  /** Its parameters become properties of the command. */
+  readonly path: P;
+  readonly section: NonNullable<Shown['section']>;
+  /** Throws a rejection if the reader may not see the subject. */
+  readonly subject: (visit: Visit) => S | Promise<S>;
+  /** Properties that the page supplies, such as the `textRevision` that the reader saw. */
+  readonly hidden?: (subject: S, visit: Visit) => H;
+  /** Every other property needs a label here, or the form does not compile. */
+  readonly text: (
+    words: Words,
+  ) => FormText<{ readonly [K in Exclude<keyof C, PathParams<P> | keyof H>]: TextFor<NonNullable<C[K]>> }>;
+  /** For ids, and for choices that depend on the subject. */
+  readonly pickers?: { readonly [K in keyof C]?: Picker<S> };
+  /** For lists of objects, made with `rowsOf`. */
+  readonly lists?: { readonly [K in keyof C]?: Kind };
+  readonly initial?: (subject: S, visit: Visit) => Partial<C>;
+  /** Instead of `initial`, where the form edits these values. It then notices if somebody else changes them meanwhile. */
+  readonly saved?: (subject: S) => Partial<C>;
+  /**
+   * Valid values for a dry run. If the decider refuses even these, the page says why instead of showing the form.
+   * A form without fields needs none.
+   */
+  readonly sample?: (subject: S, visit: Visit) => Omit<C, PathParams<P> | keyof H>;
+  /** Builds the command, where the form's class only describes the fields: for nested or derived properties. */
+  readonly sends?: (filled: C, subject: S) => object;
+  /** Where to go afterwards. By default, back to the subject. */
+  readonly next?: (command: C, done: Acknowledgement) => string;
+}
+
+async function pick<S>(pickers: object, visit: Visit, subject: S): Promise<Record<string, readonly Named[]>> {
+  const lists = Object.entries(pickers as Record<string, Picker<S>>).map(
+    async ([name, picker]) => [name, await picker(visit, searchedFor(visit, name), subject)] as const,
+  );
+  return Object.fromEntries(await Promise.all(lists));
+}
+
+/**
+ * Returns a controller for a feature's `routes`. It bypasses the API's controller, so use it only where that one is
+ * `@ForLinkedPersons()` and does nothing but run the command.
+ */
+export function commandForm<
+  C extends object,
+  P extends string,
+  S extends Subject,
+  H extends Partial<Record<keyof C, unknown>> = object,
+>(command: new () => C, spec: FormSpec<NoInfer<C>, P, S, H>): Type {
+  const { pickers = {}, sends = (filled: C): object => filled } = spec;
+  const fields = fieldsOf(command, Object.keys(spec.text(WORDS.en).fields), Object.keys(pickers), spec.lists);
+  const validation = checked(command);
+
+  @Controller(spec.path)
+  class FormController {
+    constructor(
+      private readonly commands: Commands,
+      private readonly forms: Forms,
+      private readonly pages: Pages,
+    ) {}
+
+    @Page('')
+    async show(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+      const { person } = visit.viewer;
+      if (person === undefined) return new SeeOther(visit.signInPath);
+      const subject = await spec.subject(visit);
+      if (visit.isPast) return new SeeOther(visit.to(subject.href));
+      const hidden = spec.hidden?.(subject, visit) ?? {};
+      const sample = fields.length === 0 ? {} : spec.sample?.(subject, visit);
+      // A refused form always comes back, so that nothing typed is lost.
+      const tried = sample && !visit.refused && Object.assign(new command(), sample, hidden, visit.params);
+      const obstacle = tried ? await this.commands.refusalOf(sends(tried, subject), person) : undefined;
+      const text = spec.text(visit.words) as FormText;
+      const saved = spec.saved?.(subject);
+      const initial = saved ?? spec.initial?.(subject, visit) ?? {};
+      const picked = obstacle ? {} : await pick(pickers, visit, subject);
+      const main = FormPage({ visit, subject, text, fields, initial, saved, hidden, picked, obstacle });
+      return this.pages.show(visit, {
+        title: text.title,
+        section: spec.section,
+        main,
+        ...(isSearching(visit) && { status: 200 }),
+        ...(obstacle && { status: obstacle.status }),
+      });
+    }
+
+    @Form('', 'show')
+    @ForLinkedPersons()
+    async submit(
+      @Visiting() visit: Visit,
+      @Req() request: FastifyRequest,
+      @Body(HIDDEN) hidden: object | undefined,
+      @Acting() acting: Acting,
+    ): Promise<SeeOther> {
+      const subject = await spec.subject(visit);
+      const typed = new Map(typedIn(request));
+      // A search is no mistake, but the form comes back in the same way: with everything that was typed.
+      if (typed.has(FIND)) throw edgeRejections.MalformedRequest({ problems: [] });
+      const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
+      const filled = (await validation.transform(body, { type: 'custom' })) as C;
+      const next = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
+      return spec.saved
+        ? this.forms.edit(sends(filled, subject), acting, next, { visit, saved: spec.saved(subject) })
+        : this.forms.carryOut(sends(filled, subject), acting, next);
+    }
+  }
+  return Object.defineProperty(FormController, 'name', { value: `${command.name}Form` });
+}

@@ -1,0 +1,229 @@
+// The kinds of field that a command's properties can become: how each is shown, and how it is read back.
+import type { VNode } from 'preact';
+import { ApiSchemas, type JsonSchema } from '#http';
+import { instantOf, UNITS, type Quantity } from '#kernel';
+import { exactNumber, unitName } from '../kit/amount.tsx';
+import { Checkbox, Field, FieldGroup, Radios, Select } from '../kit/form.tsx';
+import { MOST_LISTED, type Named } from '../kit/members.ts';
+import { plainAmount } from '../kit/typed-amount.ts';
+import { instantOfLocal } from '../speech.ts';
+import type { Visit } from '../visit.ts';
+
+export interface FieldText {
+  readonly label: string;
+  readonly hint?: string;
+  readonly options?: Readonly<Record<string, string>>;
+  /** For a list of objects: the fields of each row. */
+  readonly columns?: Readonly<Record<string, FieldText>>;
+}
+
+export type Typed = ReadonlyMap<string, string>;
+
+export interface InputProps {
+  readonly field: { visit: Visit; name: string; label: string; hint: string | undefined; required: boolean };
+  readonly schema: JsonSchema;
+  readonly initial: unknown;
+  readonly options: readonly Named[];
+  readonly columns?: FieldText['columns'];
+}
+
+export interface Kind {
+  readonly Input: (props: InputProps) => VNode;
+  /** Text that cannot be read is passed on as it is, so that the command's validation reports it. */
+  readonly read: (typed: Typed, name: string, visit: Visit) => unknown;
+  /** How a saved value reads, where that is not the value itself. */
+  readonly inWords?: (value: unknown, visit: Visit) => string;
+}
+
+export interface FormField extends Kind {
+  readonly name: string;
+  readonly schema: JsonSchema;
+  readonly required: boolean;
+}
+
+const LONGEST_LINE = 300;
+const MOST_RADIOS = 8;
+/** The pattern of `@IsText`. */
+const NOT_BLANK = String.raw`\S`;
+
+/** An empty field is one that was left out. */
+const fromText =
+  (parse: (text: string, visit: Visit) => unknown): Kind['read'] =>
+  (typed, name, visit) => {
+    const text = typed.get(name);
+    return text?.trim() ? (parse(text, visit) ?? text) : undefined;
+  };
+
+const text: Kind = {
+  // No maxlength: browsers would silently cut pasted text.
+  Input: ({ field, schema, initial }) => (
+    <Field
+      {...field}
+      value={initial?.toString()}
+      {...(Number(schema['maxLength']) > LONGEST_LINE ? { rows: 5 } : {})}
+    />
+  ),
+  read: fromText((typed) => typed.replaceAll('\r\n', '\n')),
+};
+
+const integer: Kind = {
+  Input: ({ field, initial }) => <Field {...field} value={initial?.toString()} inputMode="numeric" />,
+  read: fromText((typed, { say }) => Number(plainAmount(typed, say.language))),
+};
+
+const boolean: Kind = {
+  Input: ({ field, initial }) => <Checkbox {...field} checked={initial === true} />,
+  read: (typed, name) => typed.has(name),
+};
+
+const localTime: Kind = {
+  Input: ({ field, initial }) => (
+    <Field {...field} type="datetime-local" value={typeof initial === 'string' ? field.visit.say.local(initial) : ''} />
+  ),
+  read: fromText((typed, { say }) => {
+    const ms = instantOfLocal(typed, say.timeZone);
+    return ms === undefined ? undefined : instantOf(ms);
+  }),
+  inWords: (value, { say }) => say.moment(value as string),
+};
+
+const readAmount = fromText((typed, { say }) => plainAmount(typed, say.language));
+
+const quantity: Kind = {
+  Input({ field, initial }) {
+    const { visit, name } = field;
+    const { amount, unit }: Partial<Quantity> = initial ?? {};
+    const units = UNITS.map((one) => [one, unitName(visit, one)] as const);
+    return (
+      <>
+        <Field {...field} name={`${name}.amount`} value={amount && exactNumber(visit, amount)} inputMode="decimal" />
+        <Select visit={visit} name={`${name}.unit`} label={visit.words.form.unit} value={unit} options={units} />
+      </>
+    );
+  },
+  read(typed, name, visit) {
+    const amount = readAmount(typed, `${name}.amount`, visit);
+    return amount === undefined ? undefined : { amount, unit: typed.get(`${name}.unit`) };
+  },
+};
+
+/** The name of the button that narrows a list. Its value is the field's name. */
+export const FIND = 'find';
+
+export const isSearching = ({ refused }: Visit): boolean => refused?.typed.has(FIND) ?? false;
+
+export const searchedFor = ({ refused }: Visit, name: string): string | undefined =>
+  refused?.typed.get(`${name}-search`)?.trim() || undefined;
+
+/** The list was cut off, as it is in a large town, or narrowed by a search. */
+export const isPartial = (visit: Visit, name: string, options: readonly Named[]): boolean =>
+  options.length >= MOST_LISTED || searchedFor(visit, name) !== undefined;
+
+/** A partial list must not drop the people who are chosen already. */
+function withChosen({ field, options }: InputProps, chosen: readonly string[]): readonly Named[] {
+  const missing = isPartial(field.visit, field.name, options)
+    ? chosen.filter((id) => !options.some((one) => one.id === id))
+    : [];
+  return [...missing.map((id) => ({ id, name: field.visit.name(id) })), ...options];
+}
+
+function Search({ field: { visit, name }, options }: InputProps) {
+  if (!isPartial(visit, name, options)) return null;
+  const { search, find } = visit.words.form;
+  return (
+    <>
+      <Field
+        visit={visit}
+        name={`${name}-search`}
+        type="search"
+        label={search}
+        autofocus={visit.refused?.typed.get(FIND) === name}
+      />
+      <div class="acts">
+        <button class="btn line" name={FIND} value={name} formnovalidate>
+          {find}
+        </button>
+      </div>
+    </>
+  );
+}
+
+const oneOf: Kind = {
+  Input(props) {
+    const { field, initial } = props;
+    const { choose, none } = field.visit.words.form;
+    const chosen = field.visit.refused?.typed.get(field.name) ?? initial?.toString();
+    const options = withChosen(props, chosen ? [chosen] : []).map(({ id, name }) => [id, name] as const);
+    const isShort = field.required && options.length <= MOST_RADIOS;
+    return (
+      <>
+        {isShort ? (
+          <Radios {...field} value={initial?.toString()} options={options} />
+        ) : (
+          <Select {...field} value={initial?.toString()} options={[['', field.required ? choose : none], ...options]} />
+        )}
+        <Search {...props} />
+      </>
+    );
+  },
+  read: text.read,
+};
+
+const ticked = (typed: Typed, name: string): string[] =>
+  [...typed.keys()].filter((key) => key.startsWith(`${name}.`)).map((key) => key.slice(name.length + 1));
+
+const severalOf: Kind = {
+  Input(props) {
+    const { field, initial } = props;
+    const { visit } = field;
+    const chosen = visit.refused ? ticked(visit.refused.typed, field.name) : ((initial ?? []) as string[]);
+    return (
+      <FieldGroup {...field}>
+        <Search {...props} />
+        {withChosen(props, chosen).map(({ id, name }) => (
+          <Checkbox visit={visit} name={`${field.name}.${id}`} label={name} checked={chosen.includes(id)} />
+        ))}
+      </FieldGroup>
+    );
+  },
+  read: ticked,
+};
+
+function kindOf(schema: JsonSchema, hasPicker: boolean): Kind | undefined {
+  if (schema.type === 'array') return hasPicker || schema.items?.enum ? severalOf : undefined;
+  if (hasPicker || (schema.type === 'string' && schema.enum)) return oneOf;
+  if (schema.$ref?.endsWith('/StatedQuantity')) return quantity;
+  if (schema['format'] === 'date-time') return localTime;
+  if (schema.type === 'boolean') return boolean;
+  if (schema.type === 'integer') return integer;
+  // Nobody is ever asked to type an id, a code or a hash.
+  const isFreeText = schema['format'] !== 'uuid' && (schema['pattern'] ?? NOT_BLANK) === NOT_BLANK;
+  return schema.type === 'string' && isFreeText ? text : undefined;
+}
+
+/** @throws Error at startup, for a property that no kind of field fits */
+export function fieldsOf(
+  command: new () => object,
+  names: readonly string[],
+  picked: readonly string[],
+  own: Readonly<Record<string, Kind | undefined>> = {},
+): FormField[] {
+  const { properties = {}, required = [] } = new ApiSchemas().ofClass(command);
+  return names.map((name) => {
+    const schema = properties[name] ?? {};
+    const kind = own[name] ?? kindOf(schema, picked.includes(name));
+    if (!kind)
+      throw new Error(`No form field fits ${command.name}.${name}: give it a picker, or write the form by hand`);
+    return { ...kind, name, schema, required: required.includes(name) };
+  });
+}
+
+/** The command's properties, from what was typed. Optional ones that were left empty are absent. */
+export function readFields(fields: readonly FormField[], typed: Typed, visit: Visit): Record<string, unknown> {
+  const entries = fields.flatMap(({ name, read, required }) => {
+    const value = read(typed, name, visit);
+    const isEmpty = value === undefined || (!required && Array.isArray(value) && value.length === 0);
+    return isEmpty ? [] : [[name, value] as const];
+  });
+  return Object.fromEntries(entries);
+}

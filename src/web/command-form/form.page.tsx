@@ -1,0 +1,125 @@
+// The page of a form that is derived from a command.
+import type { ComponentChildren } from 'preact';
+import type { Rejection } from '#kernel';
+import { refusalText } from '../frame/refused.tsx';
+import { Editing, Saved } from '../kit/editing.tsx';
+import { Mend, PostForm } from '../kit/form.tsx';
+import type { Named } from '../kit/members.ts';
+import type { Visit } from '../visit.ts';
+import { isPartial, isSearching, type FieldText, type FormField } from './fields.tsx';
+import { rowLabels } from './rows.tsx';
+
+/** What a form is about. */
+export interface Subject {
+  readonly title: string;
+  readonly href: string;
+  /** Shown above the fields. */
+  readonly details?: ComponentChildren;
+}
+
+export interface FormText<Fields = Readonly<Record<string, FieldText>>> {
+  readonly title: string;
+  /** Fields appear in this order. */
+  readonly fields: Fields;
+  /** What pressing the button does. */
+  readonly consequence: string;
+  readonly submit: string;
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly subject: Subject;
+  readonly text: FormText;
+  readonly fields: readonly FormField[];
+  readonly initial: Readonly<Record<string, unknown>>;
+  /** What is saved, if the form edits them. */
+  readonly saved?: Readonly<Record<string, unknown>> | undefined;
+  readonly hidden: Readonly<Record<string, unknown>>;
+  readonly picked: Readonly<Record<string, readonly Named[]>>;
+  /** Why the reader cannot use the form. */
+  readonly obstacle: Rejection | undefined;
+}
+
+/** Hidden fields are posted under this name. */
+export const HIDDEN = 'hidden';
+
+function Fields({ visit, text, fields, initial, hidden, picked }: Props) {
+  return (
+    <>
+      {Object.entries(hidden).map(([property, value]) => {
+        const name = `${HIDDEN}.${property}:${typeof value}`;
+        // A refused form keeps its old revision: pressing again must not approve a text that nobody has read.
+        return <input type="hidden" name={name} value={visit.refused?.typed.get(name) ?? String(value ?? '')} />;
+      })}
+      {fields.map(({ Input, name, schema, required }) => {
+        const { label, hint, options = {}, columns } = text.fields[name] as FieldText;
+        // Such as the materials of a community whose catalogue is still empty.
+        if (!required && picked[name]?.length === 0 && !isPartial(visit, name, [])) return null;
+        const isOptional = !required && schema.type !== 'boolean';
+        return (
+          <Input
+            field={{ visit, name, label: isOptional ? visit.words.form.optional(label) : label, hint, required }}
+            schema={schema}
+            initial={initial[name]}
+            columns={columns}
+            options={picked[name] ?? Object.entries(options).map(([id, shown]) => ({ id, name: shown }))}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+function SavedValues({ visit, text, fields, picked, saved }: Props) {
+  if (!saved) return null;
+  function wordsFor({ name, inWords }: FormField, value: unknown): string | undefined {
+    if (inWords && value !== undefined) return inWords(value, visit);
+    if (Array.isArray(value)) return visit.say.list(value.map((id: string) => visit.name(id)));
+    return picked[name]?.find(({ id }) => id === value)?.name ?? (value as string | undefined);
+  }
+  return (
+    <Editing visit={visit} saved={saved}>
+      {fields.map((field) => (
+        <Saved label={(text.fields[field.name] as FieldText).label} text={wordsFor(field, saved[field.name])} />
+      ))}
+    </Editing>
+  );
+}
+
+export function FormPage(props: Props) {
+  const { visit, subject, text, obstacle } = props;
+  const labels = Object.entries(text.fields).flatMap(([name, { label, columns }]) => [
+    ...rowLabels(visit, name, columns),
+    [name, label],
+    [`${name}.amount`, label],
+  ]);
+  return (
+    <div class="slim">
+      <p class="when">
+        <a href={subject.href}>{subject.title}</a>
+      </p>
+      <h1>
+        <b>{text.title}</b>
+      </h1>
+      {obstacle ? (
+        <p class="big">{refusalText(visit, obstacle)}</p>
+      ) : (
+        <PostForm action={visit.path}>
+          {/* Enter presses a form's first button, which must not be a list's Search. */}
+          {Object.entries(props.picked).some(([name, options]) => isPartial(visit, name, options)) && (
+            <button class="unseen" tabindex={-1} aria-hidden="true" />
+          )}
+          {!isSearching(visit) && <Mend visit={visit} labels={Object.fromEntries(labels)} />}
+          {subject.details}
+          <SavedValues {...props} />
+          <Fields {...props} />
+          <p class="consequence">{text.consequence}</p>
+          <div class="acts">
+            <button class="btn">{text.submit}</button>
+            <a href={subject.href}>{visit.words.form.cancel}</a>
+          </div>
+        </PostForm>
+      )}
+    </div>
+  );
+}

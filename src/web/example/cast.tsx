@@ -1,0 +1,34 @@
+// The bar above every page of the example: who one can be.
+import type { ExamplePart } from '#http';
+import type { Visit } from '../visit.ts';
+
+/** Nobody in particular. */
+export const VISITOR = 'visitor';
+
+export function CastBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
+  const {
+    words: { example },
+    viewer,
+  } = visit;
+  const present = viewer.person === undefined ? VISITOR : cast.find(({ person }) => person === viewer.person)?.key;
+  return (
+    <form class="cast" method="post" action="/example">
+      <p>
+        <b>{example.title}</b> <span>{example.be}</span>
+      </p>
+      <div>
+        {[...cast, { key: VISITOR, name: example.parts.visitor } as const].map(({ key, name }) => (
+          <button name="as" value={key} aria-pressed={key === present}>
+            {name}
+            {key !== VISITOR && <small>{example.parts[key]}</small>}
+          </button>
+        ))}
+      </div>
+      {!visit.isPast && (
+        <button class="later" formaction="/example/skip" name="about" value={visit.params['proposal']}>
+          {example.skip}
+        </button>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,52 @@
+// The example's bar: a visitor can sign in as each of its people, and skip ahead in time.
+import { randomUUID } from 'node:crypto';
+import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { SignIn } from '#community/commands';
+import type { SignInEvent } from '#community';
+import { endings, mandatesView, protocolStatus, underWay } from '#governance';
+import { BrowserSessions, ClockDial, Commands, ExampleCast, notFound, Public, SeeOther } from '#http';
+import { commandIdOfRequest, OPERATOR } from '#kernel';
+import { clocksIn, pathOf } from '#personal/my-page';
+import { Form, Visiting } from '../routing.ts';
+import type { Visit } from '../visit.ts';
+import { VISITOR } from './cast.tsx';
+
+type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
+
+@Controller('example')
+export class ExamplePages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly browsers: BrowserSessions,
+    @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
+    @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
+  ) {}
+
+  /** Whoever can reach the example may be anybody in it: it listens on loopback only. */
+  @Form('', 'be')
+  @Public()
+  async be(@Req() request: FastifyRequest): Promise<SeeOther> {
+    const { as } = request.body as { readonly as?: string };
+    if (as === VISITOR && this.example) return new SeeOther('/', this.browsers.ending(request));
+    const { person } = this.example?.cast.find(({ key }) => key === as) ?? notFound('part', as ?? '');
+    const command = Object.assign(new SignIn(), { person });
+    const commandId = commandIdOfRequest(OPERATOR, randomUUID());
+    const ack = await this.commands.run(command, { actor: OPERATOR, commandId });
+    return new SeeOther('/', this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
+  }
+
+  /** On a proposal's page, its own deadline comes first. Leads to whatever ran out, to show what came of it. */
+  @Form('skip', 'skip')
+  @Public()
+  async skip(@Visiting() visit: Visit, @Body('about') about: unknown): Promise<SeeOther> {
+    const dial = (this.example && this.dial) ?? notFound('example', 'example');
+    const [governance, mandates] = await Promise.all([visit.read(protocolStatus), visit.read(mandatesView)]);
+    const running = { underWay: underWay(governance, visit.viewer), endings: endings(governance, mandates, visit.now) };
+    const clocks = clocksIn({ ...running, materials: String }, visit.now, Infinity);
+    const next = clocks.find((clock) => clock.about === about) ?? clocks[0];
+    if (!next) return new SeeOther('/');
+    await dial.advanceTo(next.at);
+    return new SeeOther(pathOf(next));
+  }
+}

@@ -1,0 +1,26 @@
+// What a feature adds to the pages. Each one exports this from its `pages.ts`, and is listed in `features.ts`.
+import type { Provider, Type } from '@nestjs/common';
+import type { Task, Urgency, Waiting } from '#personal/my-page';
+import { Visit } from './visit.ts';
+
+export interface FeaturePages {
+  readonly routes: readonly Type[];
+  readonly providers?: readonly Provider[];
+  /**
+   * The reader's tasks. Called only for somebody signed in, but on every visit to Today, so keep
+   * it cheap. `waiting` holds the lists that `/my-page` publishes; a new feature reads its own view instead.
+   */
+  readonly tasks?: (visit: Visit, waiting: Waiting) => readonly Task[] | Promise<readonly Task[]>;
+}
+
+type Listed = Exclude<keyof Waiting, 'charter' | 'batches'>;
+
+/** Returns a function that turns one of the `waiting` lists into tasks. */
+export const tasksFrom =
+  ({ words }: Visit, waiting: Waiting) =>
+  <K extends Listed>(
+    kind: K,
+    urgency: Urgency,
+    describe: (row: Waiting[K][number]) => Pick<Task, 'title' | 'href' | 'deadline'>,
+  ): Task[] =>
+    waiting[kind].map((row) => ({ kind, urgency, action: words.today.waits[kind].act, ...describe(row) }));

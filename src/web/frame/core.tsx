@@ -1,0 +1,165 @@
+// The sediment core: the log drawn as layers, newest on top, and the way back in time. Marks lead to the moments of what the page is about.
+import type { Instant } from '#kernel';
+import type { Visit } from '../visit.ts';
+import { KINDS, type Strata } from './strata.ts';
+
+/** A moment of what a page is about. */
+export interface Mark {
+  readonly at: number;
+  readonly title: string;
+  readonly time: Instant;
+}
+
+const HEIGHT = 540;
+const WIDTH = 64;
+/** For `23 Dec`. */
+const LEFT = 54;
+/** A mark's two lines, and air. */
+const ROOM = 46;
+const LONGEST = 19;
+
+/** Where each position lies, px from the top: spans grow with the root of their entries, so that a quiet month stays visible beside a loud one. */
+function depths({ spans, head }: Strata): (position: number) => number {
+  const weights = spans.map(({ from, to }) => Math.sqrt(to - from) + 1);
+  const unit = HEIGHT / weights.reduce((sum, one) => sum + one, 0);
+  const tops: number[] = [];
+  let depth = HEIGHT;
+  for (const weight of weights) tops.push((depth -= weight * unit));
+  return (position) => {
+    const i = Math.max(
+      0,
+      spans.findIndex(({ to }) => position <= to),
+    );
+    const span = spans[position > head ? spans.length - 1 : i];
+    if (!span) return HEIGHT;
+    const part = (position - span.from) / (span.to - span.from);
+    return (tops[i] as number) + (1 - part) * (weights[i] as number) * unit;
+  };
+}
+
+const shorter = (title: string): string =>
+  title.length > LONGEST ? `${title.slice(0, LONGEST - 1).trimEnd()}…` : title;
+const round = (n: number): number => Math.round(n * 10) / 10;
+
+/** Keeps labels from lying on each other: of what is too close, the newer one stays above. */
+function placed(
+  marks: readonly Mark[],
+  depthOf: (position: number) => number,
+): (Mark & { readonly y: number; readonly label: number })[] {
+  let free = 8;
+  return marks
+    .toSorted((a, b) => b.at - a.at)
+    .flatMap((mark) => {
+      const y = depthOf(mark.at);
+      const label = Math.max(y, free);
+      if (label > HEIGHT + 10) return [];
+      free = label + ROOM;
+      return [{ ...mark, y, label }];
+    });
+}
+
+const labelOf = (visit: Visit, by: Strata['by'], ms: number): string =>
+  by === 'year' ? visit.say.year(ms) : by === 'month' ? visit.say.month(ms) : visit.say.short(ms);
+
+export function Drill({
+  visit,
+  strata,
+  marks,
+}: {
+  readonly visit: Visit;
+  readonly strata: Strata;
+  readonly marks: readonly Mark[];
+}) {
+  const depthOf = depths(strata);
+  const { say, isPast, position, path } = visit;
+  const labels: { readonly y: number; readonly text: string }[] = [];
+  for (const { begins, from, to, ends } of strata.spans.toReversed()) {
+    const y = (depthOf(to) + depthOf(from + 1)) / 2 + 4;
+    if (y - (labels.at(-1)?.y ?? -100) > 17) labels.push({ y, text: labelOf(visit, strata.by, (begins + ends) / 2) });
+  }
+  return (
+    <svg
+      class="drill"
+      preserveAspectRatio="xMinYMin"
+      viewBox={`${-LEFT} -8 ${LEFT + 220} ${HEIGHT + 34}`}
+      width={LEFT + 220}
+      height={HEIGHT + 34}
+    >
+      <g aria-hidden="true">
+        {strata.spans
+          .flatMap(({ layers }) => layers)
+          .map(({ kind, from, to }) => {
+            const [top, bottom] = [round(depthOf(to)), round(depthOf(from + 0.001))];
+            const box = { x: 0, y: top, width: WIDTH, height: Math.max(0.5, round(bottom - top)) };
+            return (
+              <g class={isPast && from >= position ? 'later' : ''}>
+                <rect {...box} class={`k-${kind}`} />
+                <rect {...box} fill={`url(#c-${kind})`} />
+              </g>
+            );
+          })}
+        {strata.spans.map(({ to }) => (
+          <line x2={WIDTH} y1={round(depthOf(to))} y2={round(depthOf(to))} class="seam" />
+        ))}
+        {labels.map(({ y, text }) => (
+          <text x="-9" y={round(y)} class="tick">
+            {text}
+          </text>
+        ))}
+      </g>
+      {placed(marks, depthOf).map(({ at, title, time, y, label }) => (
+        <a href={`${path}?asOf=${at}`} class={isPast && at === position ? 'here' : ''}>
+          <path d={`M${WIDTH} ${round(y)}h4L${WIDTH + 9} ${round(label)}h3`} />
+          <rect x={WIDTH + 9} y={round(label - 14)} width="146" height="42" class="spot" />
+          <text x={WIDTH + 14} y={round(label + 4)} class="title">
+            {shorter(title)}
+          </text>{' '}
+          <text x={WIDTH + 14} y={round(label + 22)} class="day">
+            {say.day(time)}
+          </text>
+        </a>
+      ))}
+    </svg>
+  );
+}
+
+/** Patterns as on geologists' maps: no layer and no choice is told by its colour alone. */
+export function Patterns() {
+  return (
+    <svg class="patterns" width="0" height="0" aria-hidden="true">
+      <defs>
+        <pattern id="c-community" width="10" height="10" patternUnits="userSpaceOnUse">
+          <circle cx="3" cy="3" r="1.3" class="dark" />
+          <circle cx="8" cy="8" r="1.3" class="dark" />
+        </pattern>
+        <pattern id="c-custody" width="16" height="12" patternUnits="userSpaceOnUse">
+          <path d="M0 .5h16M0 6.5h16M4 0v6M12 6v6" class="brick" />
+        </pattern>
+        <pattern id="c-governance" width="14" height="5" patternUnits="userSpaceOnUse">
+          <path d="M0 2h9" class="dash" />
+        </pattern>
+        <pattern id="c-defence" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+          <path d="M0 0v7" class="stripe" />
+        </pattern>
+        <pattern id="p-no" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+          <rect width="9" height="9" class="f-dulse" />
+          <rect width="3" height="9" class="f-shell" />
+        </pattern>
+        <pattern id="p-abstain" width="9" height="9" patternUnits="userSpaceOnUse">
+          <rect width="9" height="9" class="f-marl" />
+          <circle cx="4.5" cy="4.5" r="1.6" class="f-ink" />
+        </pattern>
+      </defs>
+    </svg>
+  );
+}
+
+/** The core in small, for phones. */
+export const Plug = () => (
+  <svg class="plug" width="14" height="30" aria-hidden="true">
+    <rect width="14" height="4" class="f-lichen" />
+    {KINDS.map((kind, i) => (
+      <rect y={6 + i * 6} width="14" height="6" class={`k-${kind}`} />
+    ))}
+  </svg>
+);

@@ -1,0 +1,115 @@
+// A refusal as a page: what happened, why, and the way on. What was typed is never lost.
+import type { FastifyRequest } from 'fastify';
+import { typedIn } from '#http';
+import type { Instant, Rejection } from '#kernel';
+import { holdRefusal } from '#defence/response/pages/hold-words.ts';
+import type { Visit } from '../visit.ts';
+
+/** Fields that a reader did not type. */
+const isHidden = (name: string): boolean => name === 'idempotency-key' || name === 'on-behalf-of';
+
+/** A form that met an ended sign-in or an outage: it can be sent again as it is, under its old key. */
+function Kept({
+  visit,
+  url,
+  typed,
+}: {
+  readonly visit: Visit;
+  readonly url: string;
+  readonly typed: readonly (readonly [string, string])[];
+}) {
+  const { refused } = visit.words;
+  return (
+    <form method="post" action={url} class="kept">
+      {typed.map(([name, value]) =>
+        isHidden(name) || value.length < 40 ? (
+          <input type="hidden" name={name} value={value} />
+        ) : (
+          <label class="field">
+            {refused.typed}
+            <textarea class="f" name={name} rows={6}>
+              {value}
+            </textarea>
+          </label>
+        ),
+      )}
+      <div class="acts">
+        <button class="btn">{refused.again}</button>
+      </div>
+    </form>
+  );
+}
+
+export function Refused({
+  visit,
+  request,
+  rejection,
+}: {
+  readonly visit: Visit;
+  readonly request: FastifyRequest;
+  readonly rejection: Rejection;
+}) {
+  const {
+    words: { refused },
+    viewer,
+  } = visit;
+  const { status } = rejection;
+  const typed = typedIn(request);
+  // What another site has sent is never offered to be sent again.
+  const asksToSignIn =
+    rejection.name !== 'ForeignOrigin' && (status === 401 || (status === 403 && viewer.person === undefined));
+  if (asksToSignIn) {
+    return (
+      <>
+        <h1>
+          <b>{typed.length > 0 ? refused.ended : refused.signInFirst}</b>
+        </h1>
+        {typed.length > 0 ? (
+          <>
+            <p class="big">{refused.kept}</p>
+            <Kept visit={visit} url={request.url} typed={typed} />
+          </>
+        ) : (
+          <p class="big">{refused.members}.</p>
+        )}
+        <p class="acts">
+          <a
+            class="btn line"
+            href={typed.length > 0 ? '/sign-in' : visit.signInPath}
+            target={typed.length > 0 ? '_blank' : undefined}
+          >
+            {visit.words.frame.signIn}
+          </a>
+        </p>
+      </>
+    );
+  }
+  // `Unavailable` can come before the form's origin is checked.
+  const mayRetry = status === 503 && rejection.name !== 'Unavailable' && typed.length > 0;
+  return (
+    <>
+      <h1>
+        <b>{refused.title(status)}</b>
+      </h1>
+      <p class="big">{refusalText(visit, rejection)}</p>
+      {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
+      {mayRetry && <Kept visit={visit} url={request.url} typed={typed} />}
+      <p class={mayRetry ? 'acts' : undefined}>
+        <a class={mayRetry ? 'btn line' : 'btn'} href="/">
+          {refused.toToday}
+        </a>
+      </p>
+    </>
+  );
+}
+
+/** A refusal in the reader's language. Only a fault of the service has no text of its own. */
+export function refusalText(visit: Visit, { name, details }: Rejection): string {
+  const { words } = visit;
+  if (name === 'LotOnHold') return holdRefusal(visit, details);
+  // With `until`, the end has simply passed, and no vote was being called.
+  if (name === 'SunsetTooEarly' && 'earliest' in details && !('until' in details))
+    return `${words.refusals(name)} ${words.refused.earliestLastDay(visit.say.date(details['earliest'] as Instant))}`;
+  // Someone who mistyped an address has no use for a pointer to the API's routes.
+  return name === 'NoSuchRoute' ? words.refused.nothingHere : (words.refusals(name) ?? words.refused.failed);
+}

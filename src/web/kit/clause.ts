@@ -1,0 +1,209 @@
+// What protocols and measures say, in sentences for people: parties and materials by name, in the reader's language.
+import { freesProducts, isAbout, type Clause, type Untouchable } from '#community';
+import { generatedTitle, type SingleMeasure } from '#governance';
+import { isUuid, type Duration, type Quantity } from '#kernel';
+import type { Visit } from '../visit.ts';
+
+/** Between these, words are marked as new. */
+export const NEW = ['\u0002', '\u0003'] as const;
+/** The text as it is marked. */
+export const markedNew = (text: string): string => NEW[0] + text + NEW[1];
+
+/** `glass-cullet` → `glass cullet`: codes are names that somebody chose; one with figures in it stays as it is. */
+export const materialWord = (code: string): string => (/\d/.test(code) ? code : code.replaceAll('-', ' '));
+
+/** A material by its name, as it is written inside a sentence. */
+export const materialInWords = (visit: Visit, code: string): string =>
+  visit.words.materials.stuff(visit.materialName(code) ?? materialWord(code));
+
+const protocolInWords = (visit: Visit, code: string): string => visit.protocolTitle(code) ?? materialWord(code);
+
+export function lasting({ words }: Visit, duration: Duration): string {
+  const parts = (['days', 'hours', 'minutes', 'seconds'] as const).flatMap((unit) =>
+    duration[unit] ? [[duration[unit], unit] as const] : [],
+  );
+  return words.time.lasting(parts);
+}
+
+/** A percentage where that is exact, and otherwise the fraction: `12.5%`, `1/3`. */
+export const shareInWords = ({ say }: Visit, { n, d }: { readonly n: number; readonly d: number }): string =>
+  (10_000 * n) % d === 0
+    ? (n / d).toLocaleString(say.language, { style: 'percent', maximumFractionDigits: 2 })
+    : `${n}/${d}`;
+
+function materialsOf(
+  visit: Visit,
+  { materials }: Pick<Clause, 'materials'>,
+  before?: Pick<Clause, 'materials'>,
+): string {
+  if (materials === 'all') return visit.words.clauses.anyMaterial;
+  const known = before?.materials;
+  const isNew = (code: string): boolean => known !== undefined && known !== 'all' && !known.includes(code);
+  const named = (code: string): string => materialInWords(visit, code);
+  return visit.say.list(
+    materials.map((code) => (isNew(code) ? markedNew(named(code)) : named(code))),
+    'disjunction',
+  );
+}
+
+const namesOf = (visit: Visit, parties: readonly string[]): string =>
+  visit.say.list(parties.map((party) => visit.name(party)));
+
+const exempting = (visit: Visit, parties: readonly string[] = []): string[] =>
+  parties.length === 0 ? [] : [visit.words.clauses.exempt(namesOf(visit, parties))];
+
+function untouchable(visit: Visit, clause: Untouchable, materials: string): string {
+  const { clauses } = visit.words;
+  const { parties, exceptions, carriers = [], quotas = [], mandates = [] } = clause;
+  return [
+    parties === 'all-external'
+      ? clauses.untouchable(materials, namesOf(visit, exceptions))
+      : clauses.untouchableFor(namesOf(visit, parties), materials),
+    ...(parties === 'all-external' ? [] : exempting(visit, exceptions)),
+    ...(carriers.length > 0 ? [clauses.carriers(namesOf(visit, carriers))] : []),
+    ...quotas.map(({ party, quantity, window }) =>
+      clauses.quota(visit.name(party), visit.amount(quantity as Quantity), lasting(visit, window)),
+    ),
+    ...mandates.map(({ party, protocol }) => clauses.mandate(visit.name(party), protocolInWords(visit, protocol))),
+  ].join(' ');
+}
+
+/** @param before the same clause as it is in force: what is new in it is marked */
+export function clauseInWords(visit: Visit, clause: Clause, before?: Clause): string {
+  const rule = ruleInWords(visit, clause, before);
+  return freesProducts(clause) ? `${rule} ${visit.words.clauses.freesProducts}` : rule;
+}
+
+/** A clause as it applies to one lot. An inherited one names the inputs that it comes from, and its quotas do not apply. */
+export function clauseOnLot(visit: Visit, clause: Clause, material: string, madeOf: readonly string[]): string {
+  if (isAbout(clause, material)) return clauseInWords(visit, { ...clause, materials: [material] });
+  const materials = madeOf.filter((input) => isAbout(clause, input));
+  const rule = ruleInWords(
+    visit,
+    clause.kind === 'untouchable' ? { ...clause, materials, quotas: [] } : { ...clause, materials },
+  );
+  return `${rule} ${visit.words.clauses.inherited(visit.say.list(materials.map((code) => materialInWords(visit, code))))}`;
+}
+
+function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
+  const {
+    words: { clauses },
+    say,
+  } = visit;
+  const materials = materialsOf(visit, clause, before);
+  const rolesIn = (roles: readonly (keyof typeof clauses.roles)[]): string =>
+    say.list(
+      roles.map((role) => clauses.roles[role]),
+      'disjunction',
+    );
+  switch (clause.kind) {
+    case 'untouchable':
+      return untouchable(visit, clause, materials);
+    case 'certified-keeper':
+      return [clauses.keepers(rolesIn(clause.roles), materials), ...exempting(visit, clause.exceptions)].join(' ');
+    case 'two-person':
+      return clauses.twoPerson(materials, clauses.roles[clause.second]);
+    case 'dwell':
+      return [clauses.dwell(materials, lasting(visit, clause.longest)), ...exempting(visit, clause.exceptions)].join(
+        ' ',
+      );
+    case 'allocation': {
+      const shares = clause.shares.map(({ to, share }) =>
+        clauses.share(isUuid(to) ? visit.name(to) : materialWord(to), shareInWords(visit, share)),
+      );
+      return clauses.allocation(materials, lasting(visit, { days: clause.days }), say.list(shares));
+    }
+    case 'barrier-response': {
+      const { closes, hands } = clause;
+      return [
+        ...(closes
+          ? [
+              clauses.closes(
+                say.number(closes.attempts),
+                lasting(visit, closes.within),
+                materials,
+                lasting(visit, closes.lasting),
+              ),
+            ]
+          : []),
+        ...(hands ? [clauses.hands(materials, rolesIn(hands))] : []),
+      ].join(' ');
+    }
+    case 'reporting':
+      return [
+        clauses.reporting(materials, lasting(visit, clause.every), clause.report),
+        ...(clause.closes ? [clauses.overdue] : []),
+        ...exempting(visit, clause.exceptions),
+      ].join(' ');
+  }
+}
+
+/**
+ * What a measure would do, a sentence each; nothing for a statement or a change of rules.
+ * @param titleOf finds the title of a barrier or a decision
+ */
+export function measureInWords(
+  visit: Visit,
+  measure: SingleMeasure,
+  inForce?: { readonly clauses: readonly Clause[] },
+  titleOf: (id: string) => string | undefined = () => undefined,
+): readonly string[] {
+  const {
+    words: {
+      clauses: { measure: words },
+    },
+    say,
+  } = visit;
+  switch (measure.kind) {
+    case 'adopt-protocol':
+      return [
+        ...measure.clauses.map((clause) =>
+          clauseInWords(
+            visit,
+            clause,
+            inForce?.clauses.find(({ id, kind }) => id === clause.id && kind === clause.kind),
+          ),
+        ),
+        ...(measure.until === undefined ? [] : [words.ends(say.end.day(measure.until))]),
+      ];
+    case 'repeal-protocol':
+      return [words.repeal(protocolInWords(visit, measure.protocol))];
+    case 'grant-role':
+    case 'recall-role': {
+      const until = 'until' in measure ? measure.until : undefined;
+      return [
+        `${generatedTitle(measure, say.language, visit.nameOf(measure.person))}.`,
+        ...(until === undefined ? [] : [words.term(say.end.day(until))]),
+      ];
+    }
+    case 'expel-member':
+      return [words.expelMember(visit.nameFirst(measure.person))];
+    case 'register-party':
+      return [words.register[measure.partyKind](measure.name)];
+    case 'ally-party':
+      return [words.ally(visit.name(measure.party))];
+    case 'expel-party':
+      return [words.expelParty(visit.name(measure.party))];
+    case 'raise-barrier': {
+      const { scope, until, transit } = measure;
+      const parties = scope.parties === 'all-external' ? undefined : namesOf(visit, scope.parties);
+      return [
+        words.barrier(say.end.dayAndTime(until), materialsOf(visit, scope), parties),
+        ...exempting(visit, scope.exceptions),
+        words.transit[transit],
+      ];
+    }
+    case 'lift-barrier':
+      return [words.lift(titleOf(measure.barrier))];
+    case 'mandate-rally':
+      return [words.rally(measure.place, say.end.dayAndTime(measure.until), measure.purpose)];
+    case 'ratify-suspension':
+      return [words.ratifySuspension(protocolInWords(visit, measure.protocol), say.end.day(measure.until))];
+    case 'repeat-hold':
+      return [visit.words.holds.repeats];
+    case 'ratify-emergency':
+      return [words.ratifyEmergency(titleOf(measure.decision))];
+    default:
+      return [];
+  }
+}

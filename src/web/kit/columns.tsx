@@ -1,0 +1,229 @@
+// The column step of an upload: which sheet, what each column is read as, and which lines count.
+import type { ComponentChildren } from 'preact';
+import {
+  FILTER,
+  FUTURE_DATES,
+  OTHER_VALUES,
+  PAST_DATES,
+  UNUSED,
+  type ColumnAnswers,
+  type ColumnReport,
+  type ReadColumn,
+  type ReadValue,
+} from '#community/sheets';
+import type { Visit } from '../visit.ts';
+import type { ColumnWords } from '#community/sheets/texts.ts';
+import { PostForm, Radios } from './form.tsx';
+
+export const TABLE_TYPES = '.csv,.tsv,.txt,.xlsx,.xls,.ods,text/csv,text/plain';
+
+interface Seen {
+  readonly visit: Visit;
+  readonly words: ColumnWords;
+}
+
+interface StepProps extends Seen {
+  /** Where the form goes, and the hidden fields that carry the file there. */
+  readonly action: string;
+  readonly carried: ComponentChildren;
+  /** The page for choosing another file. */
+  readonly start: string;
+}
+
+/** Hands the answers so far on to the next step. */
+export function CarriedColumns({ column = [], lines = [] }: ColumnAnswers) {
+  return (
+    <>
+      {Object.entries({ column, lines }).flatMap(([name, answers]) =>
+        answers.map((answer) => <input type="hidden" name={`${name}[]`} value={answer} />),
+      )}
+    </>
+  );
+}
+
+const nameOf = (words: ColumnWords, { column, heading }: ReadColumn): string =>
+  heading === '' ? words.unnamed(column) : (words.added.get(heading) ?? heading);
+
+function valueName(words: ColumnWords, { value }: ReadValue): string {
+  const groups = new Map([
+    ['', words.empty],
+    [OTHER_VALUES, words.otherValues],
+    [PAST_DATES, words.pastDates],
+    [FUTURE_DATES, words.futureDates],
+  ]);
+  return groups.get(value) ?? value;
+}
+
+const samplesOf = (words: ColumnWords, { samples }: ReadColumn): string => samples.join(' · ') || words.empty;
+
+const meaningName = (words: ColumnWords, meaning: string): string =>
+  meaning === FILTER ? words.filter : meaning === UNUSED ? words.unused : (words.meanings[meaning] ?? meaning);
+
+function Step({
+  title,
+  children,
+  ...step
+}: StepProps & { readonly title: string; readonly children: ComponentChildren }) {
+  return (
+    <div class="slim">
+      <h1>
+        <b>{title}</b>
+      </h1>
+      <PostForm action={step.action} enctype="multipart/form-data" class="column-step">
+        {step.carried}
+        {children}
+      </PostForm>
+      <p>
+        <a href={step.start}>{step.words.otherFile}</a>
+      </p>
+    </div>
+  );
+}
+
+export function SheetPage({ sheets, ...step }: StepProps & { readonly sheets: readonly string[] }) {
+  const { visit, words } = step;
+  return (
+    <Step {...step} title={words.sheets}>
+      <div class="yours">
+        <Radios
+          visit={visit}
+          name="sheet"
+          label={words.whichSheet}
+          options={sheets.map((name) => [name, name])}
+          required
+        />
+        <button class="btn wide">{words.goOn}</button>
+      </div>
+    </Step>
+  );
+}
+
+/** Not `required`: the style sheet hides these once the column gets another meaning, and the service asks again anyway. */
+function ValueChoices({ visit, words, column }: Seen & { readonly column: ReadColumn }) {
+  return (
+    <fieldset class="values">
+      <legend>{words.whichLines}</legend>
+      {column.values?.map((one) => (
+        <label>
+          <span>
+            {valueName(words, one)} <span class="hint">{words.lines(visit.say.number(one.lines), one.lines)}</span>
+          </span>
+          <select class="f" name="lines[]">
+            {one.counts === null && <option value="">{words.choose}</option>}
+            {(['take', 'skip'] as const).map((verdict) => (
+              <option value={`${column.column}=${one.value}=${verdict}`} selected={one.counts === (verdict === 'take')}>
+                {words[verdict]}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function ColumnChoice({ column, ...seen }: Seen & { readonly column: ReadColumn }) {
+  const { words } = seen;
+  const id = `column-${column.column}`;
+  return (
+    <li>
+      <div>
+        <label for={id}>{nameOf(words, column)}</label>
+        <span class="hint" id={`${id}-hint`}>
+          {samplesOf(words, column)} {column.question === 'twice' && <b>{words.twice}</b>}
+        </span>
+      </div>
+      <select class="f" id={id} name="column[]" aria-describedby={`${id}-hint`} required>
+        {column.meaning === null && <option value="">{words.choose}</option>}
+        {[...Object.keys(words.meanings), FILTER, UNUSED].map((meaning) => (
+          <option value={`${column.column}=${meaning}`} selected={meaning === column.meaning}>
+            {meaningName(words, meaning)}
+          </option>
+        ))}
+      </select>
+      {column.values && <ValueChoices {...seen} column={column} />}
+    </li>
+  );
+}
+
+/** Columns with a question come first, so that nobody has to find them among forty others. */
+export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps & { readonly report: ColumnReport }) {
+  const { visit, words } = step;
+  const {
+    open = [],
+    read = [],
+    unused = [],
+  } = Object.groupBy(columns, ({ question, meaning }) => (question ? 'open' : meaning === UNUSED ? 'unused' : 'read'));
+  const list = (some: readonly ReadColumn[]) => (
+    <ul class="columns">
+      {some.map((column) => (
+        <ColumnChoice visit={visit} words={words} column={column} />
+      ))}
+    </ul>
+  );
+  const lacking = missing.map((meaning) => meaningName(words, meaning));
+  return (
+    <Step {...step} title={words.title}>
+      <p class="big">{words.how}</p>
+      {open.length + lacking.length > 0 && (
+        <div class="yours">
+          <h2>{words.toCheck}</h2>
+          {lacking.length > 0 && (
+            <p>
+              {words.missing(lacking)} {words.addColumn}
+            </p>
+          )}
+          {open.length > 0 && list(open)}
+        </div>
+      )}
+      {Object.entries({ read, leftOut: unused }).map(
+        ([group, some]) =>
+          some.length > 0 && (
+            <section>
+              <h2>{group === 'read' ? words.read : words.leftOut}</h2>
+              {list(some)}
+            </section>
+          ),
+      )}
+      <button class="btn wide">{words.goOn}</button>
+    </Step>
+  );
+}
+
+/** Belongs in a form that carries the file. Its button sends that form to `action` with `show=columns`. */
+export function ReadAs({
+  visit,
+  words,
+  report,
+  action,
+}: Seen & { readonly report: ColumnReport; readonly action: string }) {
+  const { read = [], unused = [] } = Object.groupBy(report.columns, ({ meaning }) =>
+    meaning === UNUSED ? 'unused' : 'read',
+  );
+  const verdicts = ({ values = [] }: ReadColumn): string =>
+    values
+      .map(
+        (one) => `${valueName(words, one)} (${visit.say.number(one.lines)}): ${one.counts ? words.take : words.skip}`,
+      )
+      .join(' · ');
+  return (
+    <section class="read-as">
+      <h2>{words.readAs}</h2>
+      {report.remembered && <p>{words.remembered}</p>}
+      <dl>
+        {[...read, ...unused].map((column) => (
+          <div>
+            <dt>{nameOf(words, column)}</dt>
+            <dd class={column.meaning === UNUSED ? 'soft' : undefined}>
+              {meaningName(words, column.meaning ?? UNUSED)}
+            </dd>
+            <dd class="hint">{verdicts(column) || samplesOf(words, column)}</dd>
+          </div>
+        ))}
+      </dl>
+      <button class="btn line" name="show" value="columns" formaction={action} formnovalidate>
+        {words.change}
+      </button>
+    </section>
+  );
+}

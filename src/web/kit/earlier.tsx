@@ -1,0 +1,33 @@
+// When something happened, for an entry that is made later. It is typed in the community's time zone.
+import { edgeRejections } from '#http';
+import { instantOf, type Instant } from '#kernel';
+import { instantOfLocal } from '../speech.ts';
+import type { Visit } from '../visit.ts';
+import { Field } from './form.tsx';
+
+/** The field `when`, folded away unless it was filled in. */
+export const Earlier = ({
+  visit,
+  summary,
+  label,
+}: {
+  readonly visit: Visit;
+  readonly summary: string;
+  readonly label: string;
+}) => (
+  <details class="load-earlier" open={Boolean(visit.refused?.typed.get('when'))}>
+    <summary>{summary}</summary>
+    <Field visit={visit} name="when" label={label} type="datetime-local" />
+  </details>
+);
+
+/** @throws Rejection MalformedRequest */
+export function typedMoment({ say }: Visit, when: string | undefined): Instant | undefined {
+  if (when === undefined) return undefined;
+  const ms = instantOfLocal(when, say.timeZone);
+  if (ms === undefined)
+    throw edgeRejections.MalformedRequest({
+      problems: [{ property: 'when', problem: 'when must be a date and time' }],
+    });
+  return instantOf(ms);
+}

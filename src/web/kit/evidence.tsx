@@ -1,0 +1,60 @@
+// Files on record. A photo is shown and offered without its GPS position; any other file is offered with a warning.
+import { isCleanable } from '#community';
+import type { EvidenceRow } from '#defence/defence-log';
+import type { Visit } from '../visit.ts';
+
+interface Props {
+  readonly visit: Visit;
+  /** For files that outsiders may see too, at an address of their own. */
+  readonly pathOf?: (file: EvidenceRow) => string;
+}
+
+const usualPath = (file: EvidenceRow): string => `/evidence/${file.key}${isCleanable(file) ? '/picture' : ''}`;
+
+export function EvidenceLink({
+  visit,
+  file,
+  text,
+  pathOf = usualPath,
+}: Props & { readonly file: EvidenceRow; readonly text: string }) {
+  return (
+    <>
+      <a href={pathOf(file)}>{text}</a>{' '}
+      {!isCleanable(file) && <span class="soft">{visit.words.defence.unchanged}</span>}
+    </>
+  );
+}
+
+interface ListProps extends Props {
+  readonly files: readonly EvidenceRow[];
+  /** The page already says who added them, and when. */
+  readonly isCredited?: boolean;
+}
+
+export function EvidenceList({ visit, files, isCredited, pathOf = usualPath }: ListProps) {
+  const { words, say } = visit;
+  const { defence } = words;
+  const kilobytes = ({ size }: EvidenceRow): string => say.number(Math.max(1, Math.round(size / 1000)));
+  return (
+    <ul class="evidence">
+      {files.map((file, n) => (
+        <li>
+          {isCleanable(file) && (
+            <a href={pathOf(file)}>
+              <img src={pathOf(file)} alt={defence.picture(n + 1)} loading="lazy" />
+            </a>
+          )}
+          <EvidenceLink
+            visit={visit}
+            file={file}
+            pathOf={pathOf}
+            text={defence.file(file.mediaType, kilobytes(file))}
+          />
+          {!isCredited && (
+            <span class="soft">{defence.filedBy(visit.name(file.by), say.dayAndTime(file.filedAt))}</span>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,102 @@
+// Fields for files. They name the size limit, and their scripts check it before anything is sent.
+import type { ComponentProps } from 'preact';
+import { EVIDENCE_TYPE_BY_ENDING } from '#community';
+import { assetPath } from '#http';
+import type { Visit } from '../visit.ts';
+import { Field } from './form.tsx';
+
+const KIB = 1024;
+
+/** Rounded down, so that a file of the size named always fits. */
+export function sizeInWords({ say }: Visit, bytes: number): string {
+  const [unit, name] = bytes < KIB * KIB ? [KIB, 'kB'] : [KIB * KIB, 'MB'];
+  return `${say.number(Math.floor(bytes / unit))} ${name}`;
+}
+
+/** A file that is sent with its form. `limit` is in bytes. */
+export function FileField({ limit, hint, ...field }: ComponentProps<typeof Field> & { readonly limit: number }) {
+  const { largest, tooLarge } = field.visit.words.form.file;
+  const size = sizeInWords(field.visit, limit);
+  return (
+    <>
+      <Field
+        {...field}
+        type="file"
+        hint={hint ? `${hint} ${largest(size)}` : largest(size)}
+        data-limit={limit}
+        data-too-large={tooLarge(size)}
+      />
+      <script type="module" src={assetPath('file-size.island.js')} />
+    </>
+  );
+}
+
+interface AttachmentProps {
+  readonly visit: Visit;
+  readonly label: string;
+  /** Asks for a photo, with a large button that says this. */
+  readonly camera?: string;
+  readonly required?: boolean;
+  /** The route that takes the file. */
+  readonly to?: string;
+  /** The field that carries the hash. */
+  readonly name?: string;
+  readonly hint?: string;
+  readonly accept?: string;
+  /** In bytes. */
+  readonly limit?: number;
+  /** What to say if the route refuses the file, by the refusal's name. */
+  readonly refusals?: Readonly<Record<string, string>>;
+}
+
+/**
+ * Evidence, which a script uploads ahead of the form: the form carries only its hash, as `evidence[]`. So the file is
+ * still attached when the form comes back, and on a bad line the form can go without it.
+ */
+export function Attachment({ visit, label, camera, required, to = '/evidence', ...rest }: AttachmentProps) {
+  const { name = 'evidence[]', hint, accept = camera && 'image/*', limit = visit.evidenceLimit, refusals } = rest;
+  const words = visit.words.form.file;
+  const size = sizeInWords(visit, limit);
+  const kept = visit.refused?.typed.get(name);
+  const { sending, waiting, added, failed, without } = words;
+  const settings = {
+    to,
+    limit,
+    refusals,
+    types: EVIDENCE_TYPE_BY_ENDING,
+    words: { sending, waiting, added, failed, without, tooLarge: words.tooLarge(size) },
+  };
+  return (
+    <>
+      <noscript>
+        <p class="soft">{words.needsScript}</p>
+      </noscript>
+      <div class={camera ? 'yours attachment' : 'field attachment'} data-attachment={JSON.stringify(settings)} hidden>
+        <label for="evidence">{label}</label>
+        <span class="hint" id="evidence-hint">
+          {words.largest(size)} {hint ?? words.sentAtOnce}
+        </span>
+        <input
+          id="evidence"
+          type="file"
+          class={camera ? 'unseen' : 'f'}
+          accept={accept}
+          required={required && !kept}
+          aria-describedby="evidence-hint"
+        />
+        {camera && (
+          <label class="btn wide tall" for="evidence">
+            {camera}
+          </label>
+        )}
+        <input type="hidden" name={name} value={kept ?? ''} />
+        <progress aria-label={sending} hidden />
+        <p role="status">{kept && added}</p>
+        <button type="button" class="as-link" hidden={!kept}>
+          {words.remove}
+        </button>
+        <script type="module" src={assetPath('attachment.island.js')} />
+      </div>
+    </>
+  );
+}

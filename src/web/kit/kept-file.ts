@@ -1,0 +1,21 @@
+// A file that a page keeps for the next step, so that nobody chooses it twice and the service keeps nothing.
+import { promisify } from 'node:util';
+import { gunzip, gzip } from 'node:zlib';
+import { bytesOf, type UploadLimit } from '#community/sheets';
+import type { FileContent } from '#http';
+
+const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
+
+export const keptOf = async (bytes: Buffer): Promise<string> => (await pack(bytes)).toString('base64');
+
+/** The file that the previous page kept, or else the one just uploaded. */
+export async function sentBytes(
+  file: FileContent | undefined,
+  kept: string | undefined,
+  limit: UploadLimit,
+): Promise<Buffer> {
+  if (kept === undefined) return file ? bytesOf(file.content, limit) : Buffer.alloc(0);
+  return unpack(Buffer.from(kept, 'base64'), { maxOutputLength: limit.bytes }).catch(() => {
+    throw limit.incomplete();
+  });
+}

@@ -1,0 +1,18 @@
+// What a delegation is for, in words: one proposal, a topic, or everything.
+import { proposalIn, topicIn } from '#governance';
+import type { Visit } from '../visit.ts';
+import { materialWord } from './clause.ts';
+
+export function scopeInWords(
+  {
+    words: {
+      decisions: { delegating: words },
+    },
+  }: Visit,
+  scope: string,
+  titleOf: (proposal: string) => string | undefined,
+): string {
+  const [topic, proposal] = [topicIn(scope), proposalIn(scope)];
+  if (proposal !== undefined) return words.onProposal(titleOf(proposal) ?? '');
+  return topic === undefined ? words.onAll : words.onTopic(materialWord(topic));
+}

@@ -1,0 +1,12 @@
+// Marks a late entry or a correction with both of its dates.
+import type { Timing } from '#custody/ledger';
+import type { Visit } from '../visit.ts';
+
+export function BothDates({ visit, timing }: { readonly visit: Visit; readonly timing: Timing | undefined }) {
+  if (!timing) return null;
+  const { words, say } = visit;
+  const { kind, happenedAt, recordedAt } = timing;
+  return (
+    <small class="both-dates">{words.lateEntries[kind](say.dayAndTime(happenedAt), say.dayAndTime(recordedAt))}</small>
+  );
+}

@@ -1,0 +1,174 @@
+// Everybody in the order of their names, for lists and searches.
+//
+// Names are encrypted in the views, so this index lives in memory only. It holds every name that anybody ever had, and so
+// serves any position of the log. An entry is listed only if decrypting the person's name as of that position gives it again.
+import { Logger } from '@nestjs/common';
+import type { CommunityTables, communityView, Open } from '#community';
+import { searchable, searchFor, type Searchable } from '#engine/kernel/search';
+import { inTurns, KeyFileDamaged, KeyMissing, SealBroken, type Snapshot } from '#runtime';
+import { compareNames } from './kit/order.ts';
+
+type Community = Snapshot<typeof communityView.tables>;
+
+export interface Listed {
+  readonly person: string;
+  /** undefined if it was erased. Such people come last, and no search finds them. */
+  readonly name: string | undefined;
+}
+
+interface Entry extends Listed {
+  readonly terms: Searchable;
+}
+
+export interface PeopleAsked {
+  readonly search?: string | undefined;
+  /** The last person of the page before. */
+  readonly after?: string | undefined;
+  readonly limit: number;
+  readonly keep: (person: string) => boolean;
+}
+
+/** Names decrypted, people looked up and entries compared before other requests get a turn: a millisecond or two each. */
+const [OPENED, LOOKED_UP, COMPARED] = [25, 50, 10_000];
+/** New entries that are sorted in at once. */
+const BATCH = 1_000;
+
+const entryOf = (person: string, name: string | undefined): Entry => ({ person, name, terms: searchable(name ?? '') });
+
+function compare(a: Listed, b: Listed): number {
+  const byName =
+    a.name === undefined || b.name === undefined
+      ? Number(a.name === undefined) - Number(b.name === undefined)
+      : compareNames(a.name, b.name);
+  return byName || (a.person < b.person ? -1 : Number(a.person > b.person));
+}
+
+/** How many of the entries sort before this one, or with it. */
+function countUpTo(entries: readonly Entry[], one: Listed): number {
+  let [low, high] = [0, entries.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (compare(entries[middle] as Entry, one) <= 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function merged(entries: readonly Entry[], added: readonly Entry[]): Entry[] {
+  const parts: (readonly Entry[])[] = [];
+  let from = 0;
+  for (const entry of added.toSorted(compare)) {
+    const to = countUpTo(entries, entry);
+    parts.push(entries.slice(from, to), [entry]);
+    from = to;
+  }
+  return ([] as Entry[]).concat(...parts, entries.slice(from));
+}
+
+/** An erasure arrives as a name that no longer opens. The person's earlier names must leave memory too. */
+function withoutErased(entries: readonly Entry[], added: readonly Entry[]): readonly Entry[] {
+  const erased = new Set(added.filter(({ name }) => name === undefined).map(({ person }) => person));
+  return erased.size === 0 ? entries : entries.filter(({ person }) => !erased.has(person));
+}
+
+export class NameIndex {
+  private readonly logger = new Logger(NameIndex.name);
+  private readonly open: Open;
+  /** Replaced and never changed, so that a search under way keeps its place. */
+  private entries: readonly Entry[] = [];
+  /** The key of the last naming in `entries`, and the position up to which none is missing. */
+  private last: string | undefined;
+  private position = 0;
+  private reading: Promise<unknown> = Promise.resolve();
+  private isClosed = false;
+
+  constructor(open: Open) {
+    this.open = open;
+  }
+
+  async find(community: Community, asked: PeopleAsked): Promise<Listed[]> {
+    await this.catchUp(community);
+    return inTurns(this.walk(community.tables, asked));
+  }
+
+  /** Decrypts the names that are new. One caller reads at a time, and the others wait for it. */
+  async catchUp(community: Community): Promise<void> {
+    if (community.position <= this.position) return;
+    const read = this.reading.then(() => inTurns(this.readOn(community)));
+    this.reading = read.catch(() => undefined);
+    await read;
+  }
+
+  /** Stops reading, so that the service can shut down. */
+  close(): void {
+    this.isClosed = true;
+  }
+
+  private *readOn({ position, tables }: Community): Generator<void, void> {
+    if (position <= this.position) return;
+    let [batch, last] = [[] as Entry[], this.last];
+    const sortIn = (): void => {
+      if (batch.length > 0) this.entries = merged(withoutErased(this.entries, batch), batch);
+      [batch, this.last] = [[], last];
+    };
+    for (const { key, person, name } of tables.naming.scan(undefined, this.last)) {
+      last = key;
+      if (batch.push(entryOf(person, this.opened(name))) === BATCH) sortIn();
+      if (batch.length % OPENED === 0) yield;
+      if (this.isClosed) throw new Error('the index of names is closed');
+    }
+    sortIn();
+    this.position = position;
+  }
+
+  private *walk(tables: CommunityTables, asked: PeopleAsked): Generator<void, Listed[]> {
+    const { search, after, limit, keep } = asked;
+    const { entries } = this;
+    const fits = searchFor(search);
+    const found = new Map<string, Entry>();
+    const first = after === undefined ? 0 : countUpTo(entries, { person: after, name: this.nameOf(tables, after) });
+    for (let at = first, lookedUp = 0; at < entries.length && found.size < limit; at++) {
+      if (at % COMPARED === COMPARED - 1) yield;
+      const entry = entries[at] as Entry;
+      if (!fits(entry.terms)) continue;
+      if (++lookedUp % LOOKED_UP === 0) yield;
+      if (!keep(entry.person)) continue;
+      const name = this.nameOf(tables, entry.person);
+      if (name === entry.name) found.set(entry.person, entry);
+      else if ((name === undefined || entry.name === undefined) && this.refile(entry, name, entries))
+        return yield* this.walk(tables, asked);
+    }
+    return [...found.values()];
+  }
+
+  /**
+   * Moves somebody whose name was erased since it was read, or whose lost key was restored.
+   * @returns whether the entries being walked lack the person's right place
+   */
+  private refile(stale: Entry, name: string | undefined, walked: readonly Entry[]): boolean {
+    const right = entryOf(stale.person, name);
+    const before = walked[countUpTo(walked, right) - 1];
+    if (before && compare(before, right) === 0) return false;
+    this.entries = merged(
+      this.entries.filter((one) => one !== stale),
+      [right],
+    );
+    return true;
+  }
+
+  private nameOf({ person }: CommunityTables, id: string): string | undefined {
+    const sealed = person.get(id)?.name;
+    return sealed === undefined ? undefined : this.opened(sealed);
+  }
+
+  /** One lost or damaged key must not stop every search. The service's output says what to restore. */
+  private opened(sealed: string): string | undefined {
+    try {
+      return this.open(sealed);
+    } catch (error) {
+      if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged || error instanceof SealBroken)) throw error;
+      this.logger.warn(`a name cannot be searched for: ${error.message}`);
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,26 @@
+// Puts a page into its frame.
+import { Inject, Injectable, Optional } from '@nestjs/common';
+import { renderToString } from 'preact-render-to-string';
+import { assetPath, ExampleCast, Html } from '#http';
+import { CastBar } from './example/cast.tsx';
+import { Document, type Shown } from './frame/frame.tsx';
+import { Core } from './frame/strata.ts';
+import type { Visit } from './visit.ts';
+
+@Injectable()
+export class Pages {
+  constructor(
+    private readonly core: Core,
+    @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
+  ) {}
+
+  show(visit: Visit, shown: Shown): Html {
+    const status = shown.status ?? visit.refused?.rejection.status ?? 200;
+    const around = {
+      strata: this.core.strata(),
+      asset: assetPath,
+      top: this.example && CastBar({ visit, cast: this.example.cast }),
+    };
+    return new Html(`<!doctype html>${renderToString(Document({ visit, shown, around }))}`, status);
+  }
+}

@@ -1,0 +1,176 @@
+// Numbers, days and quantities as people say them, in the reader's language and the community's time.
+import type { NoticeLanguage } from '#community';
+import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '#kernel';
+
+const DAY = 86_400_000;
+const HOUR = 3_600_000;
+const MINUTE = 60_000;
+
+type Style = Intl.DateTimeFormatOptions;
+
+const STYLES = {
+  full: { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' },
+  date: { weekday: 'long', day: 'numeric', month: 'long' },
+  day: { day: 'numeric', month: 'long' },
+  short: { day: 'numeric', month: 'short' },
+  month: { month: 'short' },
+  dayOfMonth: { day: 'numeric' },
+  year: { year: 'numeric' },
+  time: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
+  key: { year: 'numeric', month: '2-digit', day: '2-digit' },
+} as const satisfies Readonly<Record<string, Style>>;
+
+/** English as it is written where a day comes before its month. */
+const LOCALES: Readonly<Record<NoticeLanguage, string>> = { en: 'en-GB', de: 'de-DE', pt: 'pt-PT' };
+
+// Formats take much longer to make than to use.
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function formatOf(locale: string, timeZone: string, style: keyof typeof STYLES): Intl.DateTimeFormat {
+  const key = `${locale} ${timeZone} ${style}`;
+  const format = formats.get(key) ?? new Intl.DateTimeFormat(locale, { ...STYLES[style], timeZone });
+  if (formats.size > 500) formats.clear();
+  formats.set(key, format);
+  return format;
+}
+
+const numbers = new Map<string, Intl.NumberFormat>();
+
+/** `digits`: that matter, at most; without them all are shown. */
+function numbersOf(locale: string, digits?: number): Intl.NumberFormat {
+  const key = `${locale} ${digits}`;
+  const format =
+    numbers.get(key) ?? new Intl.NumberFormat(locale, digits === undefined ? {} : { maximumSignificantDigits: digits });
+  numbers.set(key, format);
+  return format;
+}
+
+/** What is left until a moment: the largest unit, and the next one. */
+export interface Left {
+  readonly days: number;
+  readonly hours: number;
+  readonly minutes: number;
+}
+
+export function leftOf(ms: number): Left {
+  const left = Math.max(0, ms);
+  return {
+    days: Math.floor(left / DAY),
+    hours: Math.floor((left % DAY) / HOUR),
+    minutes: Math.floor((left % HOUR) / MINUTE),
+  };
+}
+
+export class Speech {
+  readonly language: NoticeLanguage;
+  readonly timeZone: string;
+  /** Server's time, or the moment that is read. */
+  readonly now: number;
+  private readonly locale: string;
+  private thisYear: string | undefined;
+
+  constructor(language: NoticeLanguage, timeZone: string, now: number) {
+    this.language = language;
+    this.timeZone = timeZone;
+    this.now = now;
+    this.locale = LOCALES[language];
+  }
+
+  number(n: number): string {
+    return numbersOf(this.locale).format(n);
+  }
+
+  /** An exact decimal with up to so many figures that matter. */
+  decimal(amount: string | number, digits = 3): string {
+    const n = Number(amount);
+    // Whole numbers are never rounded; more digits than a number has are none to keep a format for.
+    return numbersOf(this.locale, Math.min(21, Math.max(digits, String(Math.trunc(n)).length))).format(n);
+  }
+
+  /** `Sunday 24 September 2147`. */
+  full = (at: Instant | number): string => this.format(at, 'full');
+  /** `Friday 29 September`, with the year where it is another one. */
+  date = (at: Instant | number): string => this.format(at, this.isThisYear(at) ? 'date' : 'full');
+  /** `29 September`. */
+  day = (at: Instant | number): string => this.format(at, 'day') + this.yearOf(at);
+  /** `29 Sep`. Intl's own form for Portugal is `29/09`. */
+  short = (at: Instant | number): string =>
+    this.language === 'pt' ? `${this.dayOfMonth(at)} ${this.month(at)}` : this.format(at, 'short');
+  month = (at: Instant | number): string => this.format(at, 'month');
+  /** `29`, where the month stands beside. */
+  dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
+  year = (at: Instant | number): string => this.format(at, 'year');
+  /** `14:00`; `02:30 UTC+02:00` in the hour that comes twice. */
+  time = (at: Instant | number): string => this.format(at, 'time') + offsetIfAmbiguous(inMs(at), this.timeZone);
+  /** `Friday 29 September, 14:00`. */
+  moment = (at: Instant | number): string => `${this.date(at)}, ${this.time(at)}`;
+  /** `29 September, 14:00`. */
+  dayAndTime = (at: Instant | number): string => `${this.day(at)}, ${this.time(at)}`;
+
+  /** The same for a deadline: midnight is 24:00 of the day before, so that nobody comes a day late. */
+  readonly end = {
+    day: (at: Instant | number): string => this.day(this.lastDay(at)),
+    date: (at: Instant | number): string => this.date(this.lastDay(at)),
+    time: (at: Instant | number): string => (this.lastDay(at) === at ? this.time(at) : '24:00'),
+    moment: (at: Instant | number): string => `${this.end.date(at)}, ${this.end.time(at)}`,
+    dayAndTime: (at: Instant | number): string => `${this.end.day(at)}, ${this.end.time(at)}`,
+    daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDay(at)),
+  };
+
+  /** `2147-09-24T13:00`, as fields for a moment have it. */
+  local = (at: Instant | number): string =>
+    `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.format(at, 'time')}`;
+
+  /** How many midnights lie between now and a moment: 0 today, 1 tomorrow, −1 yesterday. */
+  daysFromNow(at: Instant | number): number {
+    const midnight = (ms: number): number => {
+      const [day, month, year] = formatOf('en-GB', this.timeZone, 'key').format(ms).split('/').map(Number) as [
+        number,
+        number,
+        number,
+      ];
+      return Date.UTC(year, month - 1, day);
+    };
+    return Math.round((midnight(inMs(at)) - midnight(this.now)) / DAY);
+  }
+
+  left = (until: Instant | number): Left => leftOf(inMs(until) - this.now);
+
+  /** `a, b and c`. */
+  list(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
+    return new Intl.ListFormat(this.locale, { type }).format(items);
+  }
+
+  private format(at: Instant | number, style: keyof typeof STYLES, locale = this.locale): string {
+    const text = formatOf(locale, this.timeZone, style).format(inMs(at));
+    // British English alone has four letters for one month, and now and then a comma after the weekday.
+    return this.language === 'en' ? text.replace(/Sept\b/, 'Sep').replace(/^(\p{L}+), /u, '$1 ') : text;
+  }
+
+  private lastDay = (at: Instant | number): Instant | number => dayEndedBy(inMs(at), this.timeZone) ?? at;
+  private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
+  private yearOf = (at: Instant | number): string =>
+    this.isThisYear(at) ? '' : `${this.language === 'pt' ? ' de' : ''} ${this.year(at)}`;
+}
+
+const inMs = (at: Instant | number): number => (typeof at === 'number' ? at : msOf(at));
+
+/**
+ * The instant of a local date and time (`2147-09-24T13:00`, or a day alone, which is its end) in a zone; undefined for what is none.
+ * In the hour that comes twice it is the first one.
+ */
+export function instantOfLocal(text: string, timeZone: string): number | undefined {
+  const [, day, time = '23:59'] = /^([12]\d{3}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(?::\d{2})?)?$/.exec(text) ?? [];
+  const wanted = day === undefined ? Number.NaN : Date.parse(`${day}T${time}:00Z`);
+  if (Number.isNaN(wanted)) return undefined;
+  const shown = (ms: number): number => {
+    const [date = '', clock = ''] = [
+      formatOf('en-GB', timeZone, 'key').format(ms),
+      formatOf('en-GB', timeZone, 'time').format(ms),
+    ];
+    return Date.parse(`${date.split('/').toReversed().join('-')}T${clock}:00Z`);
+  };
+  const first = wanted - (shown(wanted) - wanted);
+  const at = first - (shown(first) - wanted);
+  return Number.isNaN(at) ? undefined : at;
+}

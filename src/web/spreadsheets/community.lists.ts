@@ -1,0 +1,141 @@
+// The spreadsheets of people, decisions and refusals.
+import type { RepresentativeShown } from '#community';
+import type { DecidingBarrier, DecidingClause } from '#custody';
+import { proposalFor, type AgendaItem, type ProposalRow } from '#governance';
+import type { Role } from '#kernel';
+import { stateOf } from '#governance/proposals/pages/state.ts';
+import type { Column, Columns, Row } from './columns.ts';
+import type { ListSheets } from './list.ts';
+
+/** The certified count, or the running one if the reader may see it. A vote between options has no yes and no. */
+const votes = ({ number }: Columns): Column[] =>
+  (['yes', 'no', 'abstain'] as const).map((choice) =>
+    number(choice, ({ certificate, counts }) => ((certificate ?? counts) as Row | null)?.[choice]),
+  );
+
+const proposals = (make: Columns): Column[] => [
+  make.text('title'),
+  make.text('state', (row) => stateOf(make.visit, row as unknown as ProposalRow, make.lookups.governance)),
+  make.name('proposer'),
+  make.date('draftedAt'),
+  make.date('closesAt'),
+  make.number('rollSize'),
+  ...votes(make),
+  make.choice('outcome', make.visit.words.decisions.outcome),
+];
+
+function sessions(make: Columns): Column[] {
+  const { visit, lookups } = make;
+  const titleOf = (item: AgendaItem): string | undefined =>
+    'words' in item ? item.words : proposalFor(lookups.governance, visit.viewer, item.proposal)?.title;
+  return [
+    make.date('beginsAt'),
+    make.text('title'),
+    make.choice('kind', visit.words.sessions.kind),
+    make.text('location', ({ place }) => place),
+    make.choice('state', visit.words.spreadsheets.sessions),
+    make.date('closedAt'),
+    make.number('present'),
+    make.name('convenedBy'),
+    make.text('agenda', ({ agenda }) =>
+      (agenda as readonly AgendaItem[]).flatMap((item) => titleOf(item) ?? []).join('; '),
+    ),
+  ];
+}
+
+function members(make: Columns): Column[] {
+  const { spreadsheets, decisions } = make.visit.words;
+  const offices = (roles: readonly Role[]) => roles.filter((role) => role !== 'member');
+  return [
+    make.text('name'),
+    make.choice('state', spreadsheets.members, 'status'),
+    make.text('roles', ({ roles }) =>
+      offices(roles as readonly Role[])
+        .map((role) => decisions.proposing.roles[role][0])
+        .join(', '),
+    ),
+    make.date('admittedAt'),
+    make.date('endedAt'),
+  ];
+}
+
+const parties = (make: Columns): Column[] => [
+  make.text('name'),
+  make.choice('kind', make.visit.words.parties.kinds),
+  make.choice('state', make.visit.words.spreadsheets.parties, 'standing'),
+  make.text('representatives', ({ representatives = [] }) =>
+    (representatives as readonly RepresentativeShown[]).map(({ person }) => make.visit.name(person)).join(', '),
+  ),
+  make.date('registeredAt'),
+];
+
+/** Every protocol and barrier that stood in the way. */
+const rulesOf = ({ clauses, barriers }: Row) => [
+  ...(clauses as readonly DecidingClause[]).map(({ protocol, words }) => ({ code: protocol, words })),
+  ...(barriers as readonly DecidingBarrier[]).map(({ barrier, words }) => ({ code: barrier, words })),
+];
+
+const eachRule = (describe: (rule: ReturnType<typeof rulesOf>[number]) => string) => (row: Row) =>
+  [...new Set(rulesOf(row).map(describe))].join('; ');
+
+const ruleTitle = ({ text, visit }: Columns): Column =>
+  text(
+    'rule',
+    eachRule(({ code }) => visit.protocolTitle(code) ?? code),
+  );
+
+const rules = (make: Columns): Column[] => [
+  ruleTitle(make),
+  make.text(
+    'ruleCode',
+    eachRule(({ code }) => code),
+  ),
+  make.text(
+    'ruleText',
+    eachRule(({ words }) => words),
+  ),
+];
+
+const refusal = (make: Columns, ...between: readonly Column[]): Column[] => [
+  make.date('at'),
+  ...between,
+  make.name('actor'),
+  make.material(),
+  make.lot(),
+  ...make.amount(),
+  ruleTitle(make),
+];
+
+export const COMMUNITY_LISTS: ListSheets = {
+  '/members': { title: 'members', columns: members },
+  '/parties': { title: 'parties', columns: parties },
+  '/proposals': { title: 'proposals', columns: proposals, nested: votes },
+  '/sessions': { title: 'sessions', columns: sessions },
+  '/protocols': {
+    title: 'protocols',
+    columns: ({ text, date }) => [text('title'), date('enactedAt'), date('until'), text('prose')],
+  },
+  '/resolutions': {
+    title: 'resolutions',
+    columns: ({ text, date }) => [text('title'), date('adoptedAt'), text('prose')],
+  },
+  '/refused-requests': { title: 'refused', columns: (make) => refusal(make, make.name('party')), nested: rules },
+  '/denied-offers': {
+    title: 'denied',
+    columns: (make) => refusal(make, make.name('from'), make.name('to', 'intendedReceiver')),
+    nested: rules,
+  },
+  '/sabotage': {
+    title: 'sabotage',
+    columns: (make) => [
+      make.date('reportedAt'),
+      make.name('facility'),
+      make.text('statement'),
+      make.date('occurredAt'),
+      make.name('reporter'),
+      make.choice('state', make.visit.words.spreadsheets.sabotage),
+      make.number('corroborations'),
+      make.date('confirmedAt'),
+    ],
+  },
+};

@@ -1,0 +1,199 @@
+// The spreadsheets of stock, movements, handovers and production.
+import { isMixed } from '#custody/heaps';
+import type { Balance, Balances } from '#custody';
+import { ACCOUNTED, INCOMING } from '#custody/ledger';
+import { add, type Quantity, type Unit } from '#kernel';
+import { exactAmount, unitName } from '../kit/amount.tsx';
+import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
+import type { Column, Columns, Row } from './columns.ts';
+import type { ListSheets } from './list.ts';
+
+/** A heap has no single source or ticket. */
+function sourceOfLot({ text, visit, lookups: { heaps } }: Columns): Column[] {
+  const isHeap = ({ key }: Row): boolean => isMixed(heaps, String(key));
+  return [
+    text('provenance', (row) => (isHeap(row) ? visit.words.custody.counts.sheet.heap : row['provenance'])),
+    text('ticket', (row) => !isHeap(row) && row['ticket']),
+  ];
+}
+
+function happened({ text, visit: { words } }: Columns): Column {
+  const { kinds, movements } = words.custody.ledger;
+  const labels: Readonly<Record<string, string>> = { ...kinds, ...words.spreadsheets.happened };
+  return text('happened', ({ kind, amount, corrects }) => {
+    const label = labels[String(kind)] ?? '';
+    if (corrects !== null) return movements.corrected(label);
+    return kind === 'taken' && Number(amount) > 0 ? words.custody.heaps.forms.recovered.name : label;
+  });
+}
+
+function accounts(make: Columns): Column[] {
+  const { kinds } = make.visit.words.custody.ledger;
+  return [
+    make.material(),
+    make.wasteCode(),
+    make.name('owner'),
+    make.text('unit', (row) => unitName(make.visit, row['unit'] as Unit)),
+    ...[...INCOMING, ...ACCOUNTED].map((term) => ({ ...make.column('number', term), heading: kinds[term] })),
+    make.number('difference'),
+  ];
+}
+
+const share = (make: Columns): Column =>
+  make.column('share', 'share', (row) => {
+    const { n, d } = row['share'] as { readonly n: number; readonly d: number };
+    return Number((n / d).toFixed(6));
+  });
+
+interface RunLine {
+  readonly mass: Quantity;
+  readonly material?: string;
+  readonly quantity?: Quantity;
+  /** Of a loss. */
+  readonly name?: string;
+}
+
+/** The mass of each side of a run, and its lines in words. */
+function sidesOfRun(make: Columns): Column[] {
+  const inWords = ({ mass, material, quantity = mass, name }: RunLine): string =>
+    `${name ?? make.materialName(material)}: ${exactAmount(make.visit, quantity)}`;
+  const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
+  return (['inputs', 'outputs', 'losses'] as const).flatMap((side) => {
+    const linesOf = (row: Row) => row[side] as readonly RunLine[];
+    return [
+      ...make.quantity(side, (row) => linesOf(row).reduce((sum, { mass }) => add(sum, mass), NOTHING)),
+      make.text(side, (row) => linesOf(row).map(inWords).join('; ')),
+    ];
+  });
+}
+
+type Sums = readonly (Pick<Balance, 'material' | 'quantity'> & Row)[];
+
+/** Sources and holders have a column each, because both add up to the whole. */
+function flowRows(body: unknown): Row[] {
+  const { sources, holders, unweighed } = body as Readonly<Record<'sources' | 'holders' | 'unweighed', Sums>>;
+  return [
+    ...sources.map(({ quantity, ...sum }) => ({ ...sum, fromSource: quantity })),
+    ...[...holders, ...unweighed].map(({ quantity, ...sum }) => ({ ...sum, held: quantity })),
+  ];
+}
+
+function flows(make: Columns): Column[] {
+  const { otherSources, individuals } = make.visit.words.spreadsheets;
+  const holder = make.name('custodian', 'holder');
+  return [
+    make.material(),
+    make.text('provenance', ({ source }) => (source === null ? otherSources : source)),
+    ...make.quantity('fromSource'),
+    { ...holder, of: (row) => (row['holder'] === null ? individuals : holder.of(row)) },
+    ...make.quantity('held'),
+    make.materialCode(),
+  ];
+}
+
+const lots = (make: Columns): Column[] => [
+  make.lot('lot', 'key'),
+  make.material(),
+  make.wasteCode(),
+  ...make.amount(),
+  make.choice('method', make.visit.words.spreadsheets.methods),
+  make.name('owner'),
+  make.name('custodian'),
+  make.text('location'),
+  make.date('heldFrom'),
+  ...sourceOfLot(make),
+  make.name('offeredTo'),
+  make.date('leaveBy'),
+  make.materialCode(),
+];
+
+const movements = (make: Columns): Column[] => [
+  make.date('at'),
+  make.lot(),
+  make.material(),
+  make.wasteCode(),
+  happened(make),
+  ...make.amount(),
+  ...make.quantity('balance'),
+  make.name('bookedTo'),
+  make.name('owner'),
+  make.name('custodian'),
+  make.name('formerOwner'),
+  make.name('formerCustodian'),
+  make.text('location'),
+  make.lot('otherLot'),
+  make.text('provenance'),
+  make.text('ticket'),
+  make.text('operation'),
+  make.text('reason'),
+  make.name('by'),
+  make.date('recordedAt'),
+];
+
+const weighedOnArrival = (make: Columns): Column[] =>
+  ['arrived', 'accepted', 'refused'].flatMap((name) => make.quantity(name));
+
+const transfers = (make: Columns): Column[] => [
+  make.date('offeredAt'),
+  make.lot(),
+  make.material(),
+  make.wasteCode(),
+  make.name('from'),
+  make.name('to'),
+  make.choice('passes', make.visit.words.spreadsheets.passes),
+  make.choice('state', make.visit.words.spreadsheets.transfers),
+  ...make.amount(),
+  ...weighedOnArrival(make),
+  make.text('reason'),
+  make.name('offeredBy'),
+  make.date('settledAt'),
+];
+
+export const CUSTODY_LISTS: ListSheets = {
+  '/lots': { title: 'lots', columns: lots },
+  '/lots/overdue': { title: 'lots', columns: lots },
+  '/movements': { title: 'movements', columns: movements },
+  '/ledger': { title: 'ledger', columns: accounts },
+  '/transfers': { title: 'transfers', columns: transfers, nested: weighedOnArrival },
+  '/transfers/unexplained': { title: 'transfers', columns: transfers, nested: weighedOnArrival },
+  '/materials': {
+    title: 'materials',
+    columns: ({ text }) => [
+      text('name'),
+      text('wasteCode'),
+      text('productClass', ({ productClass }) => productClass !== UNCLASSIFIED && productClass),
+      text('materialCode', ({ key }) => key),
+    ],
+  },
+  '/requests': {
+    title: 'requests',
+    columns: (make) => [
+      make.date('at', ({ requestedAt }) => requestedAt),
+      make.name('party'),
+      make.material(),
+      make.lot(),
+      ...make.amount(),
+      make.text('purpose'),
+      make.choice('state', make.visit.words.spreadsheets.requests),
+      make.name('askedOf', 'holder'),
+      make.name('requestedBy'),
+    ],
+  },
+  '/balances': {
+    title: 'balances',
+    rowsIn(body) {
+      const { balanced, unbalanced } = body as Balances;
+      return [...balanced, ...unbalanced].map(({ quantity, ...sum }) => ({ ...sum, ...quantity }));
+    },
+    columns: (make) => [make.material(), make.wasteCode(), ...make.amount(), make.number('lots'), make.materialCode()],
+  },
+  '/flows': { title: 'flows', rowsIn: flowRows, columns: flows },
+  '/shares': { nested: (make) => [share(make)] },
+  '/yields': {
+    nested: (make) => [
+      share(make),
+      make.text('materials', ({ materials }) => [materials].flat().map(make.materialName).join('; ')),
+    ],
+  },
+  '/facilities/:facility/runs': { nested: sidesOfRun },
+};

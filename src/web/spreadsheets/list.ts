@@ -1,0 +1,67 @@
+// How a list chooses the columns of its spreadsheet, and the columns that it gets if it chooses none.
+import type { JsonSchema } from '#http';
+import { INSTANT, isUuid } from '#kernel';
+import type { Words } from '../words/index.ts';
+import { isQuantity, type Column, type Columns, type Row } from './columns.ts';
+
+export interface ListSheet {
+  readonly title?: keyof Words['spreadsheets']['titles'];
+  /** The columns for people. */
+  readonly columns?: (make: Columns) => readonly Column[];
+  /** What the rows hold in nested form. CSV has these columns last. */
+  readonly nested?: (make: Columns) => readonly Column[];
+  /** For an answer that is not a page of rows. Its CSV has the same columns as its workbook. */
+  readonly rowsIn?: (body: unknown) => readonly Row[];
+}
+
+/** By the route's path in the API. */
+export type ListSheets = Readonly<Record<string, ListSheet>>;
+
+/** A value of the schema's shape with nothing in it. A blank row gives an empty list its headings. */
+export function blank({ type, properties, anyOf, oneOf, $ref }: JsonSchema, name = ''): unknown {
+  const [choice] = anyOf ?? oneOf ?? [];
+  if (choice) return blank(choice, name);
+  if (properties) return Object.fromEntries(Object.entries(properties).map(([key, of]) => [key, blank(of, key)]));
+  const [first] = [type].flat();
+  if (first === 'array' || first === 'object' || $ref !== undefined) return first === 'array' ? [] : {};
+  return name === 'unit' ? 'KGM' : '';
+}
+
+const propertiesOf = (rows: readonly Row[]): string[] => [...new Set(rows.flatMap((row) => Object.keys(row)))];
+
+/** Every quantity in the rows in kilograms, and whatever else the list has in nested form. */
+export function nestedColumns(make: Columns, { nested }: ListSheet): Column[] {
+  const properties = propertiesOf(make.rows);
+  return [
+    ...(properties.includes('amount') && properties.includes('unit') ? make.amount() : []),
+    ...properties
+      .filter((name) => make.rows.some((row) => isQuantity(row[name])))
+      .flatMap((name) => make.quantity(name)),
+    ...(nested?.(make) ?? []),
+  ];
+}
+
+/** Left to programs, or shown in kilograms instead. */
+const NOT_FOR_PEOPLE = /^(key|since|position|amount|unit)$|(Hash|Root|Revision)$/;
+
+function plainColumn(make: Columns, name: string): Column | undefined {
+  const { visit, rows } = make;
+  const values = rows.map((row) => row[name]).filter((value) => value !== null && value !== undefined);
+  const all = (test: (value: unknown) => boolean): boolean => values.length > 0 && values.every(test);
+  const hasName = (value: unknown): boolean => !isUuid(value) || visit.nameOf(value) !== undefined;
+  if (name === 'lot') return make.lot();
+  if (name === 'material') return make.material();
+  if (all((value) => typeof value === 'number')) return make.column('number', name);
+  if (all((value) => typeof value === 'string' && INSTANT.test(value))) return make.column('date', name);
+  if (all((value) => typeof value === 'boolean'))
+    return make.column('text', name, ({ [name]: is }) => is !== null && visit.words.readable[is ? 'yes' : 'no']);
+  if (!all((value) => typeof value === 'string') || !values.some(hasName)) return undefined;
+  return make.column('text', name, ({ [name]: value }) => (isUuid(value) ? visit.nameOf(value) : value));
+}
+
+/** The list's chosen columns, or else all that people can read. */
+export const columnsForPeople = (make: Columns, list: ListSheet): readonly Column[] =>
+  list.columns?.(make) ?? [
+    ...propertiesOf(make.rows).flatMap((name) => (NOT_FOR_PEOPLE.test(name) ? [] : (plainColumn(make, name) ?? []))),
+    ...nestedColumns(make, list),
+  ];

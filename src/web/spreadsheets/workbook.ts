@@ -1,0 +1,75 @@
+// A list as an .xlsx file. Every cell has a type, so a code keeps its zeros and what people wrote never runs as a formula.
+import { inTurns } from '#http';
+import type { Instant } from '#kernel';
+import { writeWorkbook, type Worksheet } from '#runtime';
+import type { Visit } from '../visit.ts';
+import type { Column, Row } from './columns.ts';
+
+/** Excel calls a file damaged if a cell has more than 32,767 UTF-16 units, and one character can take two. */
+const CELL_OF_TEXT = /.{1,16000}/gsu;
+const ROWS_IN_A_TURN = 200;
+/** In characters. */
+const WIDTH = { least: 8, date: 16, most: 50, margin: 2 };
+
+/** The text of a proposal can be too long for one cell, and then goes on in the next. */
+function continued({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
+  if (column.heading !== words.spreadsheets.headings.prose) return [column];
+  const partsOf = (row: Row): readonly string[] => column.of(row).match(CELL_OF_TEXT) ?? [];
+  const length = rows.reduce((most, row) => Math.max(most, partsOf(row).length), 1);
+  return Array.from({ length }, (_, part) => ({
+    heading: part === 0 ? column.heading : `${column.heading} (${words.spreadsheets.continued})`,
+    kind: 'text',
+    of: (row) => partsOf(row)[part] ?? '',
+  }));
+}
+
+/**
+ * A spreadsheet knows no time zones, so it gets what the community's clocks showed. It stores a fraction of days:
+ * the added millisecond keeps programs that round down from reading 12:00 as 11:59.
+ */
+const localDate = (say: Visit['say'], at: Instant): Date => new Date(`${say.local(at)}:00.001Z`);
+
+function cellOf({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
+  if (value === '') return null;
+  if (kind === 'date') return localDate(say, value as Instant);
+  return kind === 'text' ? value : Number(value);
+}
+
+function* worksheet(
+  visit: Visit,
+  title: string,
+  columns: readonly Column[],
+  rows: readonly Row[],
+): Generator<void, Worksheet> {
+  const formats = { text: '@', number: undefined, share: '0.00%', date: visit.words.spreadsheets.dateFormat };
+  const widths = columns.map(({ heading }) => Math.max(WIDTH.least, heading.length));
+  const lines = [];
+  for (const row of rows) {
+    const line = columns.map(({ kind, of }, index) => {
+      const value = of(row);
+      widths[index] = Math.max(widths[index] ?? 0, kind === 'date' ? WIDTH.date : value.length);
+      return cellOf(visit, kind, value);
+    });
+    if (lines.push(line) % ROWS_IN_A_TURN === 0) yield;
+  }
+  return {
+    title,
+    rows: lines,
+    columns: columns.map(({ heading, kind }, index) => ({
+      heading,
+      align: kind === 'text' ? 'left' : 'right',
+      width: Math.min(widths[index] ?? 0, WIDTH.most) + WIDTH.margin,
+      format: formats[kind],
+    })),
+  };
+}
+
+export async function workbook(
+  visit: Visit,
+  title: string,
+  chosen: readonly Column[],
+  rows: readonly Row[],
+): Promise<Buffer> {
+  const columns = chosen.flatMap((column) => continued(visit, column, rows));
+  return writeWorkbook(await inTurns(worksheet(visit, title, columns, rows)));
+}

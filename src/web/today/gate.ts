@@ -1,0 +1,39 @@
+// Refused at the gate: whose requests protocols refused on each of the last days.
+import { attemptsSince, type AttemptsCounted } from '#defence/defence-log';
+
+export interface RefusedParty {
+  readonly party: string;
+  /** By day, oldest first. */
+  readonly days: readonly number[];
+  readonly all: number;
+}
+
+export interface Gate {
+  /** When the days begin, ms, oldest first. */
+  readonly days: readonly number[];
+  /** Who was refused most often first. */
+  readonly parties: readonly RefusedParty[];
+  readonly all: number;
+}
+
+/** What had been counted when each day began, and by now. */
+export interface CountedBy {
+  readonly begins: number;
+  readonly before: readonly AttemptsCounted[];
+}
+
+export function gateOf(days: readonly CountedBy[], now: readonly AttemptsCounted[]): Gate {
+  const ends = [...days.slice(1).map(({ before }) => before), now];
+  const byDay = days.map(
+    ({ before }, i) =>
+      new Map(attemptsSince(ends[i] as readonly AttemptsCounted[], before).map(({ party, all }) => [party, all])),
+  );
+  const total = attemptsSince(now, days[0]?.before ?? []);
+  return {
+    days: days.map(({ begins }) => begins),
+    parties: total
+      .map(({ party, all }) => ({ party, all, days: byDay.map((day) => day.get(party) ?? 0) }))
+      .toSorted((a, b) => b.all - a.all),
+    all: total.reduce((sum, { all }) => sum + all, 0),
+  };
+}

@@ -1,0 +1,83 @@
+// What a party from outside finds: its offers, its requests, and why something was refused.
+import { requests, type CustodyTables, type DecidingBarrier, type DecidingClause, type RequestState } from '#custody';
+import { refusedRequests, type DefenceTables } from '#defence/defence-log';
+import type { Instant, Quantity, Unit } from '#kernel';
+import { hasLoads } from '#custody/lots/pages/requests.ts';
+import type { Visit } from '../visit.ts';
+
+export interface Asked {
+  readonly request: string;
+  readonly material: string;
+  readonly holder: string;
+  /** `ended`: declined after loads were sent. */
+  readonly state: RequestState | 'ended';
+  readonly at: Instant;
+}
+
+export interface RefusedShown {
+  readonly attempt: string;
+  readonly party: string;
+  readonly material: string;
+  readonly quantity: Quantity;
+  readonly act: string;
+  readonly at: Instant;
+  /** Title of the rule that refused it. */
+  readonly because: string | undefined;
+}
+
+export interface OutsideShown {
+  /** Whom the reader acts for. */
+  readonly parties: readonly string[];
+  readonly asked: readonly Asked[];
+  readonly refused: readonly RefusedShown[];
+}
+
+const MOST = 6;
+
+const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[] =>
+  rows.toSorted((a, b) => (a.at < b.at ? 1 : -1)).slice(0, MOST);
+
+type Row = ReturnType<typeof refusedRequests>['rows'][number];
+
+/** `materials`: a material's name by its code; `rules`: a rule's title. */
+export const refusedShown =
+  (materials: (code: string) => string, rules: (by: string) => string | undefined) =>
+  ({ key, party, material, amount, unit, act, at, clauses, barriers }: Row): RefusedShown => ({
+    attempt: key,
+    party,
+    act,
+    at,
+    material: materials(material),
+    quantity: { amount, unit: unit as Unit },
+    because: rules(
+      [
+        ...(clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
+        ...(barriers as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
+      ][0] ?? '',
+    ),
+  });
+
+export function outsidePage(
+  { viewer }: Pick<Visit, 'viewer'>,
+  custody: CustodyTables,
+  defence: DefenceTables,
+  materials: (code: string) => string,
+  rules: (by: string) => string | undefined,
+): OutsideShown {
+  const { parties } = viewer;
+  const asked = parties.flatMap((party) => requests(custody, viewer, { party, limit: MOST }).rows);
+  const refused = parties.flatMap((party) => refusedRequests(defence, viewer, { party, limit: MOST }).rows);
+  return {
+    parties,
+    asked: newestFirst(
+      asked.map((row): Asked => ({
+        request: row.key,
+        material: materials(row.material),
+        holder: row.holder,
+        at: row.requestedAt,
+        state: row.state === 'declined' && hasLoads(row) ? 'ended' : (row.state as RequestState),
+      })),
+    ),
+    refused: newestFirst(refused.map(refusedShown(materials, rules))),
+  };
+}

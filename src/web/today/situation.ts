@@ -1,0 +1,133 @@
+// What is going on, in at most three sentences: the most pressing first. Pure: the rules know numbers and addresses, the words are the language's.
+import type { Instant } from '#kernel';
+import { linkTo, type Sentence } from '../kit/phrase.tsx';
+import type { Visit } from '../visit.ts';
+
+/** What an open vote would come to; `unknown` where nobody can tell before the close. */
+export const PROSPECTS = ['passed', 'NotApproved', 'Tied', 'NoQuorum', 'unknown'] as const;
+export type Prospect = (typeof PROSPECTS)[number];
+
+export interface OpenVote {
+  readonly proposal: string;
+  readonly title: string;
+  readonly closesAt: Instant;
+  readonly prospect: Prospect;
+  /** Id of the emergency decision that it would ratify. */
+  readonly ratifies?: string | undefined;
+}
+
+/** What was decided in an emergency, and ends unless an ordinary vote ratifies it. */
+export interface Emergency {
+  readonly decision: string;
+  readonly title: string;
+  readonly to: string;
+  readonly until: Instant;
+  /** Refused requests since it was decided; absent where they are not for the reader to know. */
+  readonly refused?: number | undefined;
+}
+
+export interface Unwitnessed {
+  readonly sabotage: string;
+  readonly facility: string;
+  readonly missing: number;
+}
+
+export interface Situation {
+  /** While founders have still to accept the charter: how many have, of how many. */
+  readonly forming?: { readonly accepted: number; readonly founders: number } | undefined;
+  readonly votes: readonly OpenVote[];
+  /** The one that ends first before the others. */
+  readonly emergencies: readonly Emergency[];
+  readonly sabotage: readonly Unwitnessed[];
+  /** Refused requests of the last seven days. */
+  readonly refused?: number | undefined;
+}
+
+type Speaker = Pick<Visit, 'words' | 'say' | 'to'>;
+
+const MOST = 3;
+/** A longer title would bury what is said of it. */
+const LONGEST_TITLE = 60;
+
+function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
+  const {
+    words: {
+      today: { situation },
+    },
+    say,
+  } = speaker;
+  const [first, ...others] = votes as readonly [OpenVote, ...OpenVote[]];
+  if (others.length === 0) {
+    const title = first.title.length > LONGEST_TITLE ? undefined : first.title;
+    return situation.oneVote(
+      linkTo(speaker.to(`/proposals/${first.proposal}`)),
+      title,
+      first.prospect,
+      say.end.date(first.closesAt),
+    );
+  }
+  const prospects = PROSPECTS.flatMap((prospect) => {
+    const n = votes.filter((vote) => vote.prospect === prospect).length;
+    return n === 0 ? [] : [{ prospect, n }];
+  });
+  return situation.votes(linkTo(speaker.to('/proposals')), votes.length, prospects, (items) => say.list(items));
+}
+
+function ofEmergency(
+  {
+    words: {
+      today: { situation },
+    },
+    say,
+  }: Speaker,
+  { title, to, until }: Emergency,
+  hasVote: boolean,
+): Sentence {
+  return situation[hasVote ? 'endsIfItFails' : 'endsUnlessRatified'](linkTo(to), title, say.left(until));
+}
+
+function ofSabotage(speaker: Speaker, reports: readonly Unwitnessed[]): Sentence {
+  const { situation } = speaker.words.today;
+  const [first, ...others] = reports as readonly [Unwitnessed, ...Unwitnessed[]];
+  if (others.length > 0) return situation.reports(linkTo(speaker.to('/defence')), reports.length);
+  return situation.witnesses(linkTo(speaker.to(`/sabotage/${first.sabotage}`)), first.missing, first.facility);
+}
+
+function ofRefused(speaker: Speaker, refused: number, since: 'emergency' | 'week'): Sentence {
+  return speaker.words.today.situation.refused(
+    linkTo(speaker.to('/defence')),
+    refused,
+    speaker.say.number(refused),
+    since,
+  );
+}
+
+/** What presses: an emergency that nobody votes on, then the votes, and what hangs on them. */
+function pressing(
+  speaker: Speaker,
+  { votes, emergencies, sabotage }: Situation,
+): { readonly sentences: Sentence[]; readonly told?: Emergency } {
+  const [emergency] = emergencies;
+  const vote = emergency && votes.find(({ ratifies }) => ratifies === emergency.decision);
+  const sentences: Sentence[] = [];
+  if (emergency && !vote) sentences.push(ofEmergency(speaker, emergency, false));
+  // “If it fails” speaks of the vote that was named before.
+  if (vote && votes.length > 1) sentences.push(ofEmergency(speaker, emergency as Emergency, false));
+  if (votes.length > 0) sentences.push(ofVotes(speaker, votes));
+  if (vote && votes.length === 1) sentences.push(ofEmergency(speaker, emergency as Emergency, true));
+  if (sabotage.length > 0) sentences.push(ofSabotage(speaker, sabotage));
+  return { sentences, ...(emergency ? { told: emergency } : {}) };
+}
+
+export function situationInWords(speaker: Speaker, situation: Situation): readonly Sentence[] {
+  const { situation: words } = speaker.words.today;
+  const { forming, refused = 0 } = situation;
+  if (forming) return [words.forming(linkTo(speaker.to('/founding')), forming.accepted, forming.founders)];
+  const { sentences, told } = pressing(speaker, situation);
+  if (sentences.length === 0) sentences.push([words.nothing]);
+  // Since an emergency that was just spoken of, or else lately.
+  const isLast = told !== undefined && situation.sabotage.length === 0;
+  if (isLast && told.refused) sentences.push(ofRefused(speaker, told.refused, 'emergency'));
+  else if (refused > 0) sentences.push(ofRefused(speaker, refused, 'week'));
+  return sentences.slice(0, MOST);
+}

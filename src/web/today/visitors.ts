@@ -1,0 +1,61 @@
+// What everybody may know: what the community is, what is in force, what is up for a vote, and how the last votes went.
+import { endings, underWay, type Certificate, type GovernanceTables, type mandatesView } from '#governance';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+import type { RollShown } from '../kit/roll.tsx';
+import type { Visit } from '../visit.ts';
+import { clocksIn, type Runs } from '#personal/my-page';
+import { decidedSince, type Decided } from './news.ts';
+
+export interface InForce {
+  readonly protocol: string;
+  readonly title: string;
+  readonly prose: string;
+  readonly enactedAt: Instant;
+}
+
+export interface PublicShown {
+  readonly votes: readonly { readonly proposal: string; readonly title: string; readonly closesAt: Instant }[];
+  readonly inForce: readonly InForce[];
+  readonly decided: readonly Decided[];
+  readonly clocks: readonly Runs[];
+}
+
+const MOST = { votes: 5, inForce: 6, decided: 3, clocks: 5 } as const;
+
+export function publicPage(
+  visit: Visit,
+  governance: GovernanceTables,
+  mandates: ReaderOf<typeof mandatesView.tables>,
+): PublicShown {
+  const { viewer, now } = visit;
+  const rows = underWay(governance, viewer);
+  const open = rows.flatMap(({ key, title, closesAt, state }) =>
+    closesAt !== null && ['voting', 'override-voting'].includes(state) ? [{ proposal: key, title, closesAt }] : [],
+  );
+  return {
+    votes: open.toSorted((a, b) => (a.closesAt < b.closesAt ? -1 : 1)).slice(0, MOST.votes),
+    inForce: governance.protocol
+      .list({ order: 'newest', limit: MOST.inForce })
+      .rows.map(({ key, title, prose, enactedAt }) => ({ protocol: key, title, prose, enactedAt })),
+    decided: decidedSince(visit, governance, undefined, MOST.decided),
+    // Votes stand beside with their close.
+    clocks: clocksIn(
+      {
+        underWay: rows.filter(({ key }) => !open.some(({ proposal }) => proposal === key)),
+        endings: endings(governance, mandates, now),
+        materials: (code) => code,
+      },
+      now,
+      MOST.clocks,
+    ),
+  };
+}
+
+/** What a certificate counted of yes and no; undefined for a choice between options, and for ballots that could not be opened. */
+export function certifiedBar({ vote }: Decided): RollShown | undefined {
+  const certificate = vote?.certificate as Certificate | null | undefined;
+  return certificate && 'yes' in certificate
+    ? { roll: certificate.roll, yes: certificate.yes, no: certificate.no, abstain: certificate.abstain }
+    : undefined;
+}

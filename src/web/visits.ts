@@ -1,0 +1,116 @@
+// Begins visits: resolves the moment that is read and who reads.
+import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { communityView, PUBLIC, SELF } from '#community';
+import {
+  callerOf,
+  EvidenceLimit,
+  LogReader,
+  readingOf,
+  Secrets,
+  ServiceClock,
+  timeOfPosition,
+  typedIn,
+  Views,
+} from '#http';
+import { msOf, type Instant, type Viewer, type Rejection } from '#kernel';
+import { noticesView } from '#personal/notices';
+import { PRESENT } from '#runtime';
+import { NameIndex } from './name-index.ts';
+import { instantOfLocal } from './speech.ts';
+import { Visit, type VisitFacts } from './visit.ts';
+
+/** What the guard has said of the caller; a visitor where it never came to that. */
+function seenBy(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
+  try {
+    const { viewer, identity } = callerOf(request);
+    return { viewer, signIn: identity?.issuer === 'browser' ? identity.subject : undefined };
+  } catch {
+    return { viewer: PUBLIC };
+  }
+}
+
+@Injectable()
+export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
+  private readonly names = new NameIndex((sealed) => this.secrets.open(sealed));
+
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+    private readonly secrets: Secrets,
+    private readonly evidenceLimit: EvidenceLimit,
+  ) {}
+
+  /** A city's names take a while to decrypt, so that starts before anybody asks. If it fails, the first list tries again. */
+  onApplicationBootstrap(): void {
+    void this.views
+      .read(communityView)
+      .then((community) => this.names.catchUp(community))
+      .catch(() => undefined);
+  }
+
+  onModuleDestroy(): void {
+    this.names.close();
+  }
+
+  /** @param refused the refusal of the form that the request brought @throws Rejection InvalidAsOf, InstantInFuture */
+  async begin(request: FastifyRequest, refused?: Rejection): Promise<Visit> {
+    const reading = request.method === 'POST' ? {} : readingOf(request);
+    const present = await this.views.read(
+      communityView,
+      reading.waitFor === undefined ? PRESENT : { waitFor: reading.waitFor },
+    );
+    const chosen = this.chosen(request, present.tables.community.get(SELF)?.timeZone);
+    const asOf = reading.asOf ?? (chosen === undefined ? undefined : this.log.positionAt(chosen));
+    const { position, tables: people } =
+      asOf === undefined ? present : await this.views.read(communityView, { asOf, waitFor: asOf });
+    const isPast = asOf !== undefined;
+    return this.visit({
+      request,
+      position,
+      people,
+      isPast,
+      now: isPast ? (chosen ?? timeOfPosition(this.log)(position)) : this.clock.now(),
+      refused: refused && { rejection: refused, typed: new Map(typedIn(request)) },
+    });
+  }
+
+  /** For a JSON route: the visit that the caller would have had at the moment that the route reads. */
+  async beside(request: FastifyRequest, position: number, now: Instant): Promise<Visit> {
+    const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
+    return this.visit({ request, position, people, isPast: false, now: msOf(now), refused: undefined });
+  }
+
+  private async visit(
+    facts: Omit<VisitFacts, 'viewer' | 'language' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
+  ): Promise<Visit> {
+    const { viewer, signIn } = seenBy(facts.request);
+    const notices = viewer.person === undefined ? undefined : await this.views.read(noticesView);
+    return new Visit({
+      ...facts,
+      viewer,
+      signIn,
+      language: notices?.tables.contact.get(viewer.person as string)?.language ?? null,
+      evidenceLimit: this.evidenceLimit.bytes,
+      open: (sealed) => this.secrets.open(sealed),
+      names: this.names,
+      read: async (view, at) => (await this.views.read(view, { asOf: at, waitFor: at })).tables,
+    });
+  }
+
+  /** The moment that somebody has picked, in the community's time, ms: what lies ahead is now. */
+  private chosen(request: FastifyRequest, timeZone = 'UTC'): number | undefined {
+    const { at } = request.query as { readonly at?: string };
+    const moment = at === undefined ? undefined : instantOfLocal(at, timeZone);
+    return moment === undefined || moment >= this.clock.now() ? undefined : moment;
+  }
+
+  /** Waits until pages show what a command did. */
+  async shown({ position }: { readonly position: number }): Promise<void> {
+    await Promise.all([
+      this.views.read(communityView, { waitFor: position }),
+      this.views.read(noticesView, { waitFor: position }),
+    ]);
+  }
+}

@@ -1,0 +1,165 @@
+// Documentaries over HTTP: a steward compiles one, a visitor downloads it, and the command line checks it.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { unzipSync } from 'fflate';
+import { PUBLIC } from '#community';
+import { checkBundle, filesInZip } from '#chronicle/documentaries/bundle';
+import { maySee } from '#kernel';
+import { keyIn } from '#history/proofs';
+import { catalogue } from '#registry.ts';
+import { biolithic } from '../../../cli/biolithic.ts';
+import { download, openChronicle, unpack, type Chronicle } from '../town.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { temporaryDirectory } from '../../../support/temporary.ts';
+
+const YEAR = { from: '2147-01-01', to: '2147-12-31' };
+const scratch = temporaryDirectory();
+let town: Chronicle;
+let zara: Browser, visitor: Browser;
+let key: string, second: string, path: string;
+
+beforeAll(async () => {
+  town = await openChronicle();
+  [zara, visitor] = [await browserOf(town.service, town.zara.id), new Browser(town.service.url)];
+  ({ key } = await town.reads<{ key: string }>(town.zara, '/record/key'));
+  second = await town.drafts('<script>alert(1)</script>', 'How it began. <img src=x onerror=alert(1)>');
+  await town.publishes(second);
+  await town.drafts('Unfinished thoughts', 'Not for anybody yet.');
+});
+afterAll(async () => {
+  scratch.remove();
+  await town.close();
+});
+
+const zipOf = (address: string, headers = {}) => download(town.service.url + address, headers);
+
+/** The text files of a download, by path. */
+async function textsOf(address: string, headers = {}): Promise<Record<string, string>> {
+  const files = Object.entries(unzipSync(await zipOf(address, headers)));
+  return Object.fromEntries(files.map(([name, bytes]) => [name, Buffer.from(bytes).toString()]));
+}
+
+const pagesIn = (files: Record<string, string>): string =>
+  Object.entries(files)
+    .flatMap(([name, text]) => (name.endsWith('.html') ? [text] : []))
+    .join();
+
+const publishes = async (contents: object) =>
+  `/documentaries/${await town.makes(town.zara, 'POST /documentaries', { title: 'Report', ...contents })}`;
+
+test('a member who may not compile one is told who can', async () => {
+  const { text, html } = await (await browserOf(town.service, town.mara.id)).open('/documentaries');
+  expect(text).toContain('Zara');
+  expect(html).not.toContain('/documentaries/new');
+});
+
+test('a steward ticks published stories and numbers them, and a mistake keeps what was typed', async () => {
+  expect((await zara.open('/documentaries/new')).text).not.toContain('Unfinished thoughts');
+  const typed = {
+    title: 'Our first year',
+    introduction: 'For our <b>funders</b>.',
+    [`stories.${town.story}`]: 'on',
+    [`place.${town.story}`]: '7',
+    [`stories.${second}`]: 'on',
+    [`place.${second}`]: '2',
+  };
+  const refused = await zara.send('/documentaries/new', { ...typed, from: YEAR.from });
+  expect(refused.text).toContain('needs a first day, and a last day');
+  expect(refused.html).toContain('value="7"');
+  expect((await zara.send('/documentaries/new', { ...typed, ...YEAR, to: '2147-02-30' })).status).toBe(400);
+
+  path = (await zara.send('/documentaries/new', { ...typed, ...YEAR })).location as string;
+  expect((await visitor.open('/documentaries')).text).toContain('2 chapters · 1 January 2147 to 31 December 2147');
+  expect((await visitor.open(path)).text).toMatch(/<b>funders<\/b>.*1 <script>.*2 The copper stays.*Download the/);
+  expect((await visitor.open(path)).text).toMatch(/How to check a copy.*biolithic verify documentary PATH --key KEY/);
+});
+
+test('the report has the decisions and tonnage of its period, and of no other', async () => {
+  const { text } = await visitor.open(`${path}/report`);
+  expect(text).toContain('The period is not over.');
+  expect(text).toContain('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed. Status: In force.');
+  expect(text).toMatch(/Taken in 1,200 kg .* Refused requests 1 Refused sales and offers 0/);
+  expect(text).toContain('Copper 1,200 kg 0 kg 0 kg 1,200 kg');
+
+  const between = await visitor.open(`${await publishes({ from: '2147-03-02', to: '2147-03-03' })}/report`);
+  expect(between.text).toContain('Copper 0 kg 0 kg 0 kg 1,200 kg');
+  expect(between.text).toContain('No vote was decided in this period.');
+  const before = await textsOf(`${await publishes({ from: '2146-01-01', to: '2146-12-31' })}/zip`);
+  expect(before['report.html']).toContain('No material was recorded by weight.');
+});
+
+test('a steward downloads what a visitor does, and what authors wrote stays text', async () => {
+  const files = await textsOf(`${path}/zip`);
+  expect(await textsOf(`${path}/zip`, { authorization: `Bearer ${town.zara.token}` })).toEqual(files);
+  expect(files['chapter-2.html']).toContain(`src="media/${town.picture}.jpg"`);
+  expect(files).toHaveProperty([`media/${town.picture}.jpg`]);
+  expect(pagesIn(files)).not.toMatch(/Unfinished thoughts|East yard|\bKim\b/);
+  expect(files['chapter-1.html']).toContain('How it began.');
+  expect(pagesIn(files)).not.toMatch(/<script|<img src=x|<form|(href|src)="\//);
+});
+
+test('a download that has ended or was broken off makes room for the next', async () => {
+  const url = `${town.service.url}${path}/zip`;
+  for (let n = 0; n < 5; n++) {
+    await fetch(url, { method: 'HEAD' });
+    await (await fetch(url)).body?.cancel();
+  }
+  expect(await textsOf(`${path}/zip`)).toHaveProperty(['index.html']);
+});
+
+test('it proves public entries only', async () => {
+  const zip = join(scratch.path, 'proven.zip');
+  writeFileSync(zip, await zipOf(`${path}/zip`));
+  const checked = await checkBundle(await filesInZip(zip), keyIn(key), catalogue);
+  const events = 'events' in checked ? checked.events : [];
+  expect(events.map(({ type }) => type)).toEqual([
+    'ProposalCertified',
+    'ProtocolEnacted',
+    'StoryPublished',
+    'StoryPublished',
+  ]);
+  expect(events.filter((event) => !maySee(PUBLIC, catalogue.audienceOf(event)))).toEqual([]);
+});
+
+test('the command line accepts the zip, and names the page that was changed in the folder', async () => {
+  const [zip, folder, bytes] = [join(scratch.path, 'year.zip'), join(scratch.path, 'year'), await zipOf(`${path}/zip`)];
+  writeFileSync(zip, bytes);
+  const genuine = await biolithic('verify', 'documentary', zip, `--key=${key}`);
+  expect(genuine).toMatchObject({ code: 0, stdout: expect.stringContaining('The documentary is genuine.') });
+  expect(genuine.stdout).toMatch(/Proven entries\n.* It passed\.[^]*Signed figures\n.*Taken in: 1,200 kg[^]*Not shown/);
+
+  unpack(bytes, folder);
+  writeFileSync(join(folder, 'report.html'), '12,000 kg');
+  const altered = await biolithic('verify', 'documentary', folder, `--key=${key}`);
+  expect(altered).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining('changed: report.html') });
+});
+
+test('a withdrawn picture and totals that are no longer public are gone, from past moments too', async () => {
+  const before = await town.commons.place.head();
+  const { withdrawal } = await town.reads<{ withdrawal: string }>(town.zara, `/media/${town.picture}`);
+  await town.does(town.mara, `POST ${new URL(withdrawal).pathname}`, {});
+  await town.commons.decides({ kind: 'change-rules', rules: { publicity: { pictures: true } } });
+  for (const moment of ['', `?asOf=${before}`]) {
+    const files = await textsOf(`${path}/zip${moment}`);
+    expect(Object.keys(files).filter((name) => name.startsWith('media/'))).toEqual([]);
+    expect(files['report.html']).toContain('has not made its totals public');
+    expect(pagesIn(files) + files['proof/record.json']).not.toMatch(/carry a bale|1,200|1\.2 tonnes/);
+  }
+});
+
+test('a steward changes and then withdraws it, which reaches past moments too', async () => {
+  expect((await zara.open(`${path}/change`)).text).toMatch(/<script>.*The copper stays/);
+  const changed = await zara.send(`${path}/change`, { title: 'Shorter', [`stories.${second}`]: 'on' });
+  expect(changed.location).toBe(path);
+  expect(Object.keys(await textsOf(`${path}/zip`)).filter((name) => name.endsWith('.html'))).toEqual([
+    'index.html',
+    'chapter-1.html',
+    'check.html',
+  ]);
+  const before = await town.commons.place.head();
+  expect((await zara.send(`${path}/withdrawal`)).location).toBe('/documentaries');
+  for (const gone of [path, `${path}/report`, `${path}/zip`])
+    expect((await visitor.open(`${gone}?asOf=${before}`)).status).toBe(404);
+  expect((await visitor.open(`/documentaries?asOf=${before}`)).text).not.toContain('Shorter');
+});

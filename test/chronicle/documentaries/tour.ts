@@ -1,0 +1,13 @@
+// A tour of every route and event for documentaries.
+import type { Tour } from '../../tours/tour.ts';
+
+export const documentaries: Tour = {
+  sight: { DocumentaryPublished: [], DocumentaryChanged: [], DocumentaryWithdrawn: [] },
+  async walk({ zara, does, makes, reads }) {
+    const report = { title: 'Our year', from: '2147-01-01', to: '2147-12-31' };
+    const path = `/documentaries/${await makes(zara, 'POST /documentaries', report)}`;
+    await does(zara, `PUT ${path}`, { ...report, introduction: 'It was a good one.' });
+    for (const read of ['/documentaries', path, `${path}/zip`]) await reads(zara, read);
+    await does(zara, `DELETE ${path}`);
+  },
+};

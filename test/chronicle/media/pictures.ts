@@ -1,0 +1,61 @@
+// Files to publish, and a way to add them over HTTP.
+import { randomBytes, randomUUID } from 'node:crypto';
+import { Transformer } from '@napi-rs/image';
+import { POSITION } from '../../support/photo.ts';
+import type { Reply } from '../../support/town.ts';
+
+export const EVERYTHING_PUBLIC = { totals: true, names: true, pictures: true };
+
+/** A JPEG of noise, so that no two are the same medium. */
+export const newPicture = (width = 16, height = 12): Buffer =>
+  Transformer.fromRgbaPixels(randomBytes(width * height * 4), width, height).jpegSync(90);
+
+/** A box of an MP4 file. */
+export function box(name: string, ...content: readonly (string | Buffer)[]): Buffer {
+  const bytes = Buffer.concat([Buffer.alloc(4), ...[name, ...content].map((part) => Buffer.from(part))]);
+  bytes.writeUInt32BE(bytes.length);
+  return bytes;
+}
+
+/** The outline of a phone's MP4, with the position wherever phones put it. It does not play. */
+export const newFilm = (handler = 'vide'): Buffer =>
+  Buffer.concat([
+    box('ftyp', 'mp42'),
+    box('uuid', POSITION),
+    box(
+      'moov',
+      box('udta', box('loci', POSITION)),
+      box('meta', POSITION),
+      box('trak', box('mdia', box('hdlr', Buffer.alloc(8), handler)), box('udta', POSITION)),
+    ),
+    box('mdat', randomBytes(100)),
+  ]);
+
+interface Author {
+  readonly token: string | undefined;
+}
+
+async function send(url: string, method: string, { token }: Author, type: string, body: Buffer | string) {
+  const headers = { authorization: `Bearer ${token}`, 'idempotency-key': randomUUID(), 'content-type': type };
+  const response = await fetch(url, { method, headers, body: body as BodyInit });
+  return { status: response.status, body: (await response.json()) as Reply['body'] };
+}
+
+export const upload = (url: string, author: Author, file: Buffer) =>
+  send(`${url}/media`, 'POST', author, 'application/octet-stream', file);
+
+/** Adds and describes a file at the service at `url`. @returns the medium's id */
+export async function addPicture(
+  url: string,
+  author: Author,
+  description = 'Two people carry a bale.',
+  file = newPicture(),
+): Promise<string> {
+  const added = await upload(url, author, file);
+  if (added.status !== 200) throw new Error(JSON.stringify(added.body));
+  const medium = added.body['hash'] as string;
+  const body = JSON.stringify({ description, consent: 'agreed' });
+  const described = await send(`${url}/media/${medium}/description`, 'PUT', author, 'application/json', body);
+  if (described.status !== 200) throw new Error(JSON.stringify(described.body));
+  return medium;
+}

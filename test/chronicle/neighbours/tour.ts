@@ -1,0 +1,28 @@
+// A tour of every route for neighbours. The events are public, which test/chronicle/neighbours/pages/neighbours.test.ts checks.
+import { openOtherTown } from './other-town.ts';
+import type { Tour } from '../../tours/tour.ts';
+
+export const neighbours: Tour = {
+  sight: {},
+  checkedElsewhere: [
+    'NeighbourAdded',
+    'NeighbourRemoved',
+    'NeighbourNewsRead',
+    'NeighbourWitnessed',
+    'NeighbourHistoryChanged',
+    'NeighbourMissed',
+    'NeighbourReachedAgain',
+  ],
+  async walk({ commons, zara, does, reads }) {
+    const at = commons.place.in({});
+    const other = await openOtherTown({
+      rules: [{ id: 'copper-stays', title: 'Copper stays', at }],
+      rallies: [{ title: 'Hold the gate', place: 'North Gate', until: at }],
+    });
+    const { body } = await does(zara, 'POST /neighbours', { address: other.url });
+    const path = `/neighbours/${body['neighbour'] as string}`;
+    for (const read of ['/bulletin', '/neighbours', path]) await reads(zara, read);
+    await does(zara, `DELETE ${path}`);
+    await other.close();
+  },
+};

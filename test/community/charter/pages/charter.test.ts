@@ -1,0 +1,119 @@
+// The charter tells its rules in sentences, and a member proposes a change to any of them.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { faultOfRules, FOUNDING_RULES } from '#community';
+import type { Duration } from '#kernel';
+import { RULE_GROUPS } from '#community/charter/pages/charter.page.tsx';
+import { Mistake, type Input } from '#community/charter/pages/inputs.tsx';
+import { ruleInWords } from '#community/charter/pages/sentences.ts';
+import { SETTINGS } from '#community/charter/pages/settings.tsx';
+import { withSuggestions } from '#community/charter/pages/usual.ts';
+import { WORDS } from '#web/words';
+import { Commons } from '../../../journeys/people.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
+import { reader } from '../../../web/reader.ts';
+
+const RULES = Object.keys(WORDS.en.charter.rules);
+const UNSET_BY_DEFAULT = ['emergency', 'veto', 'delegation', 'roleMinimum'];
+
+let commons: Commons;
+let iva: Browser;
+beforeAll(async () => {
+  commons = await Commons.found();
+  iva = await browserOf(commons.place.service, commons.iva.id);
+});
+afterAll(() => commons.close());
+
+async function proposes(rule: string, fields: Record<string, string> = {}) {
+  const path = `/charter/rules/${rule}`;
+  return iva.send(path, { ...fieldsOn((await iva.open(path)).html, path), prose: 'It suits us better.', ...fields });
+}
+
+async function proposed(rule: string, fields: Record<string, string> = {}) {
+  const { location, text } = await proposes(rule, fields);
+  if (location === null) throw new Error(text);
+  return { ...(await iva.open(location)), rules: (await commons.iva.reads(location)).body.measure.rules };
+}
+
+test('every rule is on the page once, and only members are offered to change it', async () => {
+  expect(Object.values(RULE_GROUPS).flat().toSorted()).toEqual(RULES.toSorted());
+  const { text } = await iva.open('/charter');
+  expect(text.match(/Propose a change/g)).toHaveLength(RULES.length);
+  expect(text).toContain('A proposal needs more than 50% of the yes and no votes, with at least 1/3 of the voters');
+  const visitor = await new Browser(commons.place.service.url).open('/charter');
+  expect(visitor.text).toContain('There are no emergency sessions.');
+  expect(visitor.text).not.toContain('Propose a change');
+});
+
+test.each(RULES.filter((rule) => !UNSET_BY_DEFAULT.includes(rule)))(
+  'the form for %s begins as the rule is',
+  async (rule) => {
+    expect((await proposes(rule)).text).toContain(WORDS.en.refusals('RulesUnchanged'));
+  },
+);
+
+test.each(UNSET_BY_DEFAULT)('%s can be switched on with the suggested settings', async (rule) => {
+  expect(Object.keys((await proposed(rule)).rules)).toEqual([rule]);
+});
+
+test('the draft shows the rule as it is and as it would be', async () => {
+  const { text, rules } = await proposed('voting', { 'rules.voting': '36', 'rules.voting-unit': 'hours' });
+  expect(rules).toEqual({ voting: { hours: 36 } });
+  expect(text).toMatch(/Members have at least 7 days to vote\..*Members have at least 36 hours to vote\./);
+});
+
+test('a charter that says nothing of the public publishes nothing, until a vote changes that', async () => {
+  const { text, rules } = await proposed('publicity', { 'rules.publicity.pictures': 'on' });
+  expect(rules).toEqual({ publicity: { totals: false, names: false, pictures: true } });
+  expect(text).toMatch(/Pictures, sound and film are not published\..*Pictures, sound and film may be published/);
+});
+
+test.each(['2/5', '40%', '40', ' 40,0 % '])('a quorum can be typed as “%s”', async (typed) => {
+  const { rules } = await proposed('decision', { 'rules.decision.ordinary.quorum': typed });
+  expect(rules.decision.ordinary.quorum).toEqual({ n: 2, d: 5 });
+});
+
+test.each([
+  ['voting', { 'rules.voting': '91' }, 'Enter 90 or less.'],
+  ['voting', { 'rules.voting': 'a week' }, 'Enter a whole number.'],
+  ['decision', { 'rules.decision.ordinary.threshold': '1/3' }, 'Enter 50% or more'],
+  ['decision', { 'rules.decision.ordinary.quorum': '4/3' }, 'Enter a share, such as 1/3 or 40%.'],
+  ['privacy', { 'rules.privacy.usual': 'secret' }, 'Turn those rules off first'],
+  ['admission', { 'rules.admission': '2' }, 'cannot take more stewards than the minimum'],
+  ['emergency', { 'rules.emergency.effect': '2' }, 'would end before an ordinary vote could ratify it'],
+  ['emergency', { 'rules.emergency.decision.threshold': '50%' }, 'needs a higher majority'],
+])('a mistake in %s is named, and what was typed stays: %j', async (rule, fields, fault) => {
+  const { status, text, html } = await proposes(rule, fields);
+  expect([status, text]).toEqual([400, expect.stringContaining(fault)]);
+  expect(fieldsOn(html, `/charter/rules/${rule}`)).toMatchObject({ ...fields, prose: 'It suits us better.' });
+});
+
+test('a wait for close results is promised only if voting lasts as long', () => {
+  const told = (voting: Duration) => ruleInWords(reader(), { ...FOUNDING_RULES, voting }, 'contest');
+  expect(told({ days: 2 })).toBe('A close result waits 2 days, so that it can be disputed.');
+  expect(told({ minutes: 2 })).toMatch(/^No result waits for disputes\. .* if voting lasts at least 2 days\.$/);
+});
+
+test('a rule that does not exist has no form', async () => {
+  expect((await iva.open('/charter/rules/constructor')).status).toBe(404);
+});
+
+describe('a value that its field accepts is within the charter’s bounds', () => {
+  const TYPED = ['0', '1', '2', '3', '7', '8', '9', '10', '15', '49', '90', '91', '101', '365', '366', '10001', '1/2'];
+  const CLASHES = /^(emergency\.effect lasts for as long|an emergency asks|as many stewards|votes that are)/;
+
+  test.each(Object.entries<Input<unknown>>(SETTINGS))('%s', (setting, input) => {
+    const faults = TYPED.flatMap((text) =>
+      ['days', 'hours', 'minutes'].flatMap((unit) => {
+        const value = input.read((part) => (part === 'unit' ? unit : text), 'en', undefined);
+        if (value instanceof Mistake) return [];
+        const rules = JSON.parse(JSON.stringify(withSuggestions(FOUNDING_RULES)));
+        const path = setting.split('.');
+        const last = path.pop() ?? '';
+        path.reduce((tree, key) => (tree[key] ??= {}), rules)[last] = value;
+        return faultOfRules(rules) ?? [];
+      }),
+    );
+    expect(faults.filter((fault) => !CLASHES.test(fault))).toEqual([]);
+  });
+});

@@ -1,0 +1,129 @@
+// From the link that the service prints to a community in force, by browsers alone.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { Browser, fieldsOfLink } from '../../../support/plain-browser.ts';
+import { startTestService, type ServiceHere } from '../../../support/service.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
+
+let here: ServiceHere;
+let zara: Browser;
+let printed: string;
+/** Printed by another start, and never opened. */
+let left: string;
+
+const WORDS = 'What we reclaim is ours to decide on.';
+const FOUNDING = {
+  name: 'Rivermouth',
+  founderName: 'Zara',
+  charterText: WORDS,
+  'founders:number': '3',
+  language: 'en',
+  timeZone: 'Europe/Lisbon',
+};
+const invitationsOn = (html: string): string[] =>
+  [...html.matchAll(/data-share="([^"]+)"/g)].map(([, url = '']) => url);
+const partsOf = (url: string): { readonly path: string; readonly code: string } => ({
+  path: new URL(url).pathname,
+  code: new URL(url).hash.slice(1),
+});
+
+beforeAll(async () => {
+  here = await startTestService();
+  left = here.service.foundingUrl();
+  // A link names the second until which it holds.
+  await new Promise((done) => setTimeout(done, 1_100));
+  printed = here.service.foundingUrl();
+  zara = new Browser(here.url);
+});
+afterAll(() => here.close());
+
+test('without the link nobody is offered to found', async () => {
+  const passer = new Browser(here.url);
+  expect((await passer.open('/founding')).text).toContain('There is no community here yet');
+  expect((await passer.send('/founding', FOUNDING)).status).toBe(401);
+});
+
+test('the link signs the first founder in, once', async () => {
+  expect(await zara.send('/sign-in', fieldsOfLink(printed))).toMatchObject({ status: 303, location: '/founding' });
+  expect((await zara.open('/founding')).text).toContain('Name of the community');
+  const again = await new Browser(here.url).send('/sign-in', fieldsOfLink(printed));
+  expect([again.status, again.text]).toEqual([410, expect.stringContaining('has already been used')]);
+});
+
+test('a form that misses something comes back with what was typed', async () => {
+  const { status, html } = await zara.send('/founding', { ...FOUNDING, name: '' });
+  expect(status).toBe(400);
+  expect(html).toContain('value="Zara"');
+  expect(html).toContain('href="#name"');
+});
+
+test('a rule that is out of bounds is named beside its field', async () => {
+  const form = { ...fieldsOn((await zara.open('/founding')).html, '/founding'), ...FOUNDING, 'small.voting': '0' };
+  expect((await zara.send('/founding', form)).text).toContain('Time to vote : Enter 1 or more.');
+});
+
+test('founding leads to the invitations of the others, which another site cannot have had sent', async () => {
+  expect((await zara.send('/founding', FOUNDING, { 'sec-fetch-site': 'cross-site' })).status).toBe(403);
+  const form = {
+    ...fieldsOn((await zara.open('/founding')).html, '/founding'),
+    ...FOUNDING,
+    preset: 'town',
+    'town.voting': '5',
+  };
+  expect(await zara.send('/founding', form)).toMatchObject({ status: 303, location: '/founding' });
+  const { text, html } = await zara.open('/founding');
+  expect(text).toContain('Rivermouth needs two more founders.');
+  expect(invitationsOn(html)).toHaveLength(2);
+  expect(invitationsOn((await new Browser(here.url).open('/founding')).html)).toEqual([]);
+});
+
+test('what is left of printed links opens nothing once there is a community', async () => {
+  expect((await new Browser(here.url).send('/sign-in', fieldsOfLink(left))).status).toBe(410);
+});
+
+test('an invitation that went astray is replaced, and opens nothing any more', async () => {
+  const [astray = ''] = invitationsOn((await zara.open('/founding')).html);
+  const { path, code } = partsOf(astray);
+  expect(
+    (await zara.send(`/founding/invitations/${path.split('/').at(-1)}/replacement`, { 'lost:boolean': 'true' })).status,
+  ).toBe(303);
+  expect(invitationsOn((await zara.open('/founding')).html)).not.toContain(astray);
+  expect((await new Browser(here.url).send(path, { name: 'Thief', code })).status).toBe(403);
+});
+
+test('with the last founder who agrees the community is in force', async () => {
+  const names = ['Oren', 'Iva'];
+  for (const url of invitationsOn((await zara.open('/founding')).html)) {
+    const [{ path, code }, name = ''] = [partsOf(url), names.pop()];
+    const founder = new Browser(here.url);
+    expect((await founder.open(path)).text).toContain(WORDS);
+    expect(await founder.send(path, { name, code })).toMatchObject({ status: 303, location: '/founding' });
+  }
+  expect((await zara.open('/founding')).text).toContain('All three founders are in. Rivermouth has begun.');
+  expect(await new Browser(here.url).open('/founding')).toMatchObject({ status: 303, location: '/' });
+});
+
+test('the community has the town’s rules, as the founder adjusted them', async () => {
+  const { text } = await zara.open('/charter');
+  expect(text).toContain('Members have 3 days to read the final text');
+  expect(text).toContain('Members have at least 5 days to vote.');
+  expect(text).toContain('Members can vote on paper.');
+  expect(text).toContain('Any steward can call an emergency session');
+});
+
+test('the founder has chosen what may be public', async () => {
+  expect((await zara.open('/charter')).text).toContain(
+    'Totals of material may be published. Outside parties are not named in stories, but the public record lists them. Pictures, sound and film may be published',
+  );
+});
+
+test('Today shows the next steps instead of empty sections', async () => {
+  const { text } = await zara.open('/');
+  expect(text).toMatch(/Next steps Decide what stays here .* Take in your first load .* Invite everybody else/);
+  expect(text).not.toMatch(/Elect a keeper|No vote is open|Refused at the gate/);
+});
+
+test('a mistyped address keeps the founder signed in', async () => {
+  const { status, text } = await zara.open('/no-such-page');
+  expect([status, text]).toEqual([404, expect.stringContaining('Zara')]);
+  expect(text).not.toContain('Sign in');
+});

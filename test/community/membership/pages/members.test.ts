@@ -1,0 +1,118 @@
+// What members read about one of them, and what they and stewards can do there: by pages alone.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
+import { startTestService, type ServiceHere } from '../../../support/service.ts';
+import { Town, type Townsperson } from '../../../support/town.ts';
+
+let here: ServiceHere;
+let town: Town;
+let zara: Browser;
+let oren: Browser;
+let mara: Townsperson;
+let hers: Browser;
+let page: string;
+
+beforeAll(async () => {
+  here = await startTestService();
+  town = await Town.found(here);
+  mara = await town.member('Mara');
+  [zara, oren, hers] = (await Promise.all(
+    [town.zara, town.oren, mara].map(({ person }) => browserOf(here, person)),
+  )) as [Browser, Browser, Browser];
+  page = `/members/${mara.person}`;
+});
+afterAll(() => here.close());
+
+/** A page, when it says what follows by itself from something else. */
+async function saying(browser: Browser, path: string, words: string): Promise<PageSeen> {
+  for (let tries = 0; tries < 600; tries += 1) {
+    const seen = await browser.open(path);
+    if (seen.text.includes(words)) return seen;
+    await sleep(50);
+  }
+  throw new Error(`${path} never said: ${words}`);
+}
+
+test('a member is told to members, and to nobody else', async () => {
+  expect((await oren.open(page)).text).toMatch(/Mara is a member\. .*Let in by Zara/);
+  expect((await hers.open(page)).text).toContain('This is what other members see about you. Go to your own page');
+  const stranger = await new Browser(here.url).open(page);
+  expect([stranger.status, stranger.text.includes('Mara')]).toEqual([403, false]);
+});
+
+test('members find her by part of her name, and visitors do not', async () => {
+  expect((await oren.open('/members')).html).toContain('name="search"');
+  const { html } = await oren.open('/members?search=+MÁR+');
+  expect([...html.matchAll(/href="(\/members\/[^"]+)"/g)].map(([, path]) => path)).toEqual([page]);
+  expect((await oren.open('/members?search=nobody')).text).toContain('Nobody matches “nobody”');
+  expect((await new Browser(here.url).open('/members?search=mar')).html).not.toContain(page);
+  expect((await oren.open('/members?cursor=stale')).status).toBe(400);
+});
+
+test('her page leads to proposing a role for her, or her expulsion', async () => {
+  const { html } = await hers.open(page);
+  for (const kind of ['grant-role', 'expel-member']) {
+    const path = `/proposals/new?kind=${kind}&person=${page.split('/').at(-1)}`;
+    expect(html).toContain(`href="${path.replace('&', '&amp;')}"`);
+    expect((await hers.open(path)).text).toContain('Mara');
+  }
+});
+
+describe('given a steward who says that she has moved away', () => {
+  test('when another one looks, then they can confirm it, and she can say that she is here', async () => {
+    await zara.send(`${page}/striking`, { because: 'moved-away' });
+    const [first, second, member] = [await zara.open(page), await oren.open(page), await hers.open(page)];
+    for (const { text } of [first, second, member]) expect(text).toContain('Zara says that Mara has moved away.');
+    expect([first, second, member].map(({ text }) => text.includes('Yes, Mara is gone'))).toEqual([false, true, false]);
+    await oren.send(`${page}/striking/confirmation`);
+    expect((await zara.open(page)).text).toContain('Mara’s membership ends');
+    expect((await hers.send(`${page}/striking/end`)).location).toBe(page);
+    expect((await zara.open(page)).text).not.toContain('Mara’s membership ends');
+  });
+});
+
+describe('given a steward who wants her suspended', () => {
+  const reasons = 'She shouted at the weigher.';
+
+  test('when a second one has read why, then they suspend her; a member reads no reasons', async () => {
+    expect((await hers.open(`${page}/suspension`)).text).toContain('Mara is not suspended.');
+    await zara.send(`${page}/suspension`, { ground: 'disruption', reasons });
+    const seen = await oren.open(`${page}/suspension`);
+    expect(seen.text).toContain(`Zara says that Mara kept others from their work. “${reasons}”`);
+    const motion = /name="motion:number" value="(\d+)"/.exec(seen.html)?.[1] ?? '';
+    expect((await zara.open(`${page}/suspension`)).html).not.toContain('motion:number');
+    await oren.send(`${page}/suspension/confirmation`, { 'motion:number': motion });
+    const member = await browserOf(here, (await town.member('Nils')).person);
+    const { text } = await member.open(`${page}/suspension`);
+    expect([text.includes('Mara is suspended until'), text.includes(reasons)]).toEqual([true, false]);
+    expect((await hers.open(`${page}/suspension`)).text).toContain('Appeal on your page');
+  });
+
+  test('when she appeals, then who is drawn reads her answer and judges, and she is back', async () => {
+    await hers.send('/my-page/appeal', { statement: 'He had cheated me.' });
+    const iva = await browserOf(here, town.iva.person);
+    const { text } = await saying(iva, `${page}/suspension`, 'You are one of the judges');
+    expect(text).toContain('Mara’s response “He had cheated me.”');
+    expect((await zara.open(`${page}/suspension`)).text).not.toContain('You are one of the judges');
+    await iva.send(`${page}/suspension/opinions`, { finding: 'overturned', reasons: 'He had.' });
+    expect((await oren.open(page)).text).toContain('Mara is a member.');
+  });
+});
+
+test('a steward is not suspended by stewards', async () => {
+  expect((await zara.open(`/members/${town.oren.person}/suspension`)).text).toContain('Only a vote takes that away');
+});
+
+test('who holds a role lays it down, unless the community cannot do without', async () => {
+  const own = `/members/${town.oren.person}`;
+  expect((await oren.open(own)).text).toContain('A steward');
+  expect(await oren.send('/roles/steward/resignation')).toMatchObject({ status: 303, location: own });
+  expect((await oren.open(own)).text).toContain('Oren is a member.');
+  await (await browserOf(here, town.iva.person)).send('/roles/steward/resignation');
+  const refused = await zara.send('/roles/steward/resignation');
+  expect([refused.status, refused.text]).toEqual([
+    409,
+    expect.stringContaining('too few people in a role the community needs'),
+  ]);
+});

@@ -1,0 +1,607 @@
+// The standing of members: refusal and appeal, leaving, suspension and its judges, and what rolls say of it.
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import {
+  admission,
+  admissionsAfter,
+  admissionsOf,
+  communityView,
+  isOnRoll,
+  judgesDrawing,
+  leaving,
+  lotOf,
+  membership,
+  membersStriking,
+  officeholding,
+  officeKeeping,
+  rolesShown,
+  rollIn,
+  standsOnRoll,
+  strikingOff,
+  suspending,
+  suspensionsAwaiting,
+  suspensionShown,
+  suspensionTimes,
+  termEnding,
+  viewerOf,
+  type Admission,
+  type MembershipEvent,
+  type Reinstating,
+} from '#community';
+import { rollAt } from '#governance';
+import { after, maySee, msOf, SYSTEM_ACTOR, type Recorded, type Role, type Viewer } from '#kernel';
+import type { WholeLog } from '#runtime';
+import { living } from '../../governance/village.ts';
+import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
+
+const [MARA, ZARA, OREN, IVA] = ['mara', 'zara', 'oren', 'iva'] as const;
+const DAY = 86_400_000;
+const MONTH = after(NOON, { days: 30 });
+const WEEK = after(NOON, { days: 7 });
+
+const admitted = (person: string, roles: readonly Role[] = ['member']): MembershipEvent => ({
+  type: 'MemberAdmitted',
+  data: { person, roles, as: 'admitted' },
+});
+const applied: MembershipEvent = { type: 'MembershipApplied', data: { person: MARA, invitation: 'i' } };
+const refused = (by: string): MembershipEvent => ({
+  type: 'ApplicationRefused',
+  data: { person: MARA, by, reasons: 'sealed' },
+});
+const left = (roles: readonly Role[] = ['member']): MembershipEvent => ({
+  type: 'MemberLeft',
+  data: { person: MARA, roles },
+});
+const expelled: MembershipEvent = { type: 'MemberExpelled', data: { person: MARA, roles: ['member'], proposal: 'p' } };
+const moved = (until = MONTH, by: string = ZARA): MembershipEvent => ({
+  type: 'SuspensionMoved',
+  data: { person: MARA, by, ground: 'harassment', reasons: 'sealed', until, lapsesAt: after(NOON, { days: 3 }) },
+});
+const suspended = (until = MONTH, roles: readonly Role[] = ['member']): MembershipEvent => ({
+  type: 'MemberSuspended',
+  data: { person: MARA, roles, by: [ZARA, OREN], ground: 'harassment', until, appealUntil: WEEK },
+});
+const appealed: MembershipEvent = {
+  type: 'SuspensionAppealed',
+  data: { person: MARA, statement: 'sealed', rulingUntil: WEEK },
+};
+const drawn = (...judges: readonly string[]): MembershipEvent => ({
+  type: 'JudgesDrawn',
+  data: { person: MARA, seed: 's', candidates: judges, judges },
+});
+const judged = (judge: string, finding: 'upheld' | 'overturned'): MembershipEvent => ({
+  type: 'SuspensionJudged',
+  data: { person: MARA, judge, finding, reasons: 'sealed' },
+});
+const confirmed = (because: 'no-appeal' | 'upheld' = 'no-appeal'): MembershipEvent => ({
+  type: 'SuspensionConfirmed',
+  data: { person: MARA, because },
+});
+const reinstated = (because: Reinstating, roles: readonly Role[] = ['member']): MembershipEvent => ({
+  type: 'MemberReinstated',
+  data: { person: MARA, roles, because },
+});
+
+const steward = folded(membership, admitted(ZARA, ['member', 'steward']));
+const anybody = folded(membership, admitted(IVA));
+const context = { officer: steward, indispensable: [], candidates: [] };
+
+describe('an application', () => {
+  const refusal = { person: MARA, reasons: 'sealed' };
+
+  test('is refused by a steward, with reasons, and on appeal by another one only', () => {
+    given(leaving, applied, context).when('RefuseApplication', refusal, { actor: ZARA }).then(refused(ZARA));
+    given(leaving, applied, { ...context, officer: anybody })
+      .when('RefuseApplication', refusal, { actor: IVA })
+      .thenRefused('StewardRequired');
+    given(leaving, admitted(MARA), context)
+      .when('RefuseApplication', refusal, { actor: ZARA })
+      .thenRefused('NotAnApplicant');
+    const again: MembershipEvent = { type: 'RefusalAppealed', data: { person: MARA, statement: 'sealed' } };
+    given(suspending, applied, refused(ZARA), context)
+      .when('AppealDecision', { statement: 'sealed' }, { actor: MARA })
+      .then(again);
+    given(leaving, applied, refused(ZARA), again, context)
+      .when('RefuseApplication', refusal, { actor: ZARA })
+      .thenRefused('RefusedBefore');
+    given(leaving, applied, refused(ZARA), again, context)
+      .when('RefuseApplication', refusal, { actor: OREN })
+      .then(refused(OREN));
+    given(suspending, applied, refused(ZARA), again, refused(OREN), context)
+      .when('AppealDecision', { statement: 'sealed' }, { actor: MARA })
+      .thenRefused('AppealedBefore');
+    given(admission, applied, refused(ZARA), again, {
+      charter: living,
+      admitter: steward,
+      invitation: { status: 'absent' },
+    })
+      .when('AdmitMember', { person: MARA })
+      .then(admitted(MARA));
+  });
+
+  test('is made anew a month after a refusal, a year after an expulsion, and at once after having left', () => {
+    const anew: MembershipEvent = { type: 'MembershipApplied', data: { person: MARA } };
+    const applies = (now: string, ...past: readonly MembershipEvent[]) =>
+      given(leaving, ...past, context).when('ApplyAnew', {}, { actor: MARA, now });
+    applies(after(NOON, { days: 29 }), applied, refused(ZARA)).thenRefused('AppliedTooEarly', { earliest: MONTH });
+    applies(MONTH, applied, refused(ZARA)).then(anew);
+    applies(MONTH, admitted(MARA), expelled).thenRefused('AppliedTooEarly');
+    applies(after(NOON, { days: 365 }), admitted(MARA), expelled).then(anew);
+    applies(NOON, admitted(MARA), left()).then(anew);
+    // Whoever leaves while suspended does not come back before that would have been over.
+    applies(WEEK, admitted(MARA), suspended(), left()).thenRefused('AppliedTooEarly', { earliest: MONTH });
+    applies(MONTH, admitted(MARA), suspended(), left()).then(anew);
+    applies(NOON, admitted(MARA), suspended(), reinstated('lifted'), left()).then(anew);
+    applies(NOON, admitted(MARA)).thenRefused('AlreadyMember');
+    applies(NOON, admitted(MARA), suspended()).thenRefused('AlreadyMember');
+    applies(NOON).thenRefused('InvitationNotAccepted');
+  });
+
+  test('of who was a member before leads to an admission that says so', () => {
+    given(
+      admission,
+      admitted(MARA),
+      left(),
+      { type: 'MembershipApplied', data: { person: MARA } },
+      { charter: living, admitter: steward, invitation: { status: 'absent' } },
+    )
+      .when('AdmitMember', { person: MARA })
+      .then({ type: 'MemberAdmitted', data: { person: MARA, roles: ['member'], as: 'admitted', again: true } });
+  });
+});
+
+describe('leaving', () => {
+  test('is everybody’s own act, a founder’s too, and takes the roles along', () => {
+    given(leaving, admitted(MARA, ['member', 'keeper']), context)
+      .when('LeaveCommunity', {}, { actor: MARA })
+      .then(left(['member', 'keeper']));
+    given(leaving, admitted(MARA), suspended(), context).when('LeaveCommunity', {}, { actor: MARA }).then(left());
+    given(leaving, admitted(MARA), left(), context)
+      .when('LeaveCommunity', {}, { actor: MARA })
+      .thenRefused('NotAMember');
+    given(leaving, admitted(MARA), context)
+      .when('LeaveCommunity', {}, { actor: MARA, onBehalfOf: 'party' })
+      .thenRefused('PersonRequired');
+    expect(folded(membership, admitted(MARA, ['member', 'keeper']), left(['member', 'keeper']))).toMatchObject({
+      status: 'left',
+      roles: [],
+    });
+  });
+
+  test('waits for a successor where the community cannot do without', () => {
+    const needed = { ...context, indispensable: ['steward'] as const };
+    given(leaving, admitted(MARA, ['member', 'steward']), needed)
+      .when('LeaveCommunity', {}, { actor: MARA })
+      .thenRefused('RoleMinimum', { roles: ['steward'] });
+    // Others do without the roles of who is suspended already.
+    given(leaving, admitted(MARA, ['member', 'keeper']), suspended(), needed)
+      .when('LeaveCommunity', {}, { actor: MARA })
+      .then(left(['member', 'keeper']));
+  });
+});
+
+describe('who has died or moved away', () => {
+  const about = { officer: steward, entered: undefined, indispensable: [] };
+  const says: MembershipEvent = { type: 'StrikingMoved', data: { person: MARA, by: ZARA, because: 'moved-away' } };
+  const agreed: MembershipEvent = {
+    type: 'StrikingConfirmed',
+    data: { person: MARA, by: OREN, because: 'moved-away', effectiveAt: after(NOON, { days: 14 }) },
+  };
+  const gone: MembershipEvent = {
+    type: 'MemberLeft',
+    data: { person: MARA, roles: ['member'], because: 'moved-away' },
+  };
+
+  test('is struck off when two stewards say so and nobody stops it for two weeks', () => {
+    given(strikingOff, admitted(MARA), about)
+      .when('MoveStriking', { person: MARA, because: 'moved-away' }, { actor: ZARA })
+      .then(says);
+    given(strikingOff, about)
+      .when('MoveStriking', { person: MARA, because: 'died' }, { actor: ZARA })
+      .thenRefused('NotAMember');
+    given(strikingOff, { ...about, entered: { position: 1, time: 1 } })
+      .when('MoveStriking', { person: MARA, because: 'moved-away' }, { actor: ZARA })
+      .then(says);
+    given(strikingOff, admitted(MARA), says, about)
+      .when('ConfirmStriking', { person: MARA }, { actor: ZARA })
+      .thenRefused('AnotherSteward');
+    given(strikingOff, admitted(MARA), says, about)
+      .when('ConfirmStriking', { person: MARA }, { actor: OREN })
+      .then(agreed);
+    const pending = given(strikingOff, admitted(MARA), says, agreed, { ...about, officer: anybody });
+    pending
+      .when('StopStriking', { person: MARA }, { actor: MARA })
+      .then({ type: 'StrikingStopped', data: { person: MARA, by: MARA } });
+    pending.when('StopStriking', { person: MARA }, { actor: IVA }).thenRefused('StewardRequired');
+    pending.when('StrikeMember', { person: MARA }, { actor: SYSTEM_ACTOR }).thenRefused('NoStriking');
+    pending.when('StrikeMember', { person: MARA }, { actor: SYSTEM_ACTOR, now: after(NOON, { days: 14 }) }).then(gone);
+    given(membersStriking, agreed).thenRuns(
+      MARA,
+      { command: 'StrikeMember', body: { person: MARA } },
+      after(NOON, { days: 14 }),
+    );
+    given(membersStriking, agreed, gone).thenOwed();
+  });
+
+  test('is not, once admitted: whom two stewards have recognised is here', () => {
+    const entered = { position: 1, time: msOf(NOON) };
+    const recognised: MembershipEvent = {
+      type: 'MemberAdmitted',
+      data: { person: MARA, roles: ['member'], as: 'admitted', entered },
+    };
+    given(strikingOff, says, agreed, recognised, about)
+      .when('StrikeMember', { person: MARA }, { actor: SYSTEM_ACTOR, now: after(NOON, { days: 14 }) })
+      .thenRefused('NoStriking');
+    given(membersStriking, agreed, recognised).thenOwed();
+    given(communityView, says, recognised).then('striking', {});
+  });
+
+  test('is on no new roll, and keeps the vote that a fixed one gives', () => {
+    const state = folded(membership, admitted(MARA), says, agreed, gone);
+    expect(state).toMatchObject({ status: 'left', roles: [] });
+    expect(state.striking).toBeUndefined();
+    expect([1, 4].map((position) => isOnRoll(state, { position, time: msOf(NOON) }, {}))).toEqual([true, false]);
+  });
+});
+
+describe('a suspension', () => {
+  const move = { person: MARA, ground: 'harassment', reasons: 'sealed' } as const;
+  /** `motion`: the position of the second event. */
+  const confirm = { person: MARA, motion: 2 };
+
+  test('takes two stewards, within three days', () => {
+    given(suspending, admitted(MARA), context).when('MoveSuspension', move, { actor: ZARA }).then(moved());
+    const waits = given(suspending, admitted(MARA), moved(), context);
+    waits.when('ConfirmSuspension', confirm, { actor: OREN }).then(suspended());
+    waits.when('ConfirmSuspension', confirm, { actor: ZARA }).thenRefused('AnotherSteward');
+    waits
+      .when('ConfirmSuspension', confirm, { actor: OREN, now: after(NOON, { days: 3 }) })
+      .thenRefused('NoSuspensionMoved');
+    given(suspending, admitted(MARA), context)
+      .when('ConfirmSuspension', confirm, { actor: OREN })
+      .thenRefused('NoSuspensionMoved');
+    given(suspending, admitted(MARA), { ...context, officer: anybody })
+      .when('MoveSuspension', move, { actor: IVA })
+      .thenRefused('StewardRequired');
+    given(suspending, admitted(MARA), moved(), suspended(), context)
+      .when('MoveSuspension', move, { actor: ZARA })
+      .thenRefused('SuspendedAlready');
+    given(suspending, context).when('MoveSuspension', move, { actor: ZARA }).thenRefused('NotAMember');
+  });
+
+  test('is confirmed as it was read, whatever others move beside it, or the same steward in its place', () => {
+    const brief = after(NOON, { seconds: 36 });
+    const confirms = (motion: number, ...motions: readonly MembershipEvent[]) =>
+      given(suspending, admitted(MARA), ...motions, context).when(
+        'ConfirmSuspension',
+        { person: MARA, motion },
+        { actor: OREN },
+      );
+    confirms(2, moved(), moved(brief, IVA)).then(suspended());
+    confirms(3, moved(), moved(brief, IVA)).then({
+      ...suspended(brief),
+      data: { ...suspended(brief).data, by: [IVA, OREN] },
+    } as MembershipEvent);
+    confirms(2, moved(), moved(brief)).thenRefused('NoSuspensionMoved');
+    const tables = (...more: readonly MembershipEvent[]) =>
+      tablesAfter(communityView, recorded<MembershipEvent>([admitted(MARA), moved(), moved(brief, IVA), ...more]));
+    const waits = (person: string, ...more: readonly MembershipEvent[]) =>
+      suspensionsAwaiting(
+        tables(...more),
+        { person, linked: true, member: true, roles: ['steward'], parties: [] },
+        NOON,
+        9,
+      ).map(({ motion }) => motion);
+    expect([waits(OREN), waits(IVA), waits(OREN, suspended())]).toEqual([[2, 3], [2], []]);
+    expect(
+      suspensionShown(
+        tables(),
+        { person: MARA, linked: true, member: true, roles: [], parties: [] },
+        () => 'in the clear',
+        MARA,
+      )?.motions,
+    ).toMatchObject([
+      { motion: 2, by: ZARA, until: MONTH, reasons: 'in the clear' },
+      { motion: 3, by: IVA, until: brief },
+    ]);
+  });
+
+  test('touches neither stewards nor who checks them, and nobody who cannot be spared', () => {
+    for (const role of ['steward', 'guardian', 'arbiter', 'auditor'] as const) {
+      given(suspending, admitted(MARA, ['member', role]), context)
+        .when('MoveSuspension', move, { actor: ZARA })
+        .thenRefused('RecalledByVoteOnly', { roles: [role] });
+      given(suspending, admitted(MARA, ['member', role]), moved(), context)
+        .when('ConfirmSuspension', confirm, { actor: OREN })
+        .thenRefused('RecalledByVoteOnly');
+    }
+    given(suspending, admitted(MARA, ['member', 'keeper']), { ...context, indispensable: ['keeper'] })
+      .when('MoveSuspension', move, { actor: ZARA })
+      .thenRefused('RoleMinimum');
+  });
+
+  test('lasts thirty days within a year at most, however it is cut up', () => {
+    const until = after(NOON, { days: 31 });
+    given(suspending, admitted(MARA), context)
+      .when('MoveSuspension', { ...move, until }, { actor: ZARA })
+      .thenRefused('SuspensionLimit', { latest: MONTH });
+    given(suspending, admitted(MARA), context)
+      .when('MoveSuspension', { ...move, until: NOON }, { actor: ZARA })
+      .thenRefused('SuspensionLimit');
+    const past = [admitted(MARA), suspended(), at(reinstated('overturned'), { time: msOf(NOON) + 20 * DAY })];
+    const later = (days: number) =>
+      given(suspending, ...past, context).when(
+        'MoveSuspension',
+        { ...move, until: after(NOON, { days: days + 11 }) },
+        { actor: ZARA, now: after(NOON, { days }) },
+      );
+    later(100).thenRefused('SuspensionLimit', { latest: after(NOON, { days: 110 }) });
+    expect(later(376).decision.accepted).toBe(true);
+  });
+
+  test('is lifted by who decided it, and by no other steward', () => {
+    const inForce = given(
+      suspending,
+      admitted(MARA, ['member', 'keeper']),
+      suspended(MONTH, ['member', 'keeper']),
+      context,
+    );
+    inForce.when('LiftSuspension', { person: MARA }, { actor: OREN }).then(reinstated('lifted', ['member', 'keeper']));
+    inForce.when('LiftSuspension', { person: MARA }, { actor: IVA }).thenRefused('NotTheirSuspension');
+    given(suspending, admitted(MARA), context)
+      .when('LiftSuspension', { person: MARA }, { actor: OREN })
+      .thenRefused('NotSuspended');
+  });
+
+  test('is appealed once, within a week, and judged by a majority of those drawn', () => {
+    const appeals = (now: string, ...past: readonly MembershipEvent[]) =>
+      given(suspending, admitted(MARA), ...past, context).when(
+        'AppealDecision',
+        { statement: 'sealed' },
+        { actor: MARA, now },
+      );
+    appeals(NOON, suspended()).then(appealed);
+    appeals(WEEK, suspended()).thenRefused('NothingToAppeal');
+    appeals(NOON, suspended(), confirmed()).thenRefused('NothingToAppeal');
+    appeals(NOON).thenRefused('NothingToAppeal');
+    appeals(NOON, suspended(), appealed).thenRefused('AppealedBefore');
+    const judges = (...opinions: readonly MembershipEvent[]) =>
+      given(suspending, admitted(MARA), suspended(), appealed, drawn('a', 'b', 'c'), ...opinions, {
+        ...context,
+        officer: anybody,
+      });
+    const opinion = (finding: 'upheld' | 'overturned') => ({ person: MARA, finding, reasons: 'sealed' });
+    judges().when('JudgeSuspension', opinion('upheld'), { actor: 'a' }).then(judged('a', 'upheld'));
+    judges(judged('a', 'upheld'))
+      .when('JudgeSuspension', opinion('upheld'), { actor: 'b' })
+      .then(judged('b', 'upheld'), confirmed('upheld'));
+    judges(judged('a', 'upheld'))
+      .when('JudgeSuspension', opinion('overturned'), { actor: 'b' })
+      .then(judged('b', 'overturned'));
+    judges(judged('a', 'overturned'))
+      .when('JudgeSuspension', opinion('overturned'), { actor: 'c' })
+      .then(judged('c', 'overturned'), reinstated('overturned'));
+    judges(judged('a', 'upheld'))
+      .when('JudgeSuspension', opinion('upheld'), { actor: 'a' })
+      .thenRefused('JudgedAlready');
+    judges().when('JudgeSuspension', opinion('upheld'), { actor: 'd' }).thenRefused('NotAJudge');
+    judges().when('JudgeSuspension', opinion('upheld'), { actor: 'a', now: WEEK }).thenRefused('NothingToAppeal');
+  });
+
+  test('is judged by who is drawn by lot, an odd number; with nobody to judge it, it is over', () => {
+    const drawing = (...candidates: readonly string[]) =>
+      given(suspending, admitted(MARA), suspended(), appealed, { ...context, candidates }).when('DrawJudges', {
+        person: MARA,
+      });
+    const lot = (candidates: readonly string[]) => {
+      const { decision } = drawing(...candidates);
+      const [lots] = decision.accepted ? decision.events : [];
+      if (lots?.type !== 'JudgesDrawn') throw new Error('nobody was drawn');
+      return lots.data;
+    };
+    const { seed, judges } = lot(['d', 'c', 'b', 'a']);
+    expect(judges).toEqual(lotOf(seed, ['a', 'b', 'c', 'd'], 3));
+    expect(lot(['a', 'b']).judges).toHaveLength(1);
+    expect(drawing().state).toMatchObject({ status: 'member' });
+  });
+
+  test('ends by itself: when its time is over, and when its judges do not rule in time', () => {
+    const settles = (now: string, ...past: readonly MembershipEvent[]) =>
+      given(suspending, admitted(MARA), ...past, context).when(
+        'SettleSuspension',
+        { person: MARA },
+        { actor: SYSTEM_ACTOR, now },
+      );
+    settles(WEEK, suspended()).then(confirmed());
+    settles(WEEK, suspended(), appealed).then(reinstated('no-ruling'));
+    settles(MONTH, suspended(), appealed, confirmed('upheld')).then(reinstated('term-over'));
+    settles(MONTH, suspended()).then(reinstated('term-over'));
+    settles(NOON, suspended()).thenRefused('NotSuspended');
+    settles(WEEK, suspended(), confirmed()).thenRefused('NotSuspended');
+    given(suspending, admitted(MARA), suspended(), context)
+      .when('SettleSuspension', { person: MARA }, { actor: ZARA, now: MONTH })
+      .thenRefused('NotSuspended');
+  });
+
+  test('owes its ends, and its judges, until they are there', () => {
+    given(suspensionTimes, suspended())
+      .thenOwed('appeal mara', 'term mara')
+      .thenRuns('term mara', { command: 'SettleSuspension', body: { person: MARA } }, MONTH);
+    given(suspensionTimes, suspended(), appealed).thenOwed('ruling mara', 'term mara');
+    given(suspensionTimes, suspended(), appealed, confirmed('upheld')).thenOwed('term mara');
+    for (const over of [reinstated('lifted'), left(), expelled])
+      given(suspensionTimes, suspended(), appealed, over).thenOwed();
+    given(judgesDrawing, appealed).thenRuns(MARA, { command: 'DrawJudges', body: { person: MARA } });
+    given(judgesDrawing, appealed, drawn('a')).thenOwed();
+  });
+
+  test('lets roles rest: their terms run on, and registers follow', () => {
+    const keeper: Role[] = ['member', 'keeper'];
+    const granted: MembershipEvent = {
+      type: 'RoleGranted',
+      data: { person: MARA, role: 'keeper', until: WEEK, proposal: 'p' },
+    };
+    const over: MembershipEvent = { type: 'RoleEnded', data: { person: MARA, role: 'keeper', until: WEEK } };
+    given(officeholding, admitted(MARA), granted, suspended(MONTH, keeper), { indispensable: ['keeper'] })
+      .when('EndRole', { person: MARA, role: 'keeper', until: WEEK }, { now: WEEK })
+      .then(over);
+    given(termEnding, granted, suspended(MONTH, keeper)).thenOwed('keeper/mara');
+    given(termEnding, granted, left(keeper)).thenOwed();
+    const entered = { type: 'OfficeEntered', data: { role: 'keeper', person: MARA } } as const;
+    for (const event of [suspended(MONTH, keeper), reinstated('lifted', keeper), left(keeper)])
+      given(officeKeeping, granted, entered, event).thenOwed('keeper/mara');
+  });
+});
+
+describe('what is shown', () => {
+  const viewer = (more: Partial<Viewer>): Viewer => ({
+    person: 'another',
+    linked: true,
+    member: true,
+    roles: ['member'],
+    parties: [],
+    ...more,
+  });
+  const past: Past<MembershipEvent>[] = [
+    admitted(MARA, ['member', 'keeper']),
+    moved(),
+    suspended(MONTH, ['member', 'keeper']),
+    appealed,
+    drawn('a'),
+  ];
+  const tables = tablesAfter(communityView, recorded<MembershipEvent>(past));
+
+  test('reasons and statement are for the person, officers and judges', () => {
+    const seen = (who: Viewer) => suspensionShown(tables, who, () => 'in the clear', MARA)?.reasons;
+    for (const who of [
+      viewer({ person: MARA, member: false }),
+      viewer({ roles: ['steward'] }),
+      viewer({ roles: ['guardian'] }),
+      viewer({ person: 'a' }),
+    ])
+      expect(seen(who)).toBe('in the clear');
+    expect(seen(viewer({}))).toBeNull();
+    expect(seen(viewer({ member: false }))).toBeUndefined();
+    const motion = tablesAfter(communityView, recorded<MembershipEvent>([admitted(MARA), moved()]));
+    expect(suspensionShown(motion, viewer({}), () => '', MARA)).toBeUndefined();
+    expect(suspensionShown(motion, viewer({ person: MARA }), () => '', MARA)).toMatchObject({
+      state: 'moved',
+      by: [ZARA],
+    });
+  });
+
+  test('roles rest while their holder is suspended, and end with the membership', () => {
+    const roles = (...more: readonly MembershipEvent[]) =>
+      rolesShown(tablesAfter(communityView, recorded([...past, ...more])), viewer({}), () => undefined, {}).rows.map(
+        ({ resting }) => resting,
+      );
+    expect([roles(), roles(reinstated('overturned', ['member', 'keeper'])), roles(left(['member', 'keeper']))]).toEqual(
+      [[true], [false], []],
+    );
+  });
+
+  test('who is suspended or has left sees what strangers see', () => {
+    const viewing = (...events: readonly MembershipEvent[]) =>
+      viewerOf(
+        MARA,
+        (fold, stream) =>
+          (recorded(stream === 'member-mara' ? events : []) as Recorded<never>[]).reduce(fold.evolve, fold.initial),
+        NOON,
+      );
+    for (const over of [suspended(), left(), expelled]) {
+      const who = viewing(admitted(MARA, ['member', 'auditor', 'keeper']), over);
+      expect(who).toMatchObject({ member: false, roles: [] });
+      expect(maySee(who, ['community'])).toBe(false);
+    }
+  });
+});
+
+/** Whatever can happen to a membership, in an order in which it can. */
+const step = fc.constantFrom<MembershipEvent>(
+  admitted(MARA),
+  suspended(),
+  confirmed(),
+  reinstated('term-over'),
+  left(),
+  expelled,
+);
+const NEXT: Readonly<Record<string, readonly string[]>> = {
+  none: ['MemberAdmitted'],
+  left: ['MemberAdmitted'],
+  expelled: ['MemberAdmitted'],
+  member: ['MemberSuspended', 'MemberLeft', 'MemberExpelled'],
+  suspended: ['SuspensionConfirmed', 'MemberReinstated', 'MemberLeft', 'MemberExpelled'],
+};
+const histories = fc.array(fc.record({ event: step, days: fc.nat(5) }), { maxLength: 24 }).map((steps) => {
+  const past: Past<MembershipEvent>[] = [];
+  let time = msOf(NOON);
+  for (const { event, days } of steps) {
+    time += days * DAY;
+    const { status, suspension } = folded(membership, ...past);
+    if (NEXT[status]?.includes(event.type) && !(event.type === 'SuspensionConfirmed' && suspension?.confirmed))
+      past.push(...(event.type === 'MemberSuspended' ? [at(moved(), { time })] : []), at(event, { time }));
+  }
+  return past;
+});
+
+describe('the roll', () => {
+  const on = (past: readonly Past<MembershipEvent>[], freeze = { position: past.length, time: msOf(NOON) }) =>
+    isOnRoll(folded(membership, ...past), freeze, {});
+
+  test('is without who has left, was expelled, or whose suspension stands; not without who could still appeal', () => {
+    expect(on([admitted(MARA)])).toBe(true);
+    expect(on([admitted(MARA), suspended()])).toBe(true);
+    expect(on([admitted(MARA), suspended(), appealed])).toBe(true);
+    expect(on([admitted(MARA), suspended(), confirmed()])).toBe(false);
+    expect(on([admitted(MARA), suspended(), confirmed(), reinstated('term-over')])).toBe(true);
+    expect(on([admitted(MARA), left()])).toBe(false);
+    expect(on([admitted(MARA), expelled])).toBe(false);
+  });
+
+  test('once fixed, gives a vote that nobody takes but the member, by leaving', () => {
+    const freeze = { position: 1, time: msOf(NOON) };
+    for (const over of [[suspended()], [suspended(), confirmed()], [expelled]])
+      expect(on([admitted(MARA), ...over], freeze)).toBe(true);
+    expect(on([admitted(MARA), left()], freeze)).toBe(false);
+    expect(on([admitted(MARA), left(), admitted(MARA)], freeze)).toBe(false);
+  });
+
+  test('counts the time before a suspension, and none from before leaving', () => {
+    const wait = { days: 10 };
+    const days = (n: number) => msOf(NOON) + n * DAY;
+    const back = [
+      admitted(MARA),
+      at(suspended(), { time: days(11) }),
+      at(confirmed(), { time: days(12) }),
+      at(reinstated('term-over'), { time: days(13) }),
+    ];
+    expect(isOnRoll(folded(membership, ...back), { position: 4, time: days(13) }, wait)).toBe(true);
+    const anew = [admitted(MARA), at(left(), { time: days(11) }), at(admitted(MARA), { time: days(12) })];
+    expect(isOnRoll(folded(membership, ...anew), { position: 3, time: days(21) }, wait)).toBe(false);
+    expect(isOnRoll(folded(membership, ...anew), { position: 3, time: days(22) }, wait)).toBe(true);
+  });
+
+  test('is the same by the view, by the log alone, and by the membership itself, wherever it is frozen', () => {
+    fc.assert(
+      fc.property(histories, fc.nat(24), fc.nat(20), (past, cut, wait) => {
+        const events = recorded<MembershipEvent>(past);
+        const upTo = events.slice(0, cut);
+        const freeze = { position: cut, time: upTo.at(-1)?.time ?? msOf(NOON) };
+        const rule = { days: wait };
+        const tables = tablesAfter(communityView, upTo);
+        const log = { events: () => upTo } as unknown as WholeLog;
+        const expected = isOnRoll(folded(membership, ...past.slice(0, cut)), freeze, rule) ? [MARA] : [];
+        expect(rollIn(tables, freeze, rule)).toEqual(expected);
+        expect(rollAt({ at: freeze, membershipBeforeFreeze: rule } as Parameters<typeof rollAt>[0], log)).toEqual(
+          expected,
+        );
+        // Later on, a vote by that roll is lost by leaving alone.
+        const now = events.reduce<readonly Admission[]>(admissionsAfter, []);
+        const hasLeft = events.slice(cut).some(({ type }) => type === 'MemberLeft');
+        expect(now.some((one) => standsOnRoll(one, freeze, rule))).toBe(expected.length > 0 && !hasLeft);
+        expect(admissionsOf(tablesAfter(communityView, events), MARA)).toEqual(now);
+      }),
+    );
+  });
+});

@@ -1,0 +1,86 @@
+// Correcting, retiring and affiliating parties: by pages alone.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { Commons } from '../../../journeys/people.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { done } from '../../../support/town.ts';
+
+let commons: Commons;
+let zara: Browser;
+let oren: Browser;
+let kim: Browser;
+let mara: Browser;
+
+const added = async (name: string): Promise<string> =>
+  (await kim.send('/parties', { name, kind: 'external' })).location ?? '';
+const idIn = (page: string): string => page.replace('/parties/', '');
+
+beforeAll(async () => {
+  commons = await Commons.found();
+  const people = [commons.zara, commons.oren, await commons.member('Kim', ['keeper']), await commons.member('Mara')];
+  [zara, oren, kim, mara] = (await Promise.all(people.map(({ id }) => browserOf(commons.place.service, id)))) as [
+    Browser,
+    Browser,
+    Browser,
+    Browser,
+  ];
+});
+afterAll(() => commons.close());
+
+test('a keeper corrects the name of a buyer, and everybody sees the former one', async () => {
+  const page = await added('Meridain');
+  expect((await mara.open(page)).text).toContain('A steward can correct that.');
+  expect((await mara.open(`${page}/name`)).text).toContain('Only a steward can do this.');
+  expect((await kim.open(`${page}/name`)).html).toContain('value="Meridain"');
+  expect((await kim.send(`${page}/name`, { name: ' ' })).status).toBe(400);
+  expect((await kim.send(`${page}/name`, { name: 'Meridian' })).location).toBe(page);
+  const { text } = await new Browser(commons.place.service.url).open(page);
+  expect(text).toMatch(/Meridian is from outside\..*Formerly called Meridain/);
+});
+
+test('a party that a protocol names keeps its name until a second steward confirms the new one', async () => {
+  const page = await added('Acne');
+  const clause = { kind: 'untouchable', id: 'a', materials: 'all', parties: [idIn(page)], exceptions: [] };
+  await commons.enacts('nothing-for-them', [clause]);
+  await zara.send(`${page}/name`, { name: 'Acme' });
+  const [first, second] = [await zara.open(page), await oren.open(page)];
+  expect(first.text).toMatch(/Acne is from outside\..*Should Acne be called Acme\?/);
+  expect([first, second].map(({ text }) => text.includes('Confirm the new name'))).toEqual([false, true]);
+  expect((await oren.open('/')).text).toContain('Should Acne be called Acme?');
+  await oren.send(`${page}/name`, { name: 'Acme' });
+  expect((await zara.open(page)).text).toContain('Acme is from outside.');
+  expect((await commons.iva.reads('/my-page')).text).not.toContain('party-names');
+});
+
+test('a steward adds an affiliate and removes it again', async () => {
+  const [page, other] = [await added('North'), await added('North Trading')];
+  expect((await zara.open(`${page}/affiliates`)).text).toContain('North Trading');
+  expect((await zara.send(`${page}/affiliates`, { affiliate: idIn(other) })).location).toBe(page);
+  expect((await mara.open(page)).text).toContain('count towards the same limit. North Trading');
+  const end = `${page}/affiliates/${idIn(other)}/end`;
+  expect((await mara.send(end)).status).toBe(403);
+  await zara.send(end);
+  expect((await mara.open(page)).text).not.toContain('North Trading');
+});
+
+test('a party that was entered by mistake is retired, and can no longer be chosen', async () => {
+  const [page, other] = [await added('Twice'), await added('Once')];
+  expect((await kim.open(page)).html).toContain(`href="${page}/retirement"`);
+  expect((await kim.send(`${page}/retirement`)).location).toBe(page);
+  expect((await kim.open(page)).text).toContain('It was entered by mistake, and has been retired.');
+  expect((await zara.open(`${other}/affiliates`)).text).not.toContain('Twice');
+  expect((await zara.send(`${other}/affiliates`, { affiliate: idIn(page) })).status).toBe(404);
+});
+
+test('a party that was offered material cannot be retired', async () => {
+  const page = await added('Glassworks');
+  const { town } = commons;
+  const keeper = await town.member('Lee', ['keeper']);
+  await town.material('glass');
+  const lot = await town.lot('glass', keeper);
+  await done(town.url, 'POST', `/lots/${lot}/offers`, {
+    token: keeper.token,
+    body: { to: idIn(page), passes: 'custody' },
+  });
+  expect((await zara.open(page)).html).not.toContain('/retirement');
+  expect((await zara.open(`${page}/retirement`)).text).toContain('so it cannot be retired');
+});

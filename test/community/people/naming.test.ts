@@ -1,0 +1,124 @@
+// Who corrects the names of people and parties, and which parties can be retired.
+import { describe, test } from '@jest/globals';
+import {
+  membership,
+  naming,
+  partyRenaming,
+  partyRetiring,
+  type Membership,
+  type PartyEvent,
+  type PersonEvent,
+} from '#community';
+import { after, type Role } from '#kernel';
+import { given, NOON } from '../../support/given.ts';
+
+const [ZARA, OREN] = ['zara', 'oren'];
+const holding = (role: Role): Membership => ({ ...membership.initial, status: 'member', roles: ['member', role] });
+const [steward, keeper, member] = [holding('steward'), holding('keeper'), holding('member')];
+const buyer: PartyEvent = { type: 'PartyRegistered', data: { party: 'p', kind: 'external', name: 'Acne' } };
+const kiln: PartyEvent = { type: 'PartyRegistered', data: { party: 'p', kind: 'facility', name: 'Klin' } };
+
+describe('a person’s name', () => {
+  const linked: PersonEvent = {
+    type: 'PersonLinked',
+    data: { person: OREN, purpose: 'member', name: 'a', again: false },
+  };
+  const command = { person: OREN, name: 'b' };
+  const corrected: PersonEvent = { type: 'NameCorrected', data: command };
+
+  test('is corrected by that person, and not by a steward', () => {
+    given(naming, [linked], { officer: member, isOnRecord: true })
+      .when('CorrectName', command, { actor: OREN })
+      .then(corrected);
+    given(naming, [linked], { officer: steward, isOnRecord: true })
+      .when('CorrectName', command, { actor: ZARA })
+      .thenRefused('NotYourName');
+  });
+
+  test('is corrected by a steward if the person has no account', () => {
+    given(naming, [], { officer: steward, isOnRecord: true }).when('CorrectName', command).then(corrected);
+    given(naming, [], { officer: keeper, isOnRecord: true }).when('CorrectName', command).thenRefused('NotYourName');
+    given(naming, [], { officer: steward, isOnRecord: false })
+      .when('CorrectName', command)
+      .thenRefused('PersonNotLinked');
+  });
+});
+
+describe('a party’s name', () => {
+  const command = { party: 'p', name: 'Acme' };
+  const renamed: PartyEvent = { type: 'PartyRenamed', data: command };
+  const proposed: PartyEvent = { type: 'PartyNameProposed', data: { ...command, by: ZARA } };
+  const free = { officer: steward, isNamedByProtocol: false, hasOtherSteward: true };
+  const named = { ...free, isNamedByProtocol: true };
+
+  test('is corrected at once by whoever could have entered the party', () => {
+    given(partyRenaming, [kiln], free).when('RenameParty', command).then(renamed);
+    given(partyRenaming, [buyer], { ...free, officer: keeper })
+      .when('RenameParty', command)
+      .then(renamed);
+    given(partyRenaming, [kiln], { ...free, officer: keeper })
+      .when('RenameParty', command)
+      .thenRefused('StewardRequired');
+    given(partyRenaming, [buyer, renamed], free).when('RenameParty', command).thenRefused('NameUnchanged');
+  });
+
+  test('takes two stewards if a protocol names the party', () => {
+    given(partyRenaming, [buyer], named).when('RenameParty', command, { actor: ZARA }).then(proposed);
+    given(partyRenaming, [buyer, proposed], named)
+      .when('RenameParty', command, { actor: ZARA })
+      .thenRefused('AnotherSteward');
+    given(partyRenaming, [buyer, proposed], { ...named, officer: keeper })
+      .when('RenameParty', command, { actor: OREN })
+      .thenRefused('StewardRequired');
+    given(partyRenaming, [buyer, proposed], named).when('RenameParty', command, { actor: OREN }).then(renamed);
+  });
+
+  test('waits again if the second steward wants another name, and stays if they want the present one', () => {
+    given(partyRenaming, [buyer, proposed], named)
+      .when('RenameParty', { party: 'p', name: 'Apex' }, { actor: OREN })
+      .then({ type: 'PartyNameProposed', data: { party: 'p', name: 'Apex', by: OREN } });
+    given(partyRenaming, [buyer, proposed], named)
+      .when('RenameParty', { party: 'p', name: 'Acne' }, { actor: OREN })
+      .then({ type: 'PartyNameKept', data: { party: 'p' } });
+  });
+
+  test('waits for nobody if there is only one steward', () => {
+    given(partyRenaming, [buyer], { ...named, hasOtherSteward: false })
+      .when('RenameParty', command)
+      .then(renamed);
+  });
+});
+
+describe('retiring a party', () => {
+  const command = { party: 'p' };
+  const retired: PartyEvent = { type: 'PartyRetired', data: command };
+  const unused = { officer: steward, isNamedByProtocol: false, isUsed: false };
+
+  test('is possible once, for whoever could have entered it', () => {
+    given(partyRetiring, [buyer], { ...unused, officer: keeper })
+      .when('RetireParty', command)
+      .then(retired);
+    given(partyRetiring, [buyer], { ...unused, officer: member })
+      .when('RetireParty', command)
+      .thenRefused('StewardRequired');
+    given(partyRetiring, [buyer, retired], unused).when('RetireParty', command).thenRefused('PartyRetired');
+  });
+
+  test('is refused once it was used, named by a protocol or voted on', () => {
+    const expelled: PartyEvent = { type: 'PartyExpelled', data: { party: 'p', proposal: 'x' } };
+    given(partyRetiring, [buyer], { ...unused, isUsed: true })
+      .when('RetireParty', command)
+      .thenRefused('PartyInUse');
+    given(partyRetiring, [buyer], { ...unused, isNamedByProtocol: true })
+      .when('RetireParty', command)
+      .thenRefused('PartyInUse');
+    given(partyRetiring, [buyer, expelled], unused).when('RetireParty', command).thenRefused('PartyInUse');
+  });
+
+  test('is refused while somebody represents it', () => {
+    const data = { party: 'p', person: OREN, scope: [], until: after(NOON, { days: 1 }), invitation: 'i' };
+    given(partyRetiring, [buyer, { type: 'RepresentativeAppointed', data }], unused)
+      .when('RetireParty', command)
+      .thenRefused('PartyStillTied');
+  });
+});

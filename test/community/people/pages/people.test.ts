@@ -1,0 +1,68 @@
+// What pages of people are made of, without a service.
+import { expect, test } from '@jest/globals';
+import { after } from '#kernel';
+import { deviceOf } from '#community/people/pages/device.ts';
+import { languages, placeOf, timeZones } from '#web/kit/locales.ts';
+import { votesFrom } from '#community/people/pages/joining.ts';
+import { devicesSeen } from '#personal/my-page/pages/mine.ts';
+import { isHereAlone, reachedAt } from '#community/people/pages/reach.ts';
+import { NOON } from '../../../support/given.ts';
+
+test.each([
+  [
+    'Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.5 Mobile/15E148 Safari/604.1',
+    'Safari · iPhone',
+  ],
+  [
+    'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36 Edg/140.0.0.0',
+    'Edge · Windows',
+  ],
+  [
+    'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Mobile Safari/537.36',
+    'Chrome · Android',
+  ],
+  ['curl/8.5.0', undefined],
+])('a browser is known to its owner by %s', (userAgent, name) => expect(deviceOf(userAgent)).toBe(name));
+
+test('links that people send lead to where others reach the service', () => {
+  expect(reachedAt('http://192.168.1.5:2147', { url: 'http://0.0.0.0:2147' })).toBe('http://192.168.1.5:2147');
+  expect(reachedAt('http://127.0.0.1:2147', { url: 'https://commons.example' })).toBe('https://commons.example');
+  expect(
+    [
+      'http://127.0.0.1:2147',
+      'http://localhost',
+      'http://[::1]:2147',
+      'https://commons.example',
+      'http://192.168.1.5',
+    ].map(isHereAlone),
+  ).toEqual([true, true, true, false, false]);
+});
+
+test('founders choose among languages by their own names, and among every time zone', () => {
+  expect(languages()).toEqual(
+    expect.arrayContaining([
+      ['de', 'Deutsch'],
+      ['pt', 'Português'],
+    ]),
+  );
+  expect(timeZones('Etc/Here').map(([zone]) => zone)).toEqual(
+    expect.arrayContaining(['Etc/Here', 'UTC', 'Europe/Lisbon']),
+  );
+  expect(placeOf('America/Port_of_Spain')).toBe('Port of Spain');
+});
+
+test('who is let in now votes when the charter’s wait is over', () => {
+  expect(votesFrom(NOON, {})).toBeUndefined();
+  expect(votesFrom(NOON, { days: 7 })).toBe(after(NOON, { days: 7 }));
+});
+
+test('of the browsers of a person the one that asks stands first, then the newest', () => {
+  const device = (signIn: string) => ({ signIn, identity: 'i', since: NOON, expiresAt: NOON });
+  expect(
+    devicesSeen([device('a'), device('b'), device('c')], 'b').map(({ signIn, isThis }) => [signIn, isThis]),
+  ).toEqual([
+    ['b', true],
+    ['c', false],
+    ['a', false],
+  ]);
+});

@@ -1,0 +1,78 @@
+// Mara has lost every device. One steward gives her a link, another recognises her, and a week later the new one is hers: by pages alone.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { disclosureStream } from '#community';
+import { instantOf } from '#kernel';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { Commons, type Person } from '../../../journeys/people.ts';
+
+let commons: Commons;
+let mara: Person;
+let lost: Browser;
+let zara: Browser;
+let oren: Browser;
+let fresh: Browser;
+let back: string;
+let code: string;
+
+beforeAll(async () => {
+  commons = await Commons.found();
+  mara = await commons.member('Mara');
+  [lost, zara, oren] = (await Promise.all(
+    [mara, commons.zara, commons.oren].map(({ id }) => browserOf(commons.place.service, id)),
+  )) as [Browser, Browser, Browser];
+  fresh = new Browser(commons.place.service.url);
+  back = `/return/${mara.id}`;
+});
+afterAll(() => commons.close());
+
+test('a steward gets a link for her, which no other steward is shown', async () => {
+  const page = (await zara.send(`/persons/${mara.id}/relinking`)).location ?? '';
+  const { html, text } = await zara.open(page);
+  expect(text).toContain('Let Mara back in.');
+  code = /\/return\/[^#]+#([\w-]{43})/.exec(html)?.[1] ?? '';
+  expect((await oren.open(page)).status).toBe(404);
+  expect((await lost.send(`/persons/${mara.id}/relinking`)).status).toBe(403);
+});
+
+test('her new device says that it is hers, and shows a number; a guess gets nowhere', async () => {
+  expect((await fresh.open(back)).text).toContain('Come back to');
+  expect((await fresh.send(back, { code: 'x'.repeat(43) })).status).toBe(403);
+  expect(await fresh.send(back, { code })).toMatchObject({ status: 303, location: back });
+  expect((await fresh.open(back)).text).toMatch(/tell them this number: \w{4} \w{4}/);
+  expect((await fresh.open('/my-page')).location).toBe(back);
+});
+
+test('another steward recognises her by that number, and not the one who gave the link', async () => {
+  const number = /number: (\w{4} \w{4})/.exec((await fresh.open(back)).text)?.[1] ?? '';
+  expect((await zara.open('/relinkings')).text).not.toContain('I recognise them');
+  const { html, text } = await oren.open('/relinkings');
+  expect(text).toContain(`I recognise them: ${number}`);
+  const identity = /name="identity" value="([^"]+)"/.exec(html)?.[1] ?? '';
+  await oren.send(`/persons/${mara.id}/relinking/confirmation`, { identity });
+  expect((await fresh.open(back)).text).toContain('Two stewards have recognised you.');
+  // Not before the week is over.
+  expect((await fresh.send(back)).status).toBe(403);
+});
+
+test('a week later her new device is signed in as her, and the lost one is nobody’s', async () => {
+  await commons.place.passes({ days: 7 });
+  expect(await fresh.send(back)).toMatchObject({ status: 303, location: '/' });
+  expect((await fresh.open('/my-page')).text).toContain('Mara, you are a member.');
+  expect((await lost.open('/my-page')).location).toMatch(/^\/sign-in/);
+  expect((await new Browser(commons.place.service.url).send(back, { code })).status).toBe(403);
+});
+
+test('a device that nobody has recognised in time is no longer told to wait', async () => {
+  const { id } = await commons.member('Nils');
+  const { html } = await zara.open((await zara.send(`/persons/${id}/relinking`)).location ?? '');
+  const phone = new Browser(commons.place.service.url);
+  await phone.send(`/return/${id}`, { code: /\/return\/[^#]+#([\w-]{43})/.exec(html)?.[1] ?? '' });
+  const toLost = 'href="/relinkings"';
+  expect((await oren.open(`/members/${id}`)).html).toContain(toLost);
+  const { log, clock } = commons.place.service.service.stores;
+  const readByOren = log.readStream(disclosureStream(commons.oren.id, instantOf(clock.now())));
+  expect(JSON.stringify(readByOren)).toContain(id);
+  await commons.place.passes({ days: 7 });
+  expect((await phone.open(`/return/${id}`)).text).toContain('Come back to');
+  expect((await oren.open(`/members/${id}`)).html).not.toContain(toLost);
+});

@@ -1,0 +1,155 @@
+// How a browser comes to act for a person, and how that ends.
+import { describe, expect, test } from '@jest/globals';
+import {
+  charter,
+  foundingLink,
+  FOUNDING_RULES,
+  person,
+  readSignInPath,
+  signInLinkCode,
+  signInPath,
+  signIns,
+  type CharterEvent,
+  type PersonEvent,
+  type SignInEvent,
+  type SignInLink,
+} from '#community';
+import { after, derivedId } from '#kernel';
+import { COMMAND, folded, given, NOON } from '../../support/given.ts';
+
+const [ZARA, OREN, STOLEN] = [1, 2, 3].map((n) => `0000000${n}-0000-5000-8000-000000000000`) as [
+  string,
+  string,
+  string,
+];
+const KEY = new Uint8Array(32).fill(7);
+const LINK: SignInLink = { person: ZARA, link: OREN, until: after(NOON, { minutes: 10 }) };
+const MONTH = after(NOON, { days: 30 });
+const context = {
+  charter: charter.initial,
+  of: person.initial,
+  linkCodeOf: (link: SignInLink) => signInLinkCode(KEY, link),
+};
+
+const signedIn = (
+  signIn: string,
+  more: { readonly identity?: string; readonly link?: string; readonly expiresAt?: string } = {},
+): SignInEvent => ({
+  type: 'SignedIn',
+  data: { person: ZARA, signIn, identity: ZARA, expiresAt: MONTH, ...more },
+});
+const founded: CharterEvent = {
+  type: 'CommunityFounded',
+  data: {
+    community: 'c',
+    name: 'Mossgate',
+    timeZone: 'UTC',
+    language: 'en',
+    charterText: '',
+    firstFounder: ZARA,
+    firstFounderName: 'sealed',
+    founderInvitations: [],
+    rules: FOUNDING_RULES,
+  },
+};
+const linked: PersonEvent = {
+  type: 'PersonLinked',
+  data: { person: ZARA, purpose: 'founder', name: 'sealed', again: false },
+};
+const inTown = { charter: folded(charter, founded), of: folded(person, linked) };
+const replaced: PersonEvent = {
+  type: 'IdentityReplaced',
+  data: { person: ZARA, identity: STOLEN, relinking: 'r' } as never,
+};
+
+describe('signing in', () => {
+  test('is for oneself', () => {
+    given(signIns, [], context)
+      .when('SignIn', { person: ZARA }, { actor: ZARA })
+      .then(signedIn(derivedId(COMMAND)));
+    given(signIns, [], context).when('SignIn', { person: ZARA }, { actor: OREN }).thenRefused('NotOnesSignIn');
+  });
+
+  test('proves the identity that the person has now', () => {
+    given(signIns, [], { ...context, of: folded(person, replaced) })
+      .when('SignIn', { person: ZARA }, { actor: ZARA })
+      .then(signedIn(derivedId(COMMAND), { identity: STOLEN }));
+  });
+});
+
+describe('renewing a sign-in', () => {
+  const command = { person: ZARA, signIn: 'a' };
+
+  test('gives it the full term again', () => {
+    const [now, expiresAt] = [after(NOON, { days: 10 }), after(NOON, { days: 100 })];
+    const { state } = given(signIns, [signedIn('a'), signedIn('b')], { ...context, ...inTown })
+      .when('RenewSignIn', command, { now })
+      .then({ type: 'SignInRenewed', data: { ...command, expiresAt } });
+    expect(state.devices.map((device) => device.expiresAt)).toEqual([expiresAt, MONTH]);
+  });
+
+  test('brings back none that has expired or was signed out', () => {
+    given(signIns, [signedIn('a')], context)
+      .when('RenewSignIn', command, { now: MONTH })
+      .thenRefused('NotSignedIn');
+    given(signIns, [signedIn('a'), { type: 'SignedOut', data: command }], context)
+      .when('RenewSignIn', command)
+      .thenRefused('NotSignedIn');
+  });
+});
+
+describe('a link', () => {
+  const code = signInLinkCode(KEY, LINK);
+  const used = { ...LINK, code };
+
+  test('signs in whoever opens it, once', () => {
+    const first = given(signIns, [], context)
+      .when('SignInByLink', used)
+      .then(signedIn(derivedId(COMMAND), { link: OREN }));
+    expect(first.state.devices).toHaveLength(1);
+    given(signIns, [signedIn('a', { link: OREN })], context)
+      .when('SignInByLink', used)
+      .thenRefused('SignInLinkUsed');
+  });
+
+  test('holds until its time, and only as it was made', () => {
+    given(signIns, [], context).when('SignInByLink', used, { now: LINK.until }).thenRefused('SignInLinkExpired');
+    for (const altered of [{ person: OREN }, { until: MONTH }, { link: ZARA }, { code: `x${code.slice(1)}` }]) {
+      given(signIns, [], context)
+        .when('SignInByLink', { ...used, ...altered })
+        .thenRefused('SignInLinkNotValid');
+    }
+  });
+
+  test('that founds opens nothing once there is a community, whether it was used or not', () => {
+    const link = foundingLink(ZARA, LINK.until);
+    const command = { ...link, code: signInLinkCode(KEY, link) };
+    expect(given(signIns, [], context).when('SignInByLink', command).decision.accepted).toBe(true);
+    given(signIns, [], { ...context, ...inTown })
+      .when('SignInByLink', command)
+      .thenRefused('SignInLinkUsed');
+  });
+
+  test('gives nobody an identity who is on a register alone', () => {
+    expect(given(signIns, [], { ...context, ...inTown }).when('SignInByLink', used).decision.accepted).toBe(true);
+    given(signIns, [], { ...context, ...inTown, of: person.initial })
+      .when('SignInByLink', used)
+      .thenRefused('SignInLinkNotValid');
+  });
+
+  test('is an address whose code follows the #', () => {
+    const [path = '', told] = signInPath(KEY, LINK).split('#');
+    expect(told).toBe(code);
+    expect(readSignInPath(path.replace('/sign-in/', ''))).toEqual(LINK);
+    expect(readSignInPath('nonsense')).toBeUndefined();
+  });
+});
+
+test('signing out ends one browser and no other', () => {
+  const two = [signedIn('a'), signedIn('b')];
+  const out = given(signIns, two, context)
+    .when('SignOut', { signIn: 'a' }, { actor: ZARA })
+    .then({ type: 'SignedOut', data: { person: ZARA, signIn: 'a' } });
+  expect(out.state.devices.map(({ signIn }) => signIn)).toEqual(['b']);
+  given(signIns, two, context).when('SignOut', { signIn: 'c' }, { actor: ZARA }).thenRefused('NotSignedIn');
+});

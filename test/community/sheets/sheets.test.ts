@@ -1,0 +1,102 @@
+// Workbooks, and the columns of a register.
+import { describe, expect, test } from '@jest/globals';
+import { strToU8, unzipSync, zipSync } from 'fflate';
+import { readRegister } from '#community/register/register-file.ts';
+import { openRegister } from '#community/register/register-table.ts';
+import { openTable, type ColumnAnswers, type ColumnReport } from '#community/sheets';
+import type { Rejection } from '#kernel';
+import { workbook } from '../../support/workbook.ts';
+
+describe('a workbook', () => {
+  const withPart = async (name: string, content: Uint8Array): Promise<Buffer> =>
+    Buffer.from(zipSync({ ...unzipSync(await workbook({ March: [['a']] })), [name]: content }, { level: 1 }));
+
+  test('becomes CSV, row for line, with dates and numbers that can be read in only one way', async () => {
+    const row = [new Date('2024-03-04T08:15:00Z'), 1.125, 0.1 + 0.2, 12_345_678_901_234_568, 'Two\n"lines"'];
+    const table = await openTable(await workbook({ March: [['Title'], [], row] }));
+    expect('csv' in table && table.csv.toString().split('\n')[2]).toBe(
+      '"2024-03-04 08:15:00"\t"1.1250"\t"0.3"\t"1.2345678901234568E+16"\t"Two ""lines"""',
+    );
+  });
+
+  test('with several filled sheets needs one to be chosen', async () => {
+    const bytes = await workbook({ March: [['a']], Empty: [], April: [['b']] });
+    for (const sheet of [undefined, 'May'])
+      expect(await openTable(bytes, sheet)).toEqual({ sheets: ['March', 'April'] });
+    expect(await openTable(bytes, 'April')).toEqual({ sheet: 'April', csv: Buffer.from('"b"\n') });
+  });
+
+  test('is refused if it unpacks to too much, or has a cell in a far corner', async () => {
+    const corner = '<worksheet><sheetData><row r="900000"><c r="XFD900000"><v>1</v></c></row></sheetData></worksheet>';
+    expect(await openTable(await withPart('xl/worksheets/sheet1.xml', strToU8(corner)))).toEqual({
+      fault: 'too-large',
+    });
+    expect(await openTable(await withPart('xl/big.xml', new Uint8Array(65 * 2 ** 20)))).toEqual({ fault: 'too-large' });
+  });
+
+  test('is refused if it is damaged, or in another format', async () => {
+    const cut = (await workbook({ March: [['a']] })).subarray(0, 700);
+    const ods = Buffer.from(zipSync({ 'content.xml': strToU8('<document/>') }));
+    for (const bytes of [cut, ods, Buffer.from('d0cf11e0a1b11ae1', 'hex'), Buffer.from('<html><table>')])
+      expect(await openTable(bytes)).toEqual({ fault: 'not-csv' });
+  });
+});
+
+describe('the columns of a register', () => {
+  const names = async (file: string | Buffer, answers?: ColumnAnswers): Promise<string[]> =>
+    (await readRegister(await openRegister(Buffer.from(file), answers), Buffer.alloc(32))).rows.map(({ name }) => name);
+  const asked = (csv: string): Promise<string[]> =>
+    names(csv).catch(({ details }: Rejection) =>
+      (details['question'] as ColumnReport).columns
+        .filter(({ question }) => question)
+        .map(({ heading, column, meaning }) => `${heading || column}: ${meaning ?? '?'}`),
+    );
+
+  test.each([
+    ['Contact ID;Display name\n7;Pia Lind\n', ['Contact ID: number', 'Display name: name']],
+    ['Number;Name;Rufname\n7;Lind;Pia\n', ['Rufname: firstName']],
+    ['Name;Straße;Nr.;Mitgl.-Nr.\nPia Lind;Kai;3;701\n', ['Nr.: ?', 'Mitgl.-Nr.: ?']],
+    ['701;Pia Lind\n702;Nils Berg\n', ['1: number', '2: name']],
+    ['Number;Name;Standing\n7;Pia Lind;good\n8;Nils Berg;Resigned\n', ['Standing: filter']],
+    ['Number;Name;Code;Until\n7;Pia Lind;A;\n8;Nils Berg;D;1.2.2024\n', ['Code: filter', 'Until: filter']],
+    ['Number;Name;Sterbedatum\n7;Pia Lind;\n8;Nils Berg;1.2.2024\n', ['Sterbedatum: filter']],
+    ['Number;Name;Deceased since\n7;Pia Lind;\n8;Nils Berg;1.2.2024\n', ['Deceased since: filter']],
+    ['Number;Name;Entitled to vote\n7;Pia Lind;yes\n8;Nils Berg;no\n', ['Entitled to vote: filter']],
+  ])('are asked about in %j', async (csv, questions) => expect(await asked(csv)).toEqual(questions));
+
+  test.each([
+    'Number;Name;Status;Marital status;Phone number\n7;Pia Lind;active;single;123\n8;Nils Berg;active;married;456\n',
+    'Number;Name\n7;Pia Lind\nNUMBER;NAME\n8;Nils Berg\n',
+    'Number\tStreet\tName\n7\t\tPia Lind\n8\tQuay\tNils Berg\n',
+  ])('are clear in %j', async (csv) => expect(await names(csv)).toEqual(['Pia Lind', 'Nils Berg']));
+
+  test('are read from a workbook', async () => {
+    const rows = [
+      ['Number', 'Street', 'Name'],
+      [7, null, 'Pia Lind'],
+    ];
+    expect(await names(await workbook({ People: rows }))).toEqual(['Pia Lind']);
+  });
+
+  test('can keep people out, who then need no number', async () => {
+    const csv = 'Number;Name;Left on\n7;Pia Lind;\n;Nils Berg;1.2.2024\n';
+    expect(await names(csv, { lines: ['Left on==take', 'Left on=(other)=skip'] })).toEqual(['Pia Lind']);
+  });
+
+  test('tell dates that have come from those still to come, and ask about each that could be either', async () => {
+    const dates = ['31.12.2023', '2024-06-10', '31.12.26', '1 Jan 2025', '12/25/2024', '03/08/2024', ''];
+    const csv = Buffer.from(`Number;Name;Left on\n${dates.map((date, n) => `${n};Person ${n};${date}`).join('\n')}`);
+    const open = (...lines: string[]) => openRegister(csv, { lines }, { today: '2024-06-10' });
+    const answers = ['3=(past)=skip', '3=(future)=take', '3==take'];
+    await expect(open(...answers)).rejects.toMatchObject({ name: 'InvalidRegister' });
+    const { rows, skipped } = await readRegister(await open(...answers, '3=03/08/2024=take'), Buffer.alloc(32));
+    expect([rows.map(({ line }) => line), skipped]).toEqual([[4, 5, 6, 7, 8], 2]);
+  });
+
+  test('are remembered without a word from the file', async () => {
+    const csv = Buffer.from('Number;Name;Carer\n7;Pia Lind;Uma\n');
+    const { layout } = (await openRegister(csv, { lines: ['Carer=Uma=take'] })).step;
+    expect(layout?.meanings).toEqual(['number', 'name', 'filter']);
+    expect(JSON.stringify(layout)).not.toMatch(/carer|\buma\b/i);
+  });
+});

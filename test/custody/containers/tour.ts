@@ -1,0 +1,31 @@
+// A tour of every route and event for packing lots.
+import type { Tour } from '../../tours/tour.ts';
+
+export const containers: Tour = {
+  sight: {
+    ContainerRegistered: ['custodian'],
+    ContainerMoved: ['custodian'],
+    ContainerOffered: ['from', 'to'],
+    ContainerAccepted: ['from', 'to'],
+    LotPacked: ['owner', 'custodian'],
+  },
+  async walk({ kim, mara, community, material, lot, makes, does, reads }) {
+    const glass = await material();
+    const place = (name: string) => makes(kim, 'POST /places', { name, party: community });
+    const lots = [await lot(glass, 20)];
+    const path = `/containers/${await makes(kim, 'POST /containers', { name: 'Pallet', place: await place('Packing hall'), lots })}`;
+    await does(kim, `POST ${path}/unpackings`, { lots });
+    await does(kim, `POST ${path}/packings`, { lots });
+    await does(kim, `POST ${path}/moves`, { place: await place('Loading bay') });
+    for (const [who, answer] of [
+      [kim, 'withdrawal'],
+      [mara, 'refusal'],
+      [mara, 'acceptance'],
+    ] as const) {
+      const offer = await makes(kim, `POST ${path}/offers`, { to: mara.id, passes: 'custody' });
+      await does(who, `POST ${path}/offers/${offer}/${answer}`);
+    }
+    await reads(kim, '/containers');
+    await reads(kim, path);
+  },
+};

@@ -1,0 +1,24 @@
+// A tour of every route and event for counting stock.
+import { kg } from '../../support/yard.ts';
+import type { Tour } from '../../tours/tour.ts';
+
+export const counts: Tour = {
+  sight: {
+    PlaceCounted: ['countedBy'],
+    LotCounted: ['owner', 'custodian'],
+    CountedLotReviewed: ['owner', 'custodian'],
+  },
+  async walk({ kim, lee, community, material, lot, makes, does, reads }) {
+    const [glass, location] = [await material(), 'Counted shed'];
+    const place = await makes(kim, 'POST /places', { name: location, party: community });
+    const lots = [await lot(glass, 2000, { location }), await lot(glass, 3000, { location })];
+    const count = await makes(kim, 'POST /counts', {
+      place,
+      lots: lots.map((id) => ({ lot: id, quantity: kg(1000) })),
+    });
+    await does(lee, `POST /counts/${count}/lots/${lots[0]}/confirmation`);
+    await does(lee, `POST /counts/${count}/lots/${lots[1]}/dismissal`);
+    await reads(kim, '/counts');
+    await reads(kim, `/counts/${count}`);
+  },
+};

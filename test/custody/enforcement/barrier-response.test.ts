@@ -1,0 +1,139 @@
+// What refused requests and barriers lead to, where a clause says so.
+import { beforeEach, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { CHARTER_STREAM, evaluate, type CharterEvent, type Clause } from '#community';
+import { accountFold, notingAttempts, type AccountEvent } from '#custody';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { RequestMaterial } from '#custody/lots/request.commands.ts';
+import { after, instantOf, type Duration } from '#kernel';
+import { folded } from '../../support/given.ts';
+import { Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+
+const closing: Clause = {
+  kind: 'barrier-response',
+  id: 'enough',
+  materials: ['biosilk', 'pet-flakes'],
+  closes: { attempts: 2, within: { hours: 1 }, lasting: { days: 7 } },
+};
+const [meridian, aurelia] = ['meridian', 'aurelia'].map(idOf) as [string, string];
+
+let commons: Commons;
+beforeEach(async () => {
+  commons = await Commons.found();
+  for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
+  await commons.member('mo');
+});
+
+async function passes(time: Duration): Promise<void> {
+  commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
+  await commons.settle(notingAttempts);
+}
+async function asks(material: string, party = 'meridian'): Promise<string> {
+  const lot = await commons.lot({ material });
+  const asked = commons.does(`${party}-agent`, RequestMaterial, {
+    party: idOf(party),
+    lot,
+    purpose: 'To bale and ship',
+  });
+  const answer = await asked.then(
+    () => 'asked',
+    async () =>
+      ((await refusal(asked)).details['clauses'] as { clause: string; words: string }[])
+        .map(({ clause, words }) => `${clause}: ${words}`)
+        .join(' '),
+  );
+  await passes({});
+  return answer;
+}
+
+test('a party that is refused again and again is closed out of more than it asked for, for a time, and nobody else is', async () => {
+  await commons.enact('defence', silkStays(), closing);
+  expect(await asks('pet-flakes')).toBe('asked');
+  for (const _ of [1, 2]) expect(await asks('biosilk')).toMatch(/^silk: [^:]*$/);
+  expect(await asks('pet-flakes')).toContain(
+    `enough: After 2 refused requests within 1 hour, biosilk, pet-flakes is closed to a party for 7 days (“defence”, clause enough). It is closed to the party until ${after(MIDSUMMER, { days: 7 })}.`,
+  );
+  expect(await asks('pet-flakes', 'aurelia')).toBe('asked');
+  const lot = await commons.lot({ material: 'pet-flakes' });
+  expect((await refusal(commons.makes('kaito', OfferCustody, { lot, to: meridian, passes: 'custody' }))).name).toBe(
+    'DeniedByProtocol',
+  );
+  await commons.makes('kaito', OfferCustody, { lot, to: aurelia, passes: 'custody' });
+  await passes({ days: 7 });
+  expect(await asks('pet-flakes')).toBe('asked');
+});
+
+test('of however many attempts an account keeps what a clause can count still, and that counts as all of them do', () => {
+  const closures = [
+    { attempts: 3, within: { minutes: 2 }, lasting: { days: 7 } },
+    { attempts: 5, within: { hours: 1 }, lasting: { hours: 2 } },
+  ];
+  const protocols = closures.map((closes, i) => ({
+    protocol: `p${i}`,
+    title: '',
+    clauses: [{ ...closing, closes } as Clause],
+  }));
+  fc.assert(
+    fc.property(
+      fc.array(fc.nat({ max: 40 }), { minLength: 1, maxLength: 60 }),
+      fc.nat({ max: 20_000 }),
+      (minutes, later) => {
+        let at = MIDSUMMER;
+        const all = minutes.map((gap) => (at = after(at, { minutes: gap })));
+        const { attempts } = folded(
+          accountFold,
+          ...all.map((one): AccountEvent => ({
+            type: 'AttemptNoted',
+            data: { party: meridian, attempt: one, at: one, counted: closures },
+          })),
+        );
+        const verdict = (counted: readonly string[]) =>
+          evaluate(protocols, {
+            act: 'request',
+            material: 'biosilk',
+            party: meridian,
+            external: true,
+            gets: 'custody',
+            roles: [],
+            seconded: [],
+            attempts: counted,
+            at: after(at, { minutes: later }),
+          });
+        expect(verdict(attempts)).toEqual(verdict(all));
+        expect(attempts.length).toBeLessThanOrEqual(2 * (3 + 5));
+      },
+    ),
+  );
+});
+
+test('attempts that no clause counts are noted on no account', async () => {
+  await commons.enact('defence', silkStays());
+  await asks('biosilk');
+  expect([commons.events('SiphonAttempted').length, commons.events('AttemptNoted').length]).toEqual([1, 0]);
+});
+
+test('while a barrier keeps a material in, only those whom the clause says take it over, inside the community too', async () => {
+  await commons.enact('defence', { kind: 'barrier-response', id: 'hands', materials: ['biosilk'], hands: ['keeper'] });
+  const [lot, other] = [await commons.lot(), await commons.lot()];
+  const offers = (one: string) => commons.makes('kaito', OfferCustody, { lot: one, to: idOf('mo'), passes: 'custody' });
+  await commons.does('mo', AcceptOffer, { lot: other, transfer: await offers(other) });
+  await commons.tell<CharterEvent>(CHARTER_STREAM, {
+    type: 'BarrierRaised',
+    data: {
+      proposal: idOf('the barrier'),
+      title: 'The blockade',
+      scope: { materials: ['biosilk'], parties: 'all-external', exceptions: [] },
+      transit: 'return',
+      reasons: 'The gate is blocked.',
+      until: after(MIDSUMMER, { days: 1 }),
+      charterRevision: 3,
+    },
+  });
+  const transfer = await offers(lot);
+  expect((await refusal(commons.does('mo', AcceptOffer, { lot, transfer }))).details['clauses']).toMatchObject([
+    { clause: 'hands' },
+  ]);
+  expect(commons.events('SiphonAttempted')).toEqual([]);
+  await passes({ days: 1 });
+  await commons.does('mo', AcceptOffer, { lot, transfer });
+});

@@ -1,0 +1,132 @@
+// Barriers on custody: while one stands, goods do not leave the community's hands, and who tried is on record.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import { CHARTER_STREAM, type BarrierScope, type CharterEvent, type Transit } from '#community';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { RequestMaterial } from '#custody/lots/request.commands.ts';
+import { after, msOf } from '#kernel';
+import { Commons, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+
+const BARRIER = idOf('the barrier');
+const UNTIL = after(MIDSUMMER, { days: 14 });
+const [MERIDIAN, AURELIA, BARGES, WORKS] = ['meridian', 'aurelia', 'barges', 'works'].map(idOf) as [
+  string,
+  string,
+  string,
+  string,
+];
+
+let commons: Commons;
+beforeEach(async () => {
+  commons = await Commons.found();
+  for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
+  await commons.party('barges', 'carrier');
+  await commons.party('works', 'facility');
+});
+
+const raise = (scope: Partial<BarrierScope> = {}, transit: Transit = 'return') =>
+  commons.tell<CharterEvent>(CHARTER_STREAM, {
+    type: 'BarrierRaised',
+    data: {
+      proposal: BARRIER,
+      title: 'The blockade',
+      scope: { materials: 'all', parties: 'all-external', exceptions: [], ...scope },
+      transit,
+      reasons: 'The gate is blocked.',
+      until: UNTIL,
+      charterRevision: 9,
+    },
+  });
+const offer = (lot: string, to: string, by = 'kaito') =>
+  commons.makes(by, OfferCustody, { lot, to, passes: 'custody' });
+const ask = (lot: string, party = 'meridian') =>
+  commons.does(`${party}-agent`, RequestMaterial, { party: idOf(party), lot, purpose: 'Samples' });
+const accept = (lot: string, transfer: string, by: string) => commons.does(by, AcceptOffer, { lot, transfer });
+
+describe('while a barrier stands', () => {
+  test('outside parties get nothing, are offered nothing and ask in vain, by name, and it is on record', async () => {
+    const [lot, other] = [await commons.lot(), await commons.lot()];
+    const transfer = await offer(other, MERIDIAN);
+    await raise();
+    const asked = await refusal(ask(lot));
+    expect(asked).toMatchObject({
+      name: 'DeniedByBarrier',
+      status: 422,
+      details: {
+        clauses: [],
+        barriers: [
+          {
+            barrier: BARRIER,
+            words: `No material leaves the community’s hands for parties outside until ${UNTIL} (barrier “The blockade”).`,
+          },
+        ],
+        charterRevision: 9,
+      },
+    });
+    expect((await refusal(accept(other, transfer, 'meridian-agent'))).name).toBe('DeniedByBarrier');
+    expect((await refusal(offer(lot, MERIDIAN))).name).toBe('DeniedByBarrier');
+    expect((await refusal(commons.lot({ custodian: MERIDIAN }))).name).toBe('DeniedByBarrier');
+    expect(commons.events('SiphonAttempted').map(({ data }) => data)).toMatchObject([
+      { act: 'request', party: MERIDIAN, barriers: [{ barrier: BARRIER }] },
+      { act: 'acceptance', party: MERIDIAN },
+    ]);
+    expect(commons.events('OfferDenied').map(({ data }) => data)).toMatchObject([
+      { intendedReceiver: MERIDIAN, barriers: [{ barrier: BARRIER }] },
+    ]);
+  });
+
+  test('whom it names passes, and so does what it is not about; inside, everything moves', async () => {
+    await raise({ materials: ['biosilk'], exceptions: [AURELIA] });
+    const lot = await commons.lot();
+    await offer(lot, AURELIA);
+    await offer(await commons.lot({ material: 'pet-flakes' }), MERIDIAN);
+    const within = await commons.lot();
+    await accept(within, await offer(within, WORKS), 'works-agent');
+    expect((await refusal(offer(await commons.lot(), MERIDIAN))).name).toBe('DeniedByBarrier');
+  });
+
+  test('names parties, and stops no others', async () => {
+    await raise({ parties: [MERIDIAN] });
+    await offer(await commons.lot(), AURELIA);
+    expect((await refusal(ask(await commons.lot()))).name).toBe('DeniedByBarrier');
+  });
+
+  test('what outside parties own and hold among themselves is no matter of its', async () => {
+    const lot = await commons.lot({ owner: MERIDIAN, custodian: MERIDIAN });
+    await raise();
+    await accept(lot, await offer(lot, AURELIA, 'meridian-agent'), 'aurelia-agent');
+  });
+
+  test.each([
+    ['finish', undefined],
+    ['return', 'DeniedByBarrier'],
+  ] as const)('goods that a carrier has go on as the order says: %s', async (transit, name) => {
+    const [before, since] = [await commons.lot(), await commons.lot()];
+    await accept(before, await offer(before, BARGES), 'barges-agent');
+    await raise({ exceptions: [BARGES] }, transit);
+    const onward = offer(before, MERIDIAN, 'barges-agent');
+    if (name === undefined) await onward;
+    else expect((await refusal(onward)).name).toBe(name);
+    // What a carrier has got through it since is no goods in transit: that would be a way around it.
+    await accept(since, await offer(since, BARGES), 'barges-agent');
+    expect((await refusal(offer(since, MERIDIAN, 'barges-agent'))).name).toBe('DeniedByBarrier');
+    await offer(since, COMMUNITY, 'barges-agent');
+  });
+
+  test('a clause that denies it too is the first reason, and the barrier is named beside it', async () => {
+    await commons.enact('silk-stays', silkStays());
+    await raise();
+    expect(await refusal(ask(await commons.lot()))).toMatchObject({
+      name: 'DeniedByProtocol',
+      details: { clauses: [{ clause: 'silk' }], barriers: [{ barrier: BARRIER }] },
+    });
+  });
+});
+
+test('when its time is over, to the instant, or it was lifted, goods move again', async () => {
+  const lot = await commons.lot();
+  await raise();
+  commons.clock.advanceTo(msOf(UNTIL) - 1);
+  expect((await refusal(offer(lot, MERIDIAN))).name).toBe('DeniedByBarrier');
+  commons.clock.advanceTo(UNTIL);
+  await offer(lot, MERIDIAN);
+});

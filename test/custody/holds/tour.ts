@@ -1,0 +1,20 @@
+// A tour of the routes for holds. Repeating one takes a vote: see test/defence/response/pages/response.test.ts.
+import type { Tour } from '../../tours/tour.ts';
+
+export const holds: Tour = {
+  sight: { HoldOrdered: [], HoldLifted: [] },
+  checkedElsewhere: ['HoldRepeated'],
+  async walk(yard) {
+    const { community, kim, zara, does, makes, reads } = yard;
+    const site = await makes(kim, 'POST /places', { name: 'Copper shed', party: community });
+    const lot = await yard.lot(await yard.material(), 100, { location: 'Copper shed' });
+    const incident = await makes(kim, 'POST /incidents', { site, kind: 'break-in' });
+    const hold = await makes(kim, `POST /incidents/${incident}/holds`, { hours: 72 });
+    await yard.tries(kim, `POST /lots/${lot}/offers`, { to: yard.loom, passes: 'custody' });
+    await does(kim, `POST /lots/${lot}/moves`, { place: yard.place });
+    await reads(zara, `/holds/${hold}`);
+    await does(zara, `POST /holds/${hold}/lifting`);
+    await reads(zara, `/holds?incident=${incident}`);
+    await does(kim, `POST /incidents/${incident}/closure`, { cause: 'A cut padlock.' });
+  },
+};

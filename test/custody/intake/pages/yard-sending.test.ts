@@ -1,0 +1,26 @@
+// Which answers settle an entry in the keeper's phone, and which make it try again.
+import { afterEach, expect, test } from '@jest/globals';
+import { send } from '#web/browser/yard/service.ts';
+import type { Entry } from '#custody/intake/pages/screens';
+import { intake } from '#custody/intake/texts.ts';
+
+const entry = { key: 'first', keeper: 'kim', at: 0, draft: { kind: 'intake', body: {} } } as Entry;
+const realFetch = globalThis.fetch;
+const answers = (status: number) => (globalThis.fetch = () => Promise.resolve(new Response(null, { status })));
+
+afterEach(() => void (globalThis.fetch = realFetch));
+
+test.each([403, 404, 409])(
+  'an entry or photo answered with %i is refused, and does not wait for a network',
+  async (status) => {
+    answers(status);
+    for (const sent of [entry, { ...entry, photo: new Blob(['photo']) }]) {
+      expect(await send(sent, intake)).toEqual({ state: 'refused', why: expect.stringContaining(`HTTP ${status}`) });
+    }
+  },
+);
+
+test.each([401, 429, 503])('an entry answered with %i stays unsettled', async (status) => {
+  answers(status);
+  await expect(send(entry, intake)).rejects.toThrow(String(status));
+});

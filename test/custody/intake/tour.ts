@@ -1,0 +1,27 @@
+// A tour of every route and event for taking loads in.
+import { kg } from '../../support/yard.ts';
+import type { Tour } from '../../tours/tour.ts';
+
+export const intake: Tour = {
+  sight: {
+    LoadTakenIn: ['owner', 'custodian'],
+    TareRecorded: [],
+    TareRemoved: [],
+    MatterOpened: [],
+    MatterResolved: [],
+  },
+  async walk(yard) {
+    const { kim, lee, community, meridian, place, does, makes, reads } = yard;
+    const material = await yard.material();
+    const tare = await makes(kim, 'POST /tares', { name: 'Cart 4', mass: kg(1840) });
+    await reads(kim, '/tares');
+    const load = { material, quantity: kg(2400), owner: community, custodian: community, provenance: 'Door to door' };
+    const lot = await makes(kim, 'POST /intakes', { ...load, place });
+    await does(kim, 'POST /intakes', { ...load, tare: kg(1840), into: lot });
+    await does(kim, `POST /tares/${tare}/removal`);
+    const entry = { kind: 'offer', material, quantity: kg(5000), lot, party: meridian, refusal: 'NotEnoughInLot' };
+    const matter = await makes(kim, 'POST /open-matters', entry);
+    await reads(lee, '/open-matters');
+    await does(lee, `POST /open-matters/${matter}/resolution`, { resolution: 'The lorry brought it back.' });
+  },
+};

@@ -1,0 +1,361 @@
+// Quotas: what a party may take of what is untouchable, so much within a time and no more, whatever is tried at once.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import {
+  CHARTER_STREAM,
+  communityView,
+  partyStream,
+  type CharterEvent,
+  type Clause,
+  type PartyEvent,
+} from '#community';
+import { accounts, accountStream, materialCustody, quotasShown, settlingTakings, type LotEvent } from '#custody';
+import { AcceptOffer, DeclineOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
+import { RequestMaterial } from '#custody/lots/request.commands.ts';
+import { after, instantOf, msOfDuration, Rejection, type Duration, type Quantity, type Recorded } from '#kernel';
+import { COMMUNITY, Commons, idOf, refusal, silkStays } from '../commons.ts';
+
+const MONTH = { days: 30 };
+const museum = idOf('museum');
+const annex = idOf('annex');
+const kg = (amount: string): Quantity => ({ amount, unit: 'KGM' });
+const quota = (amount = '10', window: Duration = MONTH): Clause =>
+  silkStays({ quotas: [{ party: museum, quantity: kg(amount), window }] });
+
+let commons: Commons;
+beforeEach(async () => {
+  commons = await Commons.found();
+  await commons.party('museum', 'external');
+  await commons.party('annex', 'external');
+});
+
+const lotOf = (amount: string, unit: Quantity['unit'] = 'KGM'): Promise<string> =>
+  commons.lot({ quantity: { amount, unit }, method: unit === 'LTR' ? 'estimated' : 'weighed' });
+const offered = async (lot: string, to = museum): Promise<{ lot: string; transfer: string }> => ({
+  lot,
+  transfer: await commons.makes('kaito', OfferCustody, { lot, to, passes: 'custody' }),
+});
+const takes = async (amount: string, by = 'museum'): Promise<void> =>
+  void (await commons.does(`${by}-agent`, AcceptOffer, await offered(await lotOf(amount), idOf(by))));
+const passes = (time: Duration): void => commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
+const wordsOf = ({ details }: Rejection): string =>
+  (details['clauses'] as { words: string }[]).map(({ words }) => words).join(' ');
+
+describe('a quota', () => {
+  test('lets its party take so much within its window, to the gram, and nobody else', async () => {
+    await commons.enact('silk-stays', quota());
+    await takes('4.000');
+    await takes('5.999');
+    const onTop = await refusal(takes('0.002'));
+    expect(wordsOf(onTop)).toBe(
+      'No external party may acquire biosilk, as owner or as custodian (“silk-stays”, clause silk). Of a quota of 10 KGM within 30 days, 0.001 KGM are left.',
+    );
+    await takes('0.001');
+    expect((await refusal(takes('0.001', 'annex'))).name).toBe('DeniedByProtocol');
+  });
+
+  test('is also for a facility of the community that the clause binds by name', async () => {
+    const works = await commons.party('works', 'facility');
+    await commons.enact(
+      'silk-stays',
+      silkStays({ parties: [works], quotas: [{ party: works, quantity: kg('10'), window: MONTH }] }),
+    );
+    await takes('6', 'works');
+    expect(wordsOf(await refusal(takes('5', 'works')))).toContain(
+      'Of a quota of 10 KGM within 30 days, 4 KGM are left.',
+    );
+  });
+
+  test('is given anew as time passes: what was taken counts for as long as the window', async () => {
+    await commons.enact('silk-stays', quota());
+    await takes('6');
+    await commons.settle(settlingTakings);
+    passes({ days: 20 });
+    await takes('4');
+    await commons.settle(settlingTakings);
+    passes({ days: 10 });
+    expect((await refusal(takes('6.1'))).name).toBe('DeniedByProtocol');
+    await takes('6');
+    expect((await refusal(takes('0.1'))).name).toBe('DeniedByProtocol');
+  });
+
+  test('is used up by what was taken, whatever becomes of it', async () => {
+    await commons.enact('silk-stays', quota());
+    const offer = await offered(await lotOf('10'));
+    await commons.does('museum-agent', AcceptOffer, offer);
+    const back = await commons.makes('museum-agent', OfferCustody, {
+      lot: offer.lot,
+      to: COMMUNITY,
+      passes: 'custody',
+    });
+    await commons.does('kaito', AcceptOffer, { lot: offer.lot, transfer: back });
+    expect((await refusal(offered(offer.lot))).name).toBe('DeniedByProtocol');
+  });
+
+  test('is not used up by what was offered and not taken', async () => {
+    await commons.enact('silk-stays', quota());
+    const first = await offered(await lotOf('10'));
+    const second = await offered(await lotOf('10'));
+    await commons.does('museum-agent', DeclineOffer, first);
+    await commons.does('museum-agent', AcceptOffer, second);
+  });
+
+  test('lets nobody write more into the books, and counts nothing that has no mass', async () => {
+    await commons.enact('silk-stays', quota());
+    expect((await refusal(commons.lot({ custodian: museum, quantity: kg('1') }))).name).toBe('DeniedByProtocol');
+    expect((await refusal(offered(await lotOf('1', 'LTR')))).name).toBe('DeniedByProtocol');
+  });
+
+  test('puts on record who asks for more than is left, and who comes for it', async () => {
+    await commons.enact('silk-stays', quota());
+    const [waiting, another] = [await offered(await lotOf('7')), await lotOf('7')];
+    await takes('7');
+    expect((await refusal(commons.does('museum-agent', AcceptOffer, waiting))).name).toBe('DeniedByProtocol');
+    expect(
+      (await refusal(commons.does('museum-agent', RequestMaterial, { party: museum, lot: another, purpose: 'A show' })))
+        .name,
+    ).toBe('DeniedByProtocol');
+    expect(commons.events('SiphonAttempted')).toMatchObject([
+      { data: { act: 'acceptance', party: museum } },
+      { data: { act: 'request', party: museum } },
+    ]);
+  });
+
+  test('is one for a party and its declared affiliates', async () => {
+    await commons.tell<PartyEvent>(partyStream(museum), {
+      type: 'AffiliateDeclared',
+      data: { party: museum, affiliate: annex },
+    });
+    await commons.enact('silk-stays', quota());
+    await takes('6', 'annex');
+    expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
+    await takes('4');
+    expect((await refusal(takes('1', 'annex'))).name).toBe('DeniedByProtocol');
+  });
+
+  test('is not given anew by striking off an affiliate that has used it up', async () => {
+    const tells = (type: 'AffiliateDeclared' | 'AffiliateStruckOff') =>
+      commons.tell<PartyEvent>(partyStream(museum), { type, data: { party: museum, affiliate: annex } });
+    await tells('AffiliateDeclared');
+    const clause = silkStays({
+      quotas: [museum, annex].map((party) => ({ party, quantity: kg('10'), window: MONTH })),
+    });
+    await commons.enact('silk-stays', clause);
+    await takes('6', 'annex');
+    await commons.settle(settlingTakings);
+    passes({ minutes: 1 });
+    await tells('AffiliateStruckOff');
+    expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
+    // What it takes from then on is its own.
+    passes({ minutes: 1 });
+    await takes('4', 'annex');
+    await commons.settle(settlingTakings);
+    await takes('4');
+    await commons.settle(settlingTakings);
+    expect((await refusal(takes('0.1'))).name).toBe('DeniedByProtocol');
+    const shown = quotasShown(
+      commons.tables(accounts),
+      commons.tables(communityView),
+      [{ protocol: 'silk-stays', title: '', clauses: [clause] }],
+      commons.viewer('kaito'),
+      instantOf(commons.clock.now()),
+    );
+    expect(shown.map(({ taken }) => taken)).toEqual([kg('10'), kg('10')]);
+    passes(MONTH);
+    await takes('10');
+  });
+
+  test('does not begin anew with a new text, be it under another name', async () => {
+    await commons.enact('silk-stays', quota());
+    await takes('9');
+    await commons.enact('silk-stays', { ...quota('12'), id: 'less-silk' });
+    expect((await refusal(takes('4'))).name).toBe('DeniedByProtocol');
+    await takes('3');
+  });
+
+  test('binds on while a guardian has suspended its clause: nothing gets out by that', async () => {
+    await commons.enact('silk-stays', quota());
+    await takes('6');
+    await commons.tell<CharterEvent>(CHARTER_STREAM, {
+      type: 'ClauseSuspended',
+      data: {
+        protocol: 'silk-stays',
+        clause: 'silk',
+        charterRevision: 2,
+        ground: 'cannot-be-carried-out',
+        by: idOf('goro'),
+        until: after(instantOf(commons.clock.now()), { days: 3 }),
+      },
+    });
+    expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
+    await takes('4');
+  });
+
+  test('lets what was taken within it pass on to whom may have it, and to nobody else', async () => {
+    const guild = await commons.party('guild', 'external');
+    await commons.enact(
+      'silk-stays',
+      silkStays({ exceptions: [guild], quotas: [{ party: museum, quantity: kg('10'), window: MONTH }] }),
+    );
+    const { lot, transfer } = await offered(await lotOf('10'));
+    await commons.does('museum-agent', AcceptOffer, { lot, transfer });
+    expect(
+      (await refusal(commons.does('museum-agent', OfferCustody, { lot, to: annex, passes: 'custody' }))).name,
+    ).toBe('DeniedByProtocol');
+    const on = await commons.makes('museum-agent', OfferCustody, { lot, to: guild, passes: 'custody' });
+    await commons.does('guild-agent', AcceptOffer, { lot, transfer: on });
+  });
+});
+
+describe('an account', () => {
+  test('has a reservation, settled with the time at which the lot was taken over', async () => {
+    await commons.enact('silk-stays', quota());
+    await takes('4');
+    expect(
+      commons
+        .events()
+        .filter(({ stream }) => stream === accountStream(museum))
+        .map(({ type }) => type),
+    ).toEqual(['TakingReserved']);
+    const [accepted] = commons.events('OfferAccepted');
+    passes({ hours: 1 });
+    await commons.settle(settlingTakings);
+    expect(commons.events('TakingSettled')).toMatchObject([
+      { data: { party: museum, at: instantOf(accepted?.time ?? 0) } },
+    ]);
+  });
+
+  test('gives back what was reserved and never taken over', async () => {
+    await commons.enact('silk-stays', quota());
+    const { lot, transfer } = await offered(await lotOf('10'));
+    const reserves = {
+      command: commons.executor.commandNamed('ReserveTaking', { party: museum, lot, transfer }),
+      actor: 'system',
+      commandId: idOf('a service that dies now'),
+    };
+    await commons.executor.execute(reserves);
+    const other = await lotOf('1');
+    expect((await refusal(offered(other))).name).toBe('DeniedByProtocol');
+    passes({ minutes: 1 });
+    await commons.settle(settlingTakings);
+    expect(commons.events('TakingSettled').map(({ data }) => data)).toEqual([{ party: museum, lot, transfer }]);
+    await commons.does('museum-agent', AcceptOffer, await offered(other));
+    expect((await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('DeniedByProtocol');
+  });
+
+  test('has nothing of what is only tried out', async () => {
+    await commons.enact('silk-stays', quota());
+    const command = Object.assign(new AcceptOffer(), await offered(await lotOf('10')));
+    const { events, rejection } = await commons.executor.rehearse({
+      command,
+      actor: idOf('museum-agent'),
+      commandId: idOf('a trial'),
+    });
+    expect([events.map(({ type }) => type), rejection]).toEqual([['OfferAccepted'], undefined]);
+    expect(commons.events('TakingReserved')).toEqual([]);
+  });
+
+  test('is left alone by who may take what it likes', async () => {
+    await commons.enact(
+      'silk-stays',
+      silkStays({ exceptions: [museum], quotas: [{ party: museum, quantity: kg('1'), window: MONTH }] }),
+    );
+    await takes('50');
+    expect(commons.events('TakingReserved')).toEqual([]);
+  });
+});
+
+describe('whatever is tried at once, at two services', () => {
+  const AMOUNTS = ['1', '2.5', '4', '6'];
+  const QUOTA = 10_000;
+  const act = fc.oneof(
+    {
+      weight: 8,
+      arbitrary: fc.record({
+        do: fc.constant('accept' as const),
+        lots: fc.uniqueArray(fc.nat({ max: 11 }), { minLength: 1, maxLength: 5 }),
+        again: fc.boolean(),
+      }),
+    },
+    {
+      weight: 2,
+      arbitrary: fc.record({ do: fc.constantFrom('decline' as const, 'withdraw' as const), lot: fc.nat({ max: 11 }) }),
+    },
+    {
+      weight: 3,
+      arbitrary: fc.record({
+        do: fc.constant('pass' as const),
+        time: fc.constantFrom({ seconds: 30 }, { days: 9 }, { days: 29 }),
+      }),
+    },
+    { weight: 1, arbitrary: fc.constant({ do: 'enact' as const }) },
+    { weight: 2, arbitrary: fc.constant({ do: 'settle' as const }) },
+  );
+
+  test.each([false, true])('no window ever has more than the quota (appends can be void: %s)', async (voids) => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(act, { minLength: 4, maxLength: 14 }), async (acts) => {
+        commons = await Commons.found({ voids });
+        const other = commons.replica();
+        await commons.party('museum', 'external');
+        await commons.party('annex', 'external');
+        await commons.tell<PartyEvent>(partyStream(museum), {
+          type: 'AffiliateDeclared',
+          data: { party: museum, affiliate: annex },
+        });
+        await commons.enact('silk-stays', quota());
+        const offers = await Promise.all(
+          Array.from({ length: 12 }, async (_, n) => ({
+            to: n % 3 === 0 ? 'annex' : 'museum',
+            ...(await offered(await lotOf(AMOUNTS[n % 4] ?? ''), n % 3 === 0 ? annex : museum)),
+          })),
+        );
+        const tries = async (attempt: Promise<unknown>): Promise<void> =>
+          void (await attempt.catch((error: unknown) => {
+            if (!(error instanceof Rejection)) throw error;
+          }));
+        for (const [turn, one] of acts.entries()) {
+          if (one.do === 'pass') passes(one.time);
+          else if (one.do === 'enact') await commons.enact(`silk-stays-${turn}`, quota());
+          else if (one.do === 'settle') await commons.settle(settlingTakings);
+          else if (one.do === 'accept') {
+            const sent = one.lots.flatMap((n) => {
+              const { to, lot, transfer } = offers[n] as (typeof offers)[number];
+              const send = (replica: typeof other) =>
+                tries(
+                  commons.does(`${to}-agent`, AcceptOffer, { lot, transfer }, { key: `${turn} ${n}`, to: replica }),
+                );
+              return one.again ? [send(commons.executor), send(other)] : [send(n % 2 === 0 ? commons.executor : other)];
+            });
+            await Promise.all(sent);
+          } else {
+            const { to, lot, transfer } = offers[one.lot] as (typeof offers)[number];
+            await tries(
+              one.do === 'decline'
+                ? commons.does(`${to}-agent`, DeclineOffer, { lot, transfer })
+                : commons.does('kaito', WithdrawOffer, { lot, transfer }),
+            );
+          }
+        }
+        const lots = commons.tables(materialCustody).lot;
+        const taken = (commons.events('OfferAccepted') as Recorded<Extract<LotEvent, { type: 'OfferAccepted' }>>[]).map(
+          ({ time, data }) => ({ time, grams: Number(lots.get(data.lot)?.amount) * 1000 }),
+        );
+        for (const { time } of taken) {
+          const within = taken.filter((earlier) => earlier.time <= time && earlier.time + msOfDuration(MONTH) > time);
+          expect(within.reduce((sum, { grams }) => sum + grams, 0)).toBeLessThanOrEqual(QUOTA);
+        }
+        // Nothing is kept from a party by what it never took: when all is settled, what is left of the quota can be had.
+        passes({ minutes: 2 });
+        await commons.settle(settlingTakings);
+        const now = commons.clock.now();
+        const left =
+          QUOTA -
+          taken.filter(({ time }) => time + msOfDuration(MONTH) > now).reduce((sum, { grams }) => sum + grams, 0);
+        if (left > 0) await takes(String(left / 1000));
+        expect((await refusal(takes('0.001'))).name).toBe('DeniedByProtocol');
+      }),
+      { numRuns: 25 },
+    );
+  });
+});

@@ -1,0 +1,180 @@
+// Reports: who holds or gets what a clause is about owes one by a deadline, again and again; what does not come is on record, and may close.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import type { Clause } from '#community';
+import { accounts, askingReports, dutiesShown, reportsShown, reviewingEnactments } from '#custody';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { FileReport } from '#custody/limits/report.commands.ts';
+import { after, instantOf, type Duration } from '#kernel';
+import { given } from '../../support/given.ts';
+import { COMMUNITY, Commons, idOf, MIDSUMMER, refusal } from '../commons.ts';
+
+const weekly = (more: object = {}): Clause => ({
+  kind: 'reporting',
+  id: 'weekly',
+  materials: ['biosilk'],
+  report: 'what became of it',
+  every: { days: 7 },
+  ...more,
+});
+const day = (days: number) => after(MIDSUMMER, { days });
+const owes = (party: string, due: string, missed = false) => ({
+  party,
+  protocol: 'open-books',
+  clause: 'weekly',
+  due,
+  missed,
+});
+
+let commons: Commons;
+let carts: string;
+beforeEach(async () => {
+  commons = await Commons.found();
+  carts = await commons.party('carts', 'carrier');
+  await commons.member('mo');
+});
+
+async function passes(time: Duration = {}): Promise<void> {
+  commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
+  await commons.settle(reviewingEnactments, askingReports);
+}
+const enacts = async (...clauses: readonly Clause[]): Promise<void> => {
+  await commons.enact('open-books', ...clauses);
+  await passes();
+};
+async function hands(lot: string, to: string, by: string, from = 'kaito'): Promise<void> {
+  await commons.does(by, AcceptOffer, {
+    lot,
+    transfer: await commons.makes(from, OfferCustody, { lot, to, passes: 'custody' }),
+  });
+  await passes();
+}
+const reports = (by = 'carts-agent', party = carts) =>
+  commons.does(by, FileReport, {
+    party,
+    protocol: 'open-books',
+    clause: 'weekly',
+    statement: 'All of it is in the loom.',
+  });
+const due = (name = 'mo') => dutiesShown(commons.tables(accounts), commons.viewer(name), 10);
+
+test('who owes a report finds it, however many others are due before it', async () => {
+  await enacts(weekly());
+  await hands(await commons.lot(), idOf('mo'), 'mo');
+  await passes({ days: 1 });
+  await hands(await commons.lot(), carts, 'carts-agent');
+  expect(dutiesShown(commons.tables(accounts), commons.viewer('carts-agent'), 1)).toMatchObject([{ party: carts }]);
+});
+
+describe('who gets a material that a clause wants reported', () => {
+  test('owes a report by its deadline, and the next one after it', async () => {
+    await enacts(weekly());
+    await hands(await commons.lot(), carts, 'carts-agent');
+    expect(due()).toMatchObject([owes(carts, day(7))]);
+    expect([due('carts-agent').length, due('mo').length]).toEqual([1, 1]);
+    await passes({ days: 5 });
+    await reports();
+    await passes({ days: 6 });
+    expect(due()).toMatchObject([owes(carts, day(12))]);
+    expect(reportsShown(commons.tables(accounts), commons.viewer('mo'), { party: carts }).rows).toMatchObject([
+      { statement: 'All of it is in the loom.', late: false, at: day(5) },
+    ]);
+  });
+
+  test('is on record when it does not come, and gets no more where the clause says so, until it has', async () => {
+    await enacts(weekly({ closes: true }));
+    const [lot, next] = [await commons.lot(), await commons.lot()];
+    await hands(lot, carts, 'carts-agent');
+    await passes({ days: 7 });
+    expect(commons.events('ReportMissed')).toMatchObject([
+      { data: { party: carts, protocol: 'open-books', clause: 'weekly', due: day(7) } },
+    ]);
+    expect(due()).toMatchObject([owes(carts, day(7), true)]);
+    const denied = await refusal(hands(next, carts, 'carts-agent'));
+    expect(denied.details['clauses']).toMatchObject([
+      { clause: 'weekly', words: expect.stringContaining('gets no more until it has reported') },
+    ]);
+    await reports();
+    await hands(next, carts, 'carts-agent');
+    expect(reportsShown(commons.tables(accounts), commons.viewer('mo'), {}).rows).toMatchObject([{ late: true }]);
+  });
+
+  test('is left alone otherwise: without a consequence it is a matter of record', async () => {
+    await enacts(weekly());
+    await hands(await commons.lot(), carts, 'carts-agent');
+    await passes({ days: 7 });
+    await hands(await commons.lot(), carts, 'carts-agent');
+  });
+
+  test('owes a report on what it has passed on within the time, and none when it has had nothing since the last one', async () => {
+    await enacts(weekly());
+    const lot = await commons.lot();
+    await hands(lot, carts, 'carts-agent');
+    await reports();
+    await hands(lot, COMMUNITY, 'kaito', 'carts-agent');
+    await passes({ days: 6 });
+    await hands(lot, carts, 'carts-agent');
+    await hands(lot, COMMUNITY, 'kaito', 'carts-agent');
+    await passes({ days: 1 });
+    expect(due()).toMatchObject([owes(carts, day(7), true)]);
+    await reports();
+    await passes({ days: 7 });
+    expect(due()).toEqual([]);
+    expect((await refusal(reports())).name).toBe('NothingToReport');
+  });
+});
+
+test('who has it when the clause comes into force reports, but for the community and whom it excepts', async () => {
+  const mo = idOf('mo');
+  const works = await commons.party('works', 'facility');
+  for (const custodian of [COMMUNITY, mo, carts, carts, works]) await commons.lot({ custodian });
+  await commons.lot({ custodian: works, material: 'pet-flakes' });
+  await enacts(weekly({ exceptions: [works] }));
+  expect(
+    due()
+      .map(({ party }) => party)
+      .toSorted(),
+  ).toEqual([mo, carts].toSorted());
+  await enacts(weekly({ every: { days: 3 } }));
+  expect(
+    due()
+      .map(({ party, due: by }) => [party, by])
+      .toSorted(),
+  ).toEqual([mo, carts, works].map((party) => [party, day(3)]).toSorted());
+  await enacts();
+  await passes({ days: 3 });
+  expect([due(), commons.events('ReportMissed')]).toEqual([[], []]);
+});
+
+test('a new text that takes the clause over word for word forgives no report that was missed; another clause asks anew', async () => {
+  const closing = weekly({ closes: true });
+  await enacts(closing);
+  const [lot, next] = [await commons.lot(), await commons.lot()];
+  await hands(lot, carts, 'carts-agent');
+  await passes({ days: 7 });
+  await enacts(closing, { kind: 'two-person', id: 'two', materials: ['pet-flakes'], second: 'keeper' });
+  expect(due()).toMatchObject([owes(carts, day(7), true)]);
+  expect((await refusal(hands(next, carts, 'carts-agent'))).name).toBe('DeniedByProtocol');
+  given(askingReports, ...commons.events()).thenOwed();
+  await enacts(weekly({ closes: true, every: { days: 3 } }));
+  expect(due()).toMatchObject([owes(carts, day(10))]);
+  await hands(next, carts, 'carts-agent');
+});
+
+test('a clause that asks for reports more often is not broken when it comes into force: its time runs from then on', async () => {
+  await enacts(weekly({ closes: true }));
+  await hands(await commons.lot(), carts, 'carts-agent');
+  await passes({ days: 5 });
+  await enacts(weekly({ closes: true, every: { days: 3 } }));
+  expect(due()).toMatchObject([owes(carts, day(8))]);
+  await passes({ days: 2 });
+  expect(commons.events('ReportMissed')).toEqual([]);
+  await passes({ days: 1 });
+  expect(due()).toMatchObject([owes(carts, day(8), true)]);
+});
+
+test('nobody reports for another one', async () => {
+  await enacts(weekly());
+  await hands(await commons.lot(), carts, 'carts-agent');
+  expect((await refusal(reports('mo'))).name).toBe('NotTheParty');
+  expect((await refusal(reports('mo', idOf('mo')))).name).toBe('NothingToReport');
+});

@@ -1,0 +1,246 @@
+// How long a material may stay with somebody: what falls due, what is on record, and what it closes.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import { CHARTER_STREAM, type CharterEvent, type Clause } from '#community';
+import { judgingStays, materialCustody, notingOverdue, overdueLots, preview, reviewingEnactments } from '#custody';
+import { MergeLots, SplitLot } from '#custody/heaps';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { RequestMaterial } from '#custody/lots/request.commands.ts';
+import { proposalStream, type ProposalEvent } from '#governance';
+import { after, instantOf, type Duration } from '#kernel';
+import { wholeLog } from '#runtime';
+import { given } from '../../support/given.ts';
+import { catalogue, COMMUNITY, Commons, idOf, MIDSUMMER, refusal } from '../commons.ts';
+
+const moving = (more: object = {}): Clause => ({
+  kind: 'dwell',
+  id: 'moves-on',
+  materials: ['biosilk'],
+  longest: { days: 10 },
+  ...more,
+});
+const in_ = (time: Duration) => after(MIDSUMMER, time);
+
+let commons: Commons;
+let carts: string;
+let mo: string;
+beforeEach(async () => {
+  commons = await Commons.found();
+  carts = await commons.party('carts', 'carrier');
+  mo = await commons.member('mo');
+});
+
+async function passes(time: Duration): Promise<void> {
+  commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
+  await commons.settle(reviewingEnactments, judgingStays, notingOverdue);
+}
+const enacts = async (...clauses: readonly Clause[]): Promise<void> => {
+  await commons.enact('on-the-move', ...clauses);
+  await passes({});
+};
+const hands = async (lot: string, to: string, by: string, from = 'kaito'): Promise<void> =>
+  void (await commons.does(by, AcceptOffer, {
+    lot,
+    transfer: await commons.makes(from, OfferCustody, { lot, to, passes: 'custody' }),
+  }));
+const judged = () => commons.events('StayJudged').map(({ data }) => data);
+const overdue = (name = 'kaito') =>
+  overdueLots(commons.tables(materialCustody), commons.viewer(name), 10).map(({ key }) => key);
+
+describe('a lot that stays with somebody for as long as a clause allows', () => {
+  test('is overdue to the instant, on record with the clause, and on the list of those that should have left', async () => {
+    await enacts(moving());
+    const lot = await commons.lot();
+    await hands(lot, carts, 'carts-agent');
+    commons.clock.advanceTo(in_({ days: 9, hours: 23 }));
+    await passes({ minutes: 59 });
+    expect([judged(), overdue()]).toEqual([[], []]);
+    await passes({ minutes: 1 });
+    expect(judged()).toEqual([
+      {
+        lot,
+        material: 'biosilk',
+        custodian: carts,
+        owner: COMMUNITY,
+        since: MIDSUMMER,
+        clauses: [
+          {
+            protocol: 'on-the-move',
+            clause: 'moves-on',
+            words: 'Nobody holds biosilk for longer than 10 days (“on-the-move”, clause moves-on).',
+          },
+        ],
+      },
+    ]);
+    expect([overdue(), overdue('carts-agent'), overdue('mo')]).toEqual([[lot], [lot], [lot]]);
+  });
+
+  test('closes the material to its holder until it is handed over; what others may have stays open to them', async () => {
+    await enacts(moving());
+    const [lot, next] = [await commons.lot(), await commons.lot()];
+    await hands(lot, carts, 'carts-agent');
+    await passes({ days: 10 });
+    const denied = await refusal(commons.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }));
+    expect(denied.details['clauses']).toMatchObject([
+      { clause: 'moves-on', words: expect.stringContaining('gets no more until that is handed over') },
+    ]);
+    expect(
+      (await refusal(commons.does('carts-agent', RequestMaterial, { party: carts, lot: next, purpose: 'More' }))).name,
+    ).toBe('DeniedByProtocol');
+    expect((await refusal(commons.lot({ custodian: carts }))).name).toBe('DeniedByProtocol');
+    expect(commons.events('SiphonAttempted')).toEqual([]);
+    await hands(next, mo, 'mo');
+    await hands(lot, COMMUNITY, 'kaito', 'carts-agent');
+    await passes({});
+    expect(overdue()).not.toContain(lot);
+    await hands(lot, carts, 'carts-agent');
+  });
+
+  test('closes the material to its holder until the last one is handed over', async () => {
+    await enacts(moving());
+    const [lot, other, next] = [await commons.lot(), await commons.lot(), await commons.lot()];
+    for (const one of [lot, other]) await hands(one, carts, 'carts-agent');
+    await passes({ days: 10 });
+    for (const one of [lot, other]) {
+      expect(
+        (await refusal(commons.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }))).name,
+      ).toBe('DeniedByProtocol');
+      await hands(one, COMMUNITY, 'kaito', 'carts-agent');
+      await passes({});
+    }
+    await hands(next, carts, 'carts-agent');
+  });
+
+  test('keeps the material closed through a merge and a split, even before the new lots are judged', async () => {
+    await enacts(moving());
+    const old = await commons.lot({ custodian: carts });
+    await passes({ days: 6 });
+    const heap = await commons.lot({ custodian: carts });
+    await passes({ days: 4 });
+    const takeMore = () => commons.settle(notingOverdue).then(() => commons.lot({ custodian: carts }));
+
+    await commons.does('carts-agent', MergeLots, { lot: heap, lots: [old] });
+    expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
+    const part = await commons.makes('carts-agent', SplitLot, { lot: heap, parts: [{ amount: '24', unit: 'KGM' }] });
+    await hands(heap, COMMUNITY, 'kaito', 'carts-agent');
+    expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
+    await hands(part, COMMUNITY, 'kaito', 'carts-agent');
+    await takeMore();
+  });
+
+  test('is found by who has it, however many others are overdue before it', async () => {
+    await enacts(moving());
+    for (let n = 0; n < 6; n += 1) await commons.lot();
+    const lot = await commons.lot();
+    await passes({ days: 1 });
+    await hands(lot, carts, 'carts-agent');
+    await passes({ days: 10 });
+    const found = (name: string, ...custodians: readonly string[][]) =>
+      overdueLots(commons.tables(materialCustody), commons.viewer(name), 1, ...custodians).map(({ key }) => key);
+    expect([found('carts-agent'), found('kaito', [carts])]).toEqual([[lot], [lot]]);
+  });
+
+  test('is a matter of record alone where the community itself has it', async () => {
+    await enacts(moving());
+    const lot = await commons.lot();
+    await passes({ days: 10 });
+    expect(overdue()).toEqual([lot]);
+    await commons.lot();
+  });
+
+  test('may stay with whom the clause excepts', async () => {
+    await enacts(moving({ exceptions: [carts] }));
+    const lot = await commons.lot();
+    await hands(lot, carts, 'carts-agent');
+    await passes({ days: 30 });
+    expect(judged()).toEqual([]);
+  });
+});
+
+describe('a new text', () => {
+  test('gives what is there already its whole time, and what it takes over from the old text none anew', async () => {
+    const lot = await commons.lot();
+    await passes({ days: 50 });
+    await enacts(moving());
+    await passes({ days: 6 });
+    await enacts(moving(), { kind: 'two-person', id: 'two', materials: 'all', second: 'keeper' });
+    await passes({ days: 4 });
+    expect(overdue()).toEqual([lot]);
+  });
+
+  test('that allows less is asked as soon as its own time is over; one that allows more lets it stay', async () => {
+    const lot = await commons.lot();
+    await enacts(moving());
+    await enacts(moving({ longest: { days: 2 } }));
+    await enacts(moving({ longest: { days: 20 } }));
+    await passes({ days: 10 });
+    expect(overdue()).toEqual([]);
+    await passes({ days: 10 });
+    expect(overdue()).toEqual([lot]);
+  });
+
+  test('judges anew what was overdue before it', async () => {
+    await enacts(moving());
+    const [lot, next] = [await commons.lot(), await commons.lot()];
+    await hands(lot, carts, 'carts-agent');
+    await passes({ days: 10 });
+    expect(overdue()).toEqual([lot, next]);
+    await enacts(moving({ longest: { days: 20 } }));
+    expect(overdue()).toEqual([]);
+    await hands(next, carts, 'carts-agent');
+    await passes({ days: 20 });
+    expect(overdue()).toEqual([lot, next]);
+    given(judgingStays, ...commons.events()).thenOwed();
+  });
+
+  test('that says nothing of it any more lets it stay', async () => {
+    await enacts(moving());
+    const lot = await commons.lot();
+    await enacts();
+    await passes({ days: 10 });
+    expect(judged()).toMatchObject([{ lot, clauses: [] }]);
+    expect(overdue()).toEqual([]);
+  });
+});
+
+test('while a guardian has suspended the clause nothing falls due by it; after that it does', async () => {
+  await enacts(moving());
+  const lot = await commons.lot();
+  await passes({ days: 9 });
+  const until = in_({ days: 12 });
+  await commons.tell<CharterEvent>(CHARTER_STREAM, {
+    type: 'ClauseSuspended',
+    data: {
+      protocol: 'on-the-move',
+      clause: 'moves-on',
+      charterRevision: 2,
+      ground: 'cannot-be-carried-out',
+      by: idOf('goro'),
+      until,
+    },
+  });
+  await passes({ days: 1 });
+  expect(judged()).toMatchObject([{ lot, clauses: [], leaveBy: until }]);
+  await passes({ days: 2 });
+  expect(overdue()).toEqual([lot]);
+});
+
+test('a preview tells which lots would have stayed too long, over or not', async () => {
+  const [kept, passed, quick] = [await commons.lot(), await commons.lot(), await commons.lot()];
+  await hands(quick, mo, 'mo');
+  await passes({ days: 11 });
+  await hands(passed, mo, 'mo');
+  const measure = { kind: 'adopt-protocol' as const, protocol: 'on-the-move', clauses: [moving()] };
+  const data = { proposal: idOf('draft'), proposer: mo, writtenAgainst: 1, title: 'On the move', prose: '', measure };
+  await commons.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
+  const found = preview.answer(wholeLog(commons.log, catalogue, commons.log.head().position), {
+    proposal: idOf('draft'),
+    since: MIDSUMMER,
+    until: in_({ days: 11 }),
+  });
+  expect(found).toMatchObject({ judged: { stay: 5 }, refused: { stay: 3 } });
+  expect(found.cases.map(({ act, lot, parties }) => [act, lot, parties])).toEqual([
+    ['stay', passed, [COMMUNITY]],
+    ['stay', kept, [COMMUNITY]],
+    ['stay', quick, [mo]],
+  ]);
+});

@@ -1,0 +1,163 @@
+// The stock: lots by words and by whose they are, and the chain of hands that each came through.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import { balances, chainOf, lotsFound, lotTold, materialCustody, type LotsAsked } from '#custody';
+import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { RegisterMaterial } from '#custody/lots/material.commands.ts';
+import { GiveUpOwnership } from '#custody/trust/trust.commands.ts';
+import { COMMUNITY, Commons, idOf, MIDSUMMER } from '../commons.ts';
+
+let commons: Commons;
+beforeEach(async () => {
+  commons = await Commons.found();
+  for (const name of ['zara', 'mo']) await commons.member(name);
+  await commons.party('works', 'facility');
+  await commons.party('meridian', 'external');
+});
+
+const found = (name: string, asked: LotsAsked & { readonly after?: string; readonly limit?: number } = {}) =>
+  lotsFound(commons.tables(materialCustody), commons.viewer(name), asked);
+const keys = (...of: Parameters<typeof found>): string[] => found(...of).rows.map(({ key }) => key);
+
+describe('lots are found', () => {
+  test('by their number as it is on labels, by the whole id, and by words of material, source and place', async () => {
+    const silk = await commons.lot({ provenance: 'Storm wrack', location: 'East yard' });
+    const flakes = await commons.lot({ material: 'pet-flakes', provenance: 'The repair cafés' });
+    const [first, second] = [silk.slice(0, 4), silk.slice(4, 8)];
+    for (const search of [
+      `${first} ${second}`,
+      `${first}${second}`,
+      `${first.toUpperCase()}-${second}`,
+      silk,
+      'storm',
+      'east ya',
+      'biosilk',
+    ])
+      expect([search, keys('zara', { search })]).toEqual([search, [silk]]);
+    expect(keys('zara', { search: 'cafes' })).toEqual([flakes]);
+    expect(keys('zara', { search: 'nowhere' })).toEqual([]);
+  });
+
+  test('by their material’s name or waste code, which another material with a similar code does not share', async () => {
+    await commons.does('kaito', RegisterMaterial, { material: 'glass', name: 'Altglas, grün', wasteCode: '150107' });
+    await commons.does('kaito', RegisterMaterial, { material: 'glass-wool', name: 'Dämmwolle', wasteCode: '170603*' });
+    const bottles = await commons.lot({ material: 'glass', location: 'Nordhalle' });
+    const wool = await commons.lot({ material: 'glass-wool', location: 'Nordhalle' });
+    for (const search of ['15 01 07', '150107', 'halle  GRUEN', 'halle 15 01 07', 'alt glas'])
+      expect([search, keys('zara', { search })]).toEqual([search, [bottles]]);
+    for (const search of ['17 06 03*', 'wolle']) expect([search, keys('zara', { search })]).toEqual([search, [wool]]);
+    expect(keys('zara', { search: '15 01 01' })).toEqual([]);
+  });
+
+  test('by all parts of a filter at once, the last that came in first, and added up over all pages', async () => {
+    const stored: string[] = [];
+    for (let n = 0; n < 5; n += 1)
+      stored.push(await commons.lot({ custodian: idOf('mo'), provenance: n === 2 ? 'Elsewhere' : 'Quay 4' }));
+    await commons.lot({ custodian: idOf('mo'), owner: idOf('mo') });
+    const asked = { custodian: idOf('mo'), owner: COMMUNITY, search: 'quay' };
+    const wanted = stored.toSpliced(2, 1).toReversed();
+    const first = found('zara', { ...asked, limit: 3 });
+    expect([...first.rows.map(({ key }) => key), ...keys('zara', { ...asked, after: first.next as string })]).toEqual(
+      wanted,
+    );
+    expect(balances(commons.tables(materialCustody), commons.viewer('zara'), asked)).toEqual({
+      balanced: [{ material: 'biosilk', quantity: { amount: '50', unit: 'KGM' }, lots: 4 }],
+      unbalanced: [],
+    });
+  });
+
+  test('by others than members among what they own, hold or are offered, each once', async () => {
+    const owned = await commons.lot({ owner: idOf('meridian'), custodian: idOf('meridian') });
+    const offered = await commons.lot({ material: 'pet-flakes' });
+    await commons.lot();
+    await commons.does('kaito', OfferCustody, { lot: offered, to: idOf('meridian'), passes: 'custody' });
+    expect(keys('meridian-agent').toSorted()).toEqual([owned, offered].toSorted());
+    expect(keys('meridian-agent', { search: 'pet' })).toEqual([offered]);
+    const first = found('meridian-agent', { limit: 1 });
+    expect(
+      [...first.rows, ...found('meridian-agent', { limit: 1, after: first.next as string }).rows].map(({ key }) => key),
+    ).toEqual(keys('meridian-agent'));
+    expect(found('meridian-agent', { limit: 2 }).next).toBeUndefined();
+    expect(
+      balances(commons.tables(materialCustody), commons.viewer('meridian-agent')).balanced.map(({ lots }) => lots),
+    ).toEqual([1, 1]);
+    expect(keys('works-agent')).toEqual([]);
+  });
+});
+
+describe('the chain of custody', () => {
+  const chain = (lot: string, name: string) => chainOf(commons.tables(materialCustody), commons.viewer(name), lot);
+
+  test('has the intake and every handover, with who signed; no offer that came to nothing', async () => {
+    const lot = await commons.lot();
+    const declined = await commons.makes('kaito', OfferCustody, { lot, to: idOf('mo'), passes: 'custody' });
+    await commons.does('mo', DeclineOffer, { lot, transfer: declined });
+    const transfer = await commons.makes('kaito', OfferCustody, {
+      lot,
+      to: idOf('works'),
+      passes: 'ownership-and-custody',
+    });
+    await commons.does('zara', ConfirmTransfer, { lot, transfer });
+    await commons.does('works-agent', AcceptOffer, { lot, transfer });
+    const at = MIDSUMMER;
+    expect(chain(lot, 'zara')).toMatchObject([
+      {
+        how: 'taken-in',
+        from: null,
+        custodian: COMMUNITY,
+        owner: COMMUNITY,
+        formerOwner: null,
+        by: idOf('kaito'),
+        offeredBy: null,
+        at,
+      },
+      {
+        how: 'handed-over',
+        from: COMMUNITY,
+        custodian: idOf('works'),
+        owner: idOf('works'),
+        formerOwner: COMMUNITY,
+        by: idOf('works-agent'),
+        offeredBy: idOf('kaito'),
+        confirmedBy: [idOf('zara')],
+        transfer,
+        at,
+      },
+    ]);
+  });
+
+  test('shows others than members the links that they are an end of', async () => {
+    const lot = await commons.lot();
+    for (const [from, to] of [
+      ['kaito', 'meridian'],
+      ['meridian-agent', 'works'],
+      ['works-agent', 'mo'],
+    ] as const) {
+      const transfer = await commons.makes(from, OfferCustody, { lot, to: idOf(to), passes: 'custody' });
+      await commons.does(to === 'mo' ? 'mo' : `${to}-agent`, AcceptOffer, { lot, transfer });
+    }
+    const seen = (name: string) => chain(lot, name).map(({ custodian }) => custodian);
+    expect([seen('zara').length, seen('meridian-agent'), seen('nobody')]).toEqual([
+      4,
+      [idOf('meridian'), idOf('works')],
+      [],
+    ]);
+  });
+
+  test('has an owner who gives a lot up', async () => {
+    const lot = await commons.lot({ owner: idOf('zara') });
+    await commons.does('zara', GiveUpOwnership, { lot });
+    expect(chain(lot, 'mo').at(-1)).toMatchObject({
+      how: 'given-up',
+      owner: COMMUNITY,
+      formerOwner: idOf('zara'),
+      custodian: COMMUNITY,
+      by: idOf('zara'),
+    });
+  });
+});
+
+test('a label tells everybody whose a lot is and who answers for it', async () => {
+  const lot = await commons.lot({ owner: idOf('zara'), custodian: idOf('works') });
+  expect(lotTold(commons.tables(materialCustody), lot)).toEqual({ owner: idOf('zara'), custodian: idOf('works') });
+  expect(lotTold(commons.tables(materialCustody), idOf('no lot'))).toBeUndefined();
+});

@@ -1,0 +1,165 @@
+// What somebody may do with a lot, and why not: what pages offer as forms.
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import { communityView, type Clause } from '#community';
+import {
+  closedTo,
+  materialCustody,
+  mayTakeBack,
+  mayWith,
+  secondsAwaited,
+  type LotMay,
+  type RequestRow,
+} from '#custody';
+import { AcceptOffer, ConfirmTransfer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { RequestMaterial } from '#custody/lots/request.commands.ts';
+import { protocolStatus } from '#governance';
+import { COMMUNITY, Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
+
+const SECOND: Clause = { kind: 'two-person', id: 'pairs', materials: ['biosilk'], second: 'keeper' };
+
+let commons: Commons;
+let lot: string;
+beforeEach(async () => {
+  commons = await Commons.found();
+  for (const name of ['zara', 'mo']) await commons.member(name);
+  for (const name of ['ama', 'emre']) await commons.member(name, 'keeper');
+  await commons.party('works', 'facility');
+  await commons.party('meridian', 'external');
+  await commons.party('aurelia', 'external', ['transfers']);
+  lot = await commons.lot();
+});
+
+const asking = (name: string) => ({
+  viewer: commons.viewer(name),
+  people: commons.tables(communityView),
+  governance: commons.tables(protocolStatus),
+  now: MIDSUMMER,
+});
+const may = (name: string, id = lot): LotMay => mayWith(commons.tables(materialCustody), asking(name), id) as LotMay;
+const who = (act: keyof LotMay): string[] =>
+  ['zara', 'kaito', 'works-agent', 'meridian-agent', 'aurelia-agent'].filter((name) => may(name)[act].may);
+
+describe('a lot that nobody has offered', () => {
+  test('is offered by who acts for its holder, and its ownership by who acts for the owner as well', async () => {
+    expect(who('offer')).toEqual(['kaito']);
+    expect(may('kaito').offer).toEqual({ may: true, as: COMMUNITY, owned: true });
+    expect(may('zara').offer).toEqual({ may: false, why: 'NotTheCustodian' });
+    const lent = await commons.lot({ custodian: idOf('works') });
+    expect(may('works-agent', lent).offer).toEqual({ may: true, as: idOf('works'), owned: false });
+  });
+
+  test('is asked for in the name of parties that the person is appointed to ask for', async () => {
+    expect(who('ask')).toEqual(['works-agent', 'meridian-agent']);
+    expect(may('meridian-agent').ask).toEqual({ may: true, as: [idOf('meridian')] });
+    expect(may('aurelia-agent').ask).toEqual({ may: false, why: 'MayNotRequest' });
+    const theirs = await commons.lot({ custodian: idOf('works') });
+    expect(may('works-agent', theirs).ask).toEqual({ may: false, why: 'HeldAlready' });
+  });
+
+  test('is asked for once at a time, and whoever holds it replies', async () => {
+    await commons.does('meridian-agent', RequestMaterial, { party: idOf('meridian'), lot, purpose: 'Samples' });
+    expect(may('meridian-agent').ask).toEqual({ may: false, why: 'AskedAlready' });
+    expect(who('reply')).toEqual(['kaito']);
+  });
+
+  test('is asked for no more when whoever asked takes that back, which an offer prevents', async () => {
+    const request = await commons.makes('meridian-agent', RequestMaterial, {
+      party: idOf('meridian'),
+      lot,
+      purpose: 'Samples',
+    });
+    const takesBack = (name: string) =>
+      mayTakeBack(asking(name), commons.tables(materialCustody).request.get(request) as RequestRow);
+    expect(['meridian-agent', 'aurelia-agent', 'kaito'].map(takesBack)).toEqual([
+      { may: true, as: idOf('meridian') },
+      { may: false, why: 'MayNotRequest' },
+      { may: false, why: 'MayNotRequest' },
+    ]);
+    await commons.does('kaito', OfferCustody, { lot, to: idOf('meridian'), passes: 'custody', request });
+    expect(takesBack('meridian-agent')).toEqual({ may: false, why: 'RequestBeingAnswered' });
+  });
+
+  test('has nothing to answer, to take back or to confirm', () => {
+    const { answer, withdraw, confirm } = may('kaito');
+    expect([answer, withdraw, confirm]).toEqual([1, 2, 3].map(() => ({ may: false, why: 'NoSuchOffer' })));
+  });
+
+  test('does not exist where there is none', () => {
+    expect(may('kaito', idOf('no lot'))).toBeUndefined();
+  });
+});
+
+describe('a lot on offer', () => {
+  let transfer: string;
+  beforeEach(async () => {
+    transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('works'), passes: 'custody' });
+  });
+
+  test('is answered by who acts for the receiver, and taken back by who acts for the holder', () => {
+    expect([who('answer'), who('withdraw'), who('offer')]).toEqual([['kaito', 'works-agent'], ['kaito'], []]);
+    expect(may('works-agent').answer).toEqual({ may: true, as: idOf('works'), missing: [] });
+    expect([may('kaito').offer, may('works-agent').ask]).toEqual(
+      [1, 2].map(() => ({ may: false, why: 'AlreadyOffered' })),
+    );
+  });
+
+  test('needs nobody to confirm it while no clause asks for a second person', () => {
+    expect(may('ama').confirm).toEqual({ may: false, why: 'MayNotConfirm' });
+  });
+
+  test('waits for another keeper where a clause asks for one: neither who offered it nor who accepts', async () => {
+    await commons.enact('second-hands', SECOND);
+    expect(may('works-agent').answer).toMatchObject({ missing: ['keeper'] });
+    const confirms = () =>
+      Object.fromEntries(['ama', 'kaito', 'zara', 'works-agent'].map((name) => [name, may(name).confirm]));
+    expect(confirms()).toEqual({
+      ama: { may: true },
+      kaito: { may: false, why: 'OwnOffer' },
+      zara: { may: false, why: 'MayNotConfirm' },
+      'works-agent': { may: false, why: 'MayNotConfirm' },
+    });
+    const awaited = (name: string) =>
+      secondsAwaited(commons.tables(materialCustody), asking(name), 10).map(({ key }) => key);
+    expect(['ama', 'kaito', 'zara'].map(awaited)).toEqual([[transfer], [], []]);
+    await commons.does('ama', ConfirmTransfer, { lot, transfer });
+    expect(awaited('emre')).toEqual([]);
+    expect(may('works-agent').answer).toMatchObject({ missing: [] });
+    expect([may('ama').confirm, may('emre').confirm]).toEqual([
+      { may: false, why: 'ConfirmedAlready' },
+      { may: false, why: 'MayNotConfirm' },
+    ]);
+    await commons.does('works-agent', AcceptOffer, { lot, transfer });
+    expect(may('works-agent').offer.may).toBe(true);
+  });
+
+  test('says what the deciders say: who may accept is not refused for who they are', async () => {
+    for (const name of ['zara', 'works-agent']) {
+      const refused = await commons.does(name, AcceptOffer, { lot, transfer }).then(
+        () => undefined,
+        ({ name: why }: Error) => why,
+      );
+      const { answer } = name === 'zara' ? may(name) : { answer: { may: true } };
+      expect(refused).toBe(answer.may ? undefined : (answer as { readonly why: string }).why);
+    }
+  });
+});
+
+test('rules keep a material from parties outside, but from none that may have so much of it', async () => {
+  await commons.party('carts', 'carrier');
+  await commons.party('deepwell', 'external');
+  const closed = (material: string) =>
+    closedTo({ ...asking('kaito'), people: commons.tables(communityView) }, material);
+  expect(closed('biosilk').size).toBe(0);
+  await commons.enact(
+    'silk-stays',
+    silkStays({
+      exceptions: [idOf('carts')],
+      quotas: [{ party: idOf('deepwell'), quantity: { amount: '5', unit: 'KGM' }, window: { days: 30 } }],
+    }),
+  );
+  expect([...closed('biosilk')]).toEqual([
+    [idOf('meridian'), 'silk-stays'],
+    [idOf('aurelia'), 'silk-stays'],
+  ]);
+  expect(closed('pet-flakes').size).toBe(0);
+});

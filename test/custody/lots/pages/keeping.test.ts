@@ -1,0 +1,267 @@
+// A keeper's first day, by pages alone and without script.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { browserOf, type Browser } from '../../../support/plain-browser.ts';
+import { kg, openYard, type Yard } from '../../../support/yard.ts';
+
+let yard: Yard;
+let kim: Browser;
+let lee: Browser;
+let mara: Browser;
+
+beforeAll(async () => {
+  yard = await openYard();
+  const browser = ({ id }: { readonly id: string }) => browserOf(yard.service, id);
+  [kim, lee, mara] = [await browser(yard.kim), await browser(yard.lee), await browser(yard.mara)];
+});
+afterAll(() => yard.close());
+
+const optionIn = (html: string, label: string): string =>
+  new RegExp(`<option value="([^"]+)"[^>]*>${label}<`).exec(html)?.[1] ?? `no option ${label}`;
+const actionIn = (html: string, end: string): string =>
+  new RegExp(`action="([^"]+/${end})"`).exec(html)?.[1] ?? `no form ${end}`;
+const lotOf = async (material: string) => `/lots/${await yard.lot(material, 100)}`;
+
+describe('a sale', () => {
+  test('to a new buyer takes one form, and the material can come back to a new place', async () => {
+    const lot = await lotOf(await yard.material());
+    expect((await kim.open(lot)).html).toContain(`<a class="btn" href="${lot}/sale">Sell or give away</a>`);
+    expect((await mara.open(lot)).text).toContain('Only a keeper can sell this lot');
+    const sold = (await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glassworks', amount: '40' })).location ?? '';
+    const { text } = await kim.open(sold);
+    expect(text).toContain('40 kg of glass, held and owned by Glassworks');
+    expect(text).toContain('Entered by Kim, not confirmed by Glassworks.');
+
+    const back = { place: ':new', newPlace: 'Back shed', passes: 'ownership-and-custody' };
+    expect(await kim.send(`${sold}/return`, back)).toMatchObject({ location: sold });
+    expect((await kim.open(sold)).text).toMatch(/held and owned by all of us.*Place: Back shed/);
+  });
+
+  test('to private buyers uses one shared entry, however often', async () => {
+    const lot = await lotOf(await yard.material());
+    for (const keeper of [kim, lee]) {
+      const to = optionIn((await keeper.open(`${lot}/sale`)).html, 'Private buyers');
+      expect((await keeper.send(`${lot}/sale`, { to, amount: '1' })).status).toBe(303);
+    }
+    expect((await kim.open(`${lot}/sale`)).html.match(/>Private buyers</g)).toHaveLength(1);
+  });
+
+  test('to a party with a representative is an offer, and declining it leaves a trace', async () => {
+    const lot = await lotOf(await yard.material());
+    await kim.send(`${lot}/sale`, { to: yard.meridian });
+    const rana = await browserOf(yard.service, yard.rana.id);
+    await rana.send(actionIn((await rana.open(lot)).html, 'refusal'));
+    expect((await kim.open(lot)).text).toContain('Meridian declined an offer.');
+  });
+
+  test('comes back with what was typed when a name or an amount is wrong', async () => {
+    const lot = await lotOf(await yard.material());
+    const nameless = await kim.send(`${lot}/sale`, { to: ':new', amount: '40' });
+    expect(nameless.text).toContain('Name of the business or organisation : Fill this in.');
+    expect(nameless.html).toContain('value="40"');
+    const unreadable = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Bottle Co', amount: 'lots' });
+    expect(unreadable).toMatchObject({ status: 400, html: expect.stringContaining('value="Bottle Co"') });
+  });
+
+  test('that a protocol forbids is refused with the vote that decided it', async () => {
+    const copper = await yard.material('Copper');
+    const lot = await lotOf(copper);
+    await yard.commons.enacts('copper-stays', [
+      { kind: 'untouchable', id: 'stays', materials: [copper], parties: 'all-external', exceptions: [] },
+    ]);
+    kim = await browserOf(yard.service, yard.kim.id);
+    const { status, text, html } = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Scrap Ltd' });
+    expect(status).toBe(422);
+    expect(text).toMatch(/It stays here.*Decided by vote on/);
+    expect(html).toMatch(/href="\/proposals\/[\w-]+">See the vote/);
+    expect((await kim.open(lot)).text).toContain('held and owned by all of us');
+  });
+
+  test('that was only offered can be completed by a keeper', async () => {
+    const to = await yard.makes(yard.kim, 'POST /parties', { kind: 'external', name: 'Potter' });
+    const lot = await lotOf(await yard.material());
+    await kim.send(`${lot}/offers`, { to, passes: 'custody' });
+    await kim.send(actionIn((await kim.open(lot)).html, 'collection'));
+    expect((await kim.open(lot)).text).toContain('Entered by Kim, not confirmed by Potter.');
+    await kim.send(`${lot}/sale`, { to });
+    expect((await kim.open(lot)).text).toContain('held and owned by Potter');
+  });
+});
+
+const load = { amount: '50', unit: 'KGM', source: '', newSource: 'Quay', into: '' };
+const placeNamed = async (name: string) =>
+  (await yard.reads<{ rows: { key: string; name: string; party: string }[] }>(yard.kim, '/places')).rows.filter(
+    (place) => place.name === name,
+  );
+
+describe('what a form needs and does not exist yet', () => {
+  test('a material is added with its first load, once, and a wrong waste code keeps what was typed', async () => {
+    const typed = { ...load, owner: yard.community, place: yard.place, material: ':new', newMaterial: 'Lead pipe' };
+    const wrong = await kim.send('/intakes', { ...typed, wasteCode: '17' });
+    expect(wrong).toMatchObject({ status: 400, html: expect.stringContaining('value="Lead pipe"') });
+    for (const newMaterial of ['Lead pipe', 'lead PIPE']) {
+      const { location } = await kim.send('/intakes', { ...typed, newMaterial, wasteCode: '17 04 03' });
+      expect((await kim.open(location ?? '')).text).toContain('50 kg of lead pipe');
+    }
+    expect(await yard.reads(yard.kim, '/materials/lead-pipe')).toMatchObject({ wasteCode: '170403' });
+  });
+
+  test('a place is added while moving or packing a lot', async () => {
+    const lot = await lotOf(await yard.material());
+    await kim.send(`${lot}/change/move`, { place: ':new', newPlace: 'Cellar' });
+    expect((await kim.open(lot)).text).toContain('Place: Cellar.');
+    const packed = { name: 'Crate', 'lots[]': lot.slice('/lots/'.length), place: ':new', newPlace: 'Loft' };
+    const { location } = await kim.send('/containers', packed);
+    await kim.send(`${location}/moves`, { place: ':new', newPlace: 'cellar' });
+    expect((await kim.open(lot)).text).toContain('Place: Cellar.');
+    expect(await placeNamed('Loft')).toMatchObject([{ party: yard.community }]);
+  });
+
+  test('a keeper cannot add a facility while offering a lot', async () => {
+    const lot = await lotOf(await yard.material());
+    expect((await kim.open(lot)).text).not.toContain('A new facility');
+    const offer = { to: ':facility', newParty: 'Kiln', unit: 'KGM', passes: 'custody' };
+    expect(await kim.send(`${lot}/handover`, offer)).toMatchObject({
+      status: 403,
+      html: expect.stringContaining('value="Kiln"'),
+    });
+  });
+
+  test('adding a material on its own page leads back to where the person came from', async () => {
+    expect((await kim.send('/materials', { name: 'Tin' })).location).toBe('/materials');
+    expect((await kim.send('/materials', { name: 'Zinc', to: '/yard' })).location).toBe('/yard');
+    expect((await kim.send('/materials', { name: 'Brass', to: '//elsewhere.example' })).location).toBe('/');
+  });
+});
+
+test('a steward’s first load makes the yard the community’s place, not her own', async () => {
+  const zara = await browserOf(yard.service, yard.zara.id);
+  const typed = { ...load, material: await yard.material(), owner: yard.community, custodian: yard.zara.id };
+  expect((await zara.send('/intakes', { ...typed, place: '', newPlace: 'The yard' })).status).toBe(303);
+  expect(await placeNamed('The yard')).toMatchObject([{ party: yard.community }]);
+});
+
+test('a keeper takes a load in at a facility that nobody represents, and runs it into a new product', async () => {
+  const kiln = await yard.commons.town.party('facility', 'Kiln');
+  await yard.shown();
+  const place = optionIn((await lee.open('/yard/take-in')).html, 'Kiln');
+  const typed = { ...load, material: await yard.material(), owner: yard.community, custodian: '', place };
+  const lot = (await lee.send('/intakes', typed)).location ?? '';
+  expect((await lee.open(lot)).text).toMatch(/held by Kiln.*Record a run/);
+  const run = {
+    [`inputs.${lot.slice('/lots/'.length)}.amount`]: '50',
+    'outputs.0.material': ':new',
+    'outputs.0.name': 'Tiles',
+    'outputs.0.amount': '50',
+  };
+  expect((await mara.send(`/facilities/${kiln}/runs`, run)).status).toBe(403);
+  const { location } = await lee.send(`/facilities/${kiln}/runs`, run);
+  expect((await lee.open(location ?? '')).text).toContain('50 kg of tiles');
+  expect((await lee.send(`/facilities/${kiln}/description`, { type: 'district', state: 'in-use' })).status).toBe(403);
+});
+
+test('an offer to a facility that nobody represents is a task for the keepers, who can accept it', async () => {
+  const zara = await browserOf(yard.service, yard.zara.id);
+  const lot = `/lots/${await yard.lot(await yard.material('Clay'), 7, { custodian: yard.zara.id })}`;
+  await zara.send(`${lot}/handover`, { to: ':facility', newParty: 'Pottery', unit: 'KGM', passes: 'custody' });
+  expect((await lee.open('/')).html).toContain(`href="${lot}"`);
+  const arrival = /href="(\/transfers\/[^"]+\/arrival)"/.exec((await lee.open(lot)).html)?.[1] ?? '';
+  expect((await lee.open(arrival)).html).not.toContain('on-behalf-of');
+  await lee.send(arrival, { arrived: '7' });
+  expect((await lee.open(lot)).text).toContain('held by Pottery');
+});
+
+test('under a two-person clause, another keeper confirms a sale and its return on the lot’s page', async () => {
+  const gold = await yard.material('Gold');
+  await yard.commons.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
+  const lot = await lotOf(gold);
+  await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Goldsmith' });
+  expect((await kim.open(lot)).text).toContain('takes effect once a second person confirms it');
+  await lee.send(actionIn((await lee.open(lot)).html, 'confirmation'));
+  expect((await kim.open(lot)).text).toContain('held and owned by Goldsmith');
+  await kim.send(`${lot}/return`, { place: yard.place, passes: 'ownership-and-custody' });
+  await lee.send(actionIn((await lee.open(lot)).html, 'confirmation'));
+  expect((await kim.open(lot)).text).toMatch(/held and owned by all of us.*Place: East yard/);
+});
+
+describe('a correction', () => {
+  test('of a place’s name shows on the lots there, and on loads added later', async () => {
+    const typed = { ...load, material: await yard.material(), owner: yard.community, place: '' };
+    const heap = (await kim.send('/intakes', { ...typed, newPlace: 'Nroth bay' })).location ?? '';
+    const place = `/places/${(await placeNamed('Nroth bay'))[0]?.key}`;
+    expect((await mara.open(`${place}/name`)).text).toContain('Ask a keeper or a steward.');
+    expect((await kim.send(`${place}/name`, { name: 'east YARD' })).status).toBe(409);
+    await kim.send(`${place}/name`, { name: 'North bay' });
+    await kim.send('/intakes', { ...typed, into: heap.slice('/lots/'.length) });
+    const part = (await kim.send(`${heap}/change/split`, { amount: '1' })).location ?? '';
+    for (const lot of [heap, part]) expect((await kim.open(lot)).text).toContain('Place: North bay.');
+  });
+
+  test('of a load’s source reaches its parts, its trace and the totals', async () => {
+    const material = await yard.material();
+    const lot = await lotOf(material);
+    await yard.does(yard.kim, `POST ${lot}/corrections`, { quantity: kg(90) });
+    const part = (await kim.send(`${lot}/change/split`, { amount: '1' })).location ?? '';
+    expect((await kim.send(`${part}/source`, { provenance: 'The market' })).status).toBe(422);
+    expect((await mara.send(`${lot}/source`, { provenance: 'The market' })).status).toBe(403);
+    await kim.send(`${lot}/source`, { provenance: 'The market' });
+    for (const page of [lot, part, `${part}/trace`]) {
+      const { text } = await kim.open(page);
+      expect([text.includes('The market'), text.includes('Door to door')]).toEqual([true, false]);
+    }
+    const { sources } = await yard.reads<{ sources: { material: string }[] }>(yard.kim, '/flows');
+    expect(sources.filter((one) => one.material === material)).toEqual([
+      { material, source: 'The market', quantity: kg(90) },
+    ]);
+  });
+
+  test('of a material’s name shows the former one, and waits for a second steward once a protocol names it', async () => {
+    const code = await yard.material('Slik');
+    const material = `/materials/${code}`;
+    await kim.send(`${material}/name`, { name: 'Silk' });
+    expect((await mara.open(material)).text).toMatch(/Silk.*Formerly “Slik”/);
+
+    await yard.commons.enacts('silk-stays', [
+      { kind: 'untouchable', id: 'stays', materials: [code], parties: 'all-external', exceptions: [] },
+    ]);
+    const [zara, oren] = [
+      await browserOf(yard.service, yard.zara.id),
+      await browserOf(yard.service, yard.commons.oren.id),
+    ];
+    expect((await kim.send(`${material}/name`, { name: 'Sand' })).status).toBe(403);
+    await zara.send(`${material}/name`, { name: 'Sand' });
+    await oren.send(`${material}/name`, { name: 'Silk' });
+    expect((await oren.open(material)).text).not.toContain('Sand');
+    await zara.send(`${material}/name`, { name: 'Raw silk' });
+    expect((await zara.send(`${material}/name`, { name: 'Raw silk' })).status).toBeGreaterThanOrEqual(400);
+    expect((await oren.open('/')).text).toContain('wants to rename “Silk” to “Raw silk”');
+    await oren.send(`${material}/name`, { name: 'Raw silk' });
+    expect((await mara.open(material)).text).toMatch(/Raw silk.*Formerly “Slik” and “Silk”/);
+  });
+});
+
+test('a report is filed from its task or its lot, and by a keeper for a buyer without an account', async () => {
+  const material = await yard.material();
+  await yard.commons.enacts('tell-us', [
+    { kind: 'reporting', id: 'monthly', report: 'what became of it', materials: [material], every: { days: 30 } },
+  ]);
+  const sold = await lotOf(material);
+  await kim.send(`${sold}/sale`, { to: ':new', newParty: 'Foundry' });
+  const held = `/lots/${await yard.lot(material, 5, { custodian: yard.mara.id })}`;
+  await yard.commons.place.passes({});
+  await yard.shown();
+  const formOn = async (reader: Browser, page: string) =>
+    /href="(\/reports\/due\/[^"]+)"/.exec((await reader.open(page)).html)?.[1];
+
+  const [hers, theirs] = [await formOn(mara, held), await formOn(kim, sold)];
+  expect([await formOn(mara, '/'), await formOn(kim, '/'), await formOn(mara, sold)]).toEqual([
+    hers,
+    theirs,
+    undefined,
+  ]);
+  expect((await kim.send(hers ?? '', { statement: 'All there.' })).status).toBe(403);
+  await mara.send(hers ?? '', { statement: 'It is in my shed.' });
+  await kim.send(theirs ?? '', { statement: 'They melted half.' });
+  expect((await lee.open('/reports')).text).toMatch(
+    /Foundry: .* Filed by Kim .* They melted half\..* It is in my shed\./,
+  );
+});

@@ -1,0 +1,272 @@
+// What the pages of materials say: whose a lot is and where it has been, what there is in stock, and how each material looks.
+import { describe, expect, test } from '@jest/globals';
+import { PUBLIC, type MembershipEvent, type PartyEvent, type PersonEvent } from '#community';
+import { materialCustody, type Balances, type CustodyTables, type LinkRow, type LotRow } from '#custody';
+import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
+import { lookOf } from '#web/kit/material.tsx';
+import { plain } from '#web/kit/phrase.tsx';
+import { placedLabels, staysOf, ticksOf } from '#custody/lots/pages/hands.ts';
+import { changesSince, headingOf, marksOf, originOf, signedOf } from '#custody/lots/pages/lot.ts';
+import { addressOf, askedIn, stockOf } from '#custody/lots/pages/stock.ts';
+import { NOON, recorded } from '../../../support/given.ts';
+import { tablesAfter } from '../../../support/memory-tables.ts';
+import { COMMUNITY, reader, type Reading } from '../../../web/reader.ts';
+
+const linked = (person: string, name: string): PersonEvent =>
+  ({ type: 'PersonLinked', data: { person, name: name as never, again: false, purpose: 'member' } }) as PersonEvent;
+const party = (id: string, name: string, kind: 'facility' | 'carrier' | 'external'): PartyEvent => ({
+  type: 'PartyRegistered',
+  data: { party: id, kind, name },
+});
+const PEOPLE: readonly Event[] = [
+  linked('zara', 'Zara Okonkwo'),
+  linked('hana', 'Hana Xu'),
+  { type: 'MemberAdmitted', data: { person: 'zara', roles: ['member'], as: 'admitted' } } as MembershipEvent,
+  party('ground', 'Carnival Ground', 'facility'),
+  party('tidal', 'Tidal Carriers', 'carrier'),
+  party('meridian', 'Meridian', 'external'),
+];
+const MEMBER: Viewer = { person: 'zara', linked: true, member: true, roles: ['member'], parties: [] };
+const OUTSIDER: Viewer = { ...PUBLIC, person: 'lucan', linked: true, parties: ['meridian'] };
+const as = (viewer: Viewer, more: Reading = {}) => reader({ viewer, events: PEOPLE, ...more });
+
+const catalogue = tablesAfter(
+  materialCustody,
+  recorded([
+    { type: 'MaterialRegistered', data: { material: 'glass', name: 'Glass cullet', wasteCode: '191205' } },
+    {
+      type: 'MaterialRegistered',
+      data: { material: 'silk', name: 'Biosilk, spun from bioplastic', productClass: 'silk' },
+    },
+  ]),
+) as CustodyTables;
+
+const LOT: LotRow = {
+  key: 'c22e3d1c-0000',
+  number: 'c22e3d1c',
+  since: 9,
+  material: 'glass',
+  amount: '4300',
+  unit: 'KGM',
+  method: 'weighed',
+  instrument: null,
+  ticket: null,
+  owner: COMMUNITY,
+  custodian: 'ground',
+  inTrustFor: null,
+  place: null,
+  container: null,
+  mergedInto: null,
+  madeOf: null,
+  heldFrom: NOON,
+  location: 'Carnival Ground',
+  provenance: 'a dissolved warehouse',
+  model: 'segregated',
+  transfer: null,
+  offeredTo: null,
+  requests: [],
+  leaveBy: null,
+  overdue: null,
+};
+const link = (custodian: string, at: Instant, more: Partial<LinkRow> = {}): LinkRow => ({
+  key: `${at}.0`,
+  since: 9,
+  lot: LOT.key,
+  how: 'handed-over',
+  custodian,
+  from: COMMUNITY,
+  owner: COMMUNITY,
+  formerOwner: null,
+  by: custodian,
+  offeredBy: null,
+  confirmedBy: [],
+  transfer: 't',
+  at,
+  ...more,
+});
+const intake = link(COMMUNITY, NOON, { how: 'taken-in', from: null, by: 'zara' });
+
+describe('a lot is called', () => {
+  const called = (row: Partial<LotRow>, viewer = MEMBER, more?: Reading) =>
+    plain(headingOf(as(viewer, more), catalogue, { ...LOT, ...row })).replaceAll('\u00a0', ' ');
+
+  test('by what it is, who has it and who owns it, as the reader says that', () => {
+    expect(called({})).toBe('4.3 tonnes of glass cullet, held by Carnival Ground and owned by all of us');
+    expect(called({ owner: 'ground' })).toBe('4.3 tonnes of glass cullet, held and owned by Carnival Ground');
+    expect(called({ custodian: 'tidal', owner: 'zara' })).toBe(
+      '4.3 tonnes of glass cullet, on its way with Tidal Carriers and owned by you',
+    );
+    expect(called({ material: 'silk', amount: '377' })).toBe(
+      '377 kg of biosilk, spun from bioplastic, held by Carnival Ground and owned by all of us',
+    );
+    expect(called({}, OUTSIDER)).toBe('4.3 tonnes of glass cullet, held by Carnival Ground and owned by Rivermouth');
+    expect(called({}, MEMBER, { language: 'de' })).toBe(
+      '4,3 Tonnen Glass cullet, in Verwahrung von Carnival Ground, Eigentum von uns allen',
+    );
+  });
+
+  test('by where it is from, and where it is if that is not said yet', () => {
+    expect(originOf(as(MEMBER), LOT, intake).join(' ')).toBe(
+      'From a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.',
+    );
+    expect(originOf(as(MEMBER), { ...LOT, location: 'East yard' }, undefined).join(' ')).toBe(
+      'From a dissolved warehouse. Place: East yard.',
+    );
+  });
+});
+
+describe('who signed', () => {
+  const handover = link('ground', after(NOON, { hours: 2 }), {
+    by: 'hana',
+    offeredBy: 'zara',
+    confirmedBy: ['hana'],
+    owner: 'ground',
+    formerOwner: COMMUNITY,
+  });
+  const said = (viewer: Viewer) => [handover, intake].map((one) => signedOf(as(viewer), one, 'weighed'));
+
+  test('is told by name to who may know it, the last handover first', () => {
+    expect(said(MEMBER)).toEqual([
+      'Zara Okonkwo handed it to Hana Xu, for Carnival Ground. Hana Xu confirmed it. Ownership passed to Carnival Ground.',
+      'Zara Okonkwo weighed it in, for all of us.',
+    ]);
+  });
+
+  test('is told to others by party alone', () => {
+    expect(said(OUTSIDER)).toEqual([
+      'Rivermouth handed it to Carnival Ground. Ownership passed to Carnival Ground.',
+      'Rivermouth weighed it in.',
+    ]);
+  });
+
+  test('marks the moments that the lot can be read as of', () => {
+    expect(marksOf(as(MEMBER), [intake, handover]).map(({ title }) => title)).toEqual(['Came in', 'Carnival Ground']);
+  });
+
+  test('tells a reader of the past where it has gone since', () => {
+    const present = {
+      chain: [
+        { ...intake, since: 3 },
+        { ...handover, since: 40 },
+        { ...link('tidal', after(NOON, { hours: 5 })), since: 50 },
+      ],
+      bindings: [],
+    };
+    expect(changesSince(as(MEMBER, { asOf: 20 }), [], present).map(({ text }) => text)).toEqual([
+      'It went to Carnival Ground.',
+      'It went to Tidal Carriers, and is still there.',
+    ]);
+  });
+});
+
+describe('the bar of hands', () => {
+  const days = (n: number): Instant => after(NOON, { days: n });
+  const until = msOf(days(100));
+  const chain = [
+    intake,
+    link('ground', days(50)),
+    link('tidal', days(80)),
+    link('ground', after(days(80), { hours: 2 })),
+  ];
+
+  test('has a part for each stay; who owns it has one for each owner', () => {
+    expect(
+      staysOf(chain, 'custodian', until).map(({ party: who, at, part }) => [
+        who,
+        Math.round(at * 100),
+        Math.round(part * 100),
+      ]),
+    ).toEqual([
+      [COMMUNITY, 0, 50],
+      ['ground', 50, 30],
+      ['tidal', 80, 0],
+      ['ground', 80, 20],
+    ]);
+    expect(staysOf(chain, 'owner', until)).toMatchObject([{ party: COMMUNITY, at: 0, part: 1 }]);
+    expect(staysOf([], 'owner', until)).toEqual([]);
+  });
+
+  test('has labels above, and below it for what is too short', () => {
+    expect(
+      placedLabels(staysOf(chain, 'custodian', until), () => 'Carnival Ground')?.map(({ label }) => label),
+    ).toEqual(['above', 'above', 0, 'above']);
+  });
+
+  test('leaves labels that would be too many to a list', () => {
+    const many = Array.from({ length: 12 }, (_, n) => link(`party-${n}`, days(80 + n)));
+    expect(
+      placedLabels(staysOf([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
+    ).toBeUndefined();
+  });
+
+  test('has as many dates below it as can be read', () => {
+    for (const length of [1, 20, 60, 300, 900, 9_000]) {
+      const ticks = ticksOf(msOf(NOON), msOf(days(length)));
+      expect(ticks.length).toBeLessThan(32);
+      expect(ticks.every(({ at }) => at > 0 && at < 1)).toBe(true);
+    }
+  });
+});
+
+describe('the stock', () => {
+  const balances: Balances = {
+    balanced: [
+      { material: 'glass', quantity: { amount: '4300', unit: 'KGM' }, lots: 2 },
+      { material: 'silk', quantity: { amount: '430', unit: 'KGM' }, lots: 1 },
+    ],
+    unbalanced: [{ material: 'silk', quantity: { amount: '12000', unit: 'LTR' }, lots: 1 }],
+  };
+  const headed = (asked: Parameters<typeof stockOf>[2], of = balances, viewer = MEMBER) =>
+    plain(stockOf(as(viewer), catalogue, asked, of).heading);
+
+  test('is summed in a sentence, with what nobody weighs apart', () => {
+    expect(headed({})).toBe('We have 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.');
+    expect(headed({ custodian: 'ground' })).toBe(
+      'Carnival Ground holds 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.',
+    );
+    expect(
+      headed({ owner: COMMUNITY, material: 'glass' }, { balanced: balances.balanced.slice(0, 1), unbalanced: [] }),
+    ).toBe('All of us own 4.3 tonnes of glass cullet in 2 lots.');
+    expect(headed({ custodian: 'zara', material: 'silk' }, { balanced: [], unbalanced: balances.unbalanced })).toBe(
+      'You hold 1 lot of biosilk, spun from bioplastic.',
+    );
+    expect(headed({}, balances, OUTSIDER)).toMatch(/^Yours, or on offer to you: /);
+  });
+
+  test('is compared by mass; litres by the thousand are cubic metres', () => {
+    const { weighed, unweighed } = stockOf(as(MEMBER), catalogue, {}, balances);
+    expect(weighed.map(({ name, part }) => [name, part])).toEqual([
+      ['Glass cullet', 1],
+      ['Biosilk, spun from bioplastic', 0.1],
+    ]);
+    expect(unweighed).toMatchObject([{ name: 'Biosilk, spun from bioplastic', amount: '12 m³', lots: 1 }]);
+  });
+
+  test('is asked for by a form whose empty fields ask for nothing', () => {
+    const query = { search: ' quay ', material: '', custodian: 'nobody', owner: COMMUNITY };
+    expect(askedIn({ query })).toEqual({ search: 'quay', material: undefined, custodian: undefined, owner: COMMUNITY });
+    expect(addressOf(as(MEMBER), askedIn({ query }), 'next')).toBe(`/lots?search=quay&owner=${COMMUNITY}&cursor=next`);
+    expect(addressOf(as(MEMBER, { asOf: 7 }), {})).toBe('/lots?asOf=7');
+  });
+});
+
+test('each material has a look of its own, worked out from its code and always the same', () => {
+  const codes = [
+    'tyres',
+    'bricks',
+    'slate',
+    'zinc-scrap',
+    'cork',
+    'paper',
+    'mixed-plastics',
+    'batteries',
+    'wool',
+    'gypsum',
+    'glass-cullet',
+    'timber',
+    'biosilk',
+  ];
+  const looks = codes.map((code) => JSON.stringify(lookOf(code)));
+  expect(new Set(looks).size).toBe(codes.length);
+  expect(codes.map((code) => JSON.stringify(lookOf(code)))).toEqual(looks);
+});

@@ -1,0 +1,166 @@
+// What keepers see of their stock, and how it is counted, by pages alone and without script.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { browserOf, type Browser } from '../../../support/plain-browser.ts';
+import { kg, openYard, type Yard } from '../../../support/yard.ts';
+
+let yard: Yard;
+let kim: Browser;
+
+beforeAll(async () => {
+  yard = await openYard();
+  kim = await browserOf(yard.service, yard.kim.id);
+});
+afterAll(() => yard.close());
+
+const amountOf = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
+const newPlace = (name: string) => yard.makes(yard.kim, 'POST /places', { name, party: yard.community });
+
+const hiddenIn = (html: string): Record<string, string> =>
+  Object.fromEntries(
+    [...html.matchAll(/<input type="hidden" name="([^"]+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]),
+  );
+
+describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () => {
+  async function countedAs(kilograms: number) {
+    const material = await yard.material('Cork');
+    const heap = await yard.lot(material, 1000);
+    const occurredAt = yard.commons.place.in({ hours: 1 });
+    await yard.commons.place.passes({ hours: 24 });
+    const lots = [{ lot: heap, quantity: kg(kilograms) }];
+    const count = await yard.makes(yard.kim, 'POST /counts', { place: yard.place, lots });
+    kim = await browserOf(yard.service, yard.kim.id);
+    const typed = { amount: '300', material, newSource: 'Bark Lane', into: heap, when: occurredAt.slice(0, 16) };
+    const holders = { owner: yard.community, custodian: yard.community };
+    const load = { material, quantity: kg(300), ...holders, provenance: 'Bark Lane', into: heap, occurredAt };
+    return { heap, count, typed, load };
+  }
+
+  test.each([
+    [1200, 'yes', '1200', 'changed the loss to 100 kg'],
+    [1000, 'yes', '1000', 'changed the loss to 300 kg'],
+    [900, 'yes', '900', 'changed the loss to 400 kg'],
+    [1200, 'no', '1500', 'Booked as found'],
+  ])('waits for an answer: counted as %i kg and answered %s, it holds %s kg', async (counted, inCount, held, says) => {
+    const { heap, count, typed } = await countedAs(counted);
+    const asked = await kim.send('/intakes', typed);
+    expect(asked.text).toContain('Was the load in the heap when it was counted?');
+    expect(asked.html).toContain('value="300"');
+    expect(await amountOf(heap)).toBe(String(counted));
+    await kim.send('/intakes', { ...typed, inCount });
+    expect(await amountOf(heap)).toBe(held);
+    expect((await kim.open(`/counts/${count}`)).text).toContain(says);
+  });
+
+  test('needs no answer if the count found that much', async () => {
+    const { heap, typed } = await countedAs(1350);
+    expect((await kim.send('/intakes', typed)).status).toBe(303);
+    expect(await amountOf(heap)).toBe('1350');
+  });
+
+  test('leaves the counted amount alone when it is struck out again', async () => {
+    const { heap, count, load } = await countedAs(1200);
+    const lot = await yard.makes(yard.kim, 'POST /intakes', { ...load, inCount: 'yes' });
+    const correction = await yard.makes(yard.kim, `POST /lots/${lot}/corrections`, {
+      quantity: kg(0),
+      reason: 'Double',
+    });
+    await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+    expect(await amountOf(heap)).toBe('1200');
+    expect(await yard.reads(yard.kim, `/counts/${count}`)).toMatchObject({ lots: [{ booked: '200' }] });
+  });
+
+  test('is only put to programs that ask for the question', async () => {
+    const { heap, count, load } = await countedAs(1200);
+    const { status, body } = await yard.tries(yard.kim, 'POST /intakes', { ...load, inCount: 'ask' });
+    expect([status, body]).toMatchObject([409, { details: { count, counted: kg(1200) } }]);
+    await yard.does(yard.kim, 'POST /intakes', load);
+    expect(await amountOf(heap)).toBe('1300');
+  });
+});
+
+test('a count of 104 lots leads on to its second sheet, and says how many were not counted', async () => {
+  const [place, material] = [await newPlace('Long shed'), await yard.material('Slate')];
+  await Promise.all(Array.from({ length: 104 }, () => yard.lot(material, 10, { location: 'Long shed' })));
+  await yard.commons.place.passes({ hours: 1 });
+  const fieldsIn = (html: string) => [...html.matchAll(/name="(amounts\.[^"]+)"/g)].map(([, name]) => name ?? '');
+  const first = await kim.open(`/counts/new?place=${place}`);
+  expect(first.text).toMatch(/Sheet 1 of 2.*Record and go on to sheet 2/);
+  await yard.commons.place.passes({ hours: 1 });
+
+  const [gone = '', ...others] = fieldsIn(first.html);
+  const second = await kim.open((await kim.send('/counts', { ...hiddenIn(first.html), [gone]: '0' })).location ?? '');
+  expect(second.text).toContain('Sheet 2 of 2. Recorded so far: 1 of 104 lots.');
+  const last = fieldsIn(second.html);
+  expect(new Set([gone, ...others, ...last]).size).toBe(104);
+
+  const { location } = await kim.send('/counts', { ...hiddenIn(second.html), [last[0] ?? '']: '10' });
+  const { text } = await kim.open(location ?? '');
+  expect(text).toMatch(/1 lot differs from the books\. 2 of 104 lots counted\. 102 were not counted\./);
+});
+
+test('materials whose names differ after a comma can be told apart', async () => {
+  const place = await newPlace('Bottle bank');
+  const lot = await yard.lot(await yard.material('Glass, green'), 5, { location: 'Bottle bank' });
+  for (const page of ['/lots', `/lots/${lot}`, '/labels', '/movements', `/counts/new?place=${place}`])
+    expect([page, (await kim.open(page)).text]).toEqual([page, expect.stringMatching(/glass, green/i)]);
+});
+
+test('what was sold is not counted as our stock, and is again when it comes back', async () => {
+  const material = await yard.material('Zinc');
+  const lot = await yard.lot(material, 80);
+  const sold = (await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Huber', amount: '50' })).location;
+  const stock = async () => (await kim.open(`/lots?material=${material}`)).text;
+  expect(await stock()).toMatch(/We have 30 kg of zinc in 1 lot\. Not included: 50 kg.*What there is Zinc 30 kg/);
+  expect(await stock()).toContain('owned by Huber');
+  expect((await kim.open(`/materials/${material}`)).text).toContain('30 kg in 1 lot');
+  await kim.send(`${sold}/return`, { place: yard.place, passes: 'ownership-and-custody' });
+  expect(await stock()).toContain('We have 80 kg of zinc in 2 lots.');
+  expect(await stock()).not.toContain('Not included');
+});
+
+describe('the first run at a facility', () => {
+  async function newFacility(name: string) {
+    const facility = await yard.commons.town.party('facility', name);
+    await yard.shown();
+    return `/facilities/${facility}`;
+  }
+
+  test('starts by bringing stock there, in one step', async () => {
+    const [kiln, lot] = [await newFacility('Kiln'), await yard.lot(await yard.material('Clay'), 80)];
+    expect((await kim.open(`${kiln}/runs/new`)).html).toContain(`<option value="${lot}"`);
+    const tooMuch = await kim.send(`${kiln}/supplies`, { lot, amount: '90' });
+    expect(tooMuch).toMatchObject({ status: 422, html: expect.stringContaining('value="90"') });
+    const mara = await browserOf(yard.service, yard.mara.id);
+    expect((await mara.send(`${kiln}/supplies`, { lot })).status).toBe(403);
+
+    const form = { lot, amount: '30', 'idempotency-key': 'tapped-twice' };
+    for (const _ of ['tap', 'tap'])
+      expect((await kim.send(`${kiln}/supplies`, form)).location).toBe(`${kiln}/runs/new`);
+    expect(await amountOf(lot)).toBe('50');
+    expect((await kim.open(kiln)).text).toContain('Holds 30 kg');
+    expect((await kim.open(`${kiln}/runs/new`)).html).toContain('name="inputs.');
+  });
+
+  test('shows a load that waits for a second person', async () => {
+    const gold = await yard.material('Gold');
+    await yard.commons.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
+    kim = await browserOf(yard.service, yard.kim.id);
+    const [forge, lot] = [await newFacility('Forge'), await yard.lot(gold, 2)];
+    expect((await kim.send(`${forge}/supplies`, { lot })).status).toBe(303);
+    for (const page of [forge, `${forge}/runs/new`])
+      expect((await kim.open(page)).text).toMatch(/Waiting to be accepted.*2 kg of gold from/);
+  });
+});
+
+test('whoever adds a material is told that protocols will not cover it, and it gets no class', async () => {
+  const brass = await yard.material('Brass');
+  await yard.commons.enacts('brass-stays', [
+    { kind: 'untouchable', id: 'stays', materials: [brass], parties: 'all-external', exceptions: [] },
+  ]);
+  kim = await browserOf(yard.service, yard.kim.id);
+  await yard.lot(brass, 5, { custodian: yard.loom });
+  for (const page of ['/materials/new', '/yard/take-in', `/facilities/${yard.loom}/runs/new`])
+    expect((await kim.open(page)).text).toMatch(/Protocols protect .*“Brass”.* will not cover a new material/);
+  await kim.send('/materials', { name: 'Brass fittings' });
+  expect((await kim.open('/materials/brass-fittings')).text).not.toContain('product');
+});

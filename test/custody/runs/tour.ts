@@ -1,0 +1,57 @@
+// A tour of every route and event for facilities, runs and yields.
+import { kg } from '../../support/yard.ts';
+import type { Tour } from '../../tours/tour.ts';
+
+const [FACILITY, RUN] = [['facility'], ['facility', 'owner']];
+
+export const runs: Tour = {
+  sight: {
+    FacilityDescribed: FACILITY,
+    RecipeAdded: FACILITY,
+    RecipeRetired: FACILITY,
+    RunRecorded: RUN,
+    RunReviewed: RUN,
+    RunCorrectionProposed: RUN,
+    RunCorrectionDropped: RUN,
+    RunCorrected: RUN,
+  },
+  async walk(yard) {
+    const { does, makes, reads, kim, lee, mara, loom } = yard;
+    const [pellets, silk] = [await yard.material('Pellets'), await yard.material('Silk')];
+    const lot = await yard.lot(pellets, 100, { custodian: loom });
+    await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
+    const made = { outputs: [{ material: silk, quantity: kg(8) }], losses: [{ name: 'Water', mass: kg(2) }] };
+    const inputs = [{ material: pellets, quantity: kg(10) }];
+    const recipe = await makes(kim, `POST /facilities/${loom}/recipes`, {
+      name: 'Silk',
+      tolerance: 5,
+      inputs,
+      ...made,
+    });
+    const run = await makes(kim, 'POST /runs', { facility: loom, recipe, inputs: [{ lot }], ...made });
+    await does(lee, `POST /runs/${run}/review`, { note: 'Probably a typing slip.' });
+    const striking = await makes(kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
+    await does(lee, `POST /runs/${run}/corrections/${striking}/refusal`);
+    const correction = await makes(kim, `POST /runs/${run}/corrections`, {
+      lots: [{ lot, quantity: kg(10) }],
+      reason: 'Only one sack.',
+    });
+    await does(kim, `POST /lots/${await yard.lot(silk, 1)}/offers`, {
+      to: mara.id,
+      passes: 'ownership-and-custody',
+      purpose: silk,
+    });
+    for (const path of [
+      '/facilities',
+      `/facilities/${loom}`,
+      `/facilities/${loom}/runs`,
+      `/runs/${run}`,
+      '/yields',
+      `/yields/${silk}`,
+    ]) {
+      await reads(mara, path);
+    }
+    await does(lee, `POST /runs/${run}/corrections/${correction}/confirmation`);
+    await does(kim, `DELETE /facilities/${loom}/recipes/${recipe}`);
+  },
+};

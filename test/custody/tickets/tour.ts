@@ -1,0 +1,15 @@
+// A tour of every route and event for taking in files of tickets.
+import { uploadTickets } from '../../support/ticket-file.ts';
+import type { Tour } from '../../tours/tour.ts';
+
+export const tickets: Tour = {
+  sight: { TicketsStaged: [], TicketFileAccepted: [], TicketsRecorded: [] },
+  async walk({ service, kim, place, material, reads }) {
+    const lines = ['Ticket;Date;Source;Material;Net kg', '70;2024-03-04;Mill Lane;Jars;420', 'Total;;;;420'];
+    const query = `place=${place}&material=Jars=${await material()}`;
+    await uploadTickets(service.url, kim.token, query, lines, { 'biolithic-dry-run': 'true' });
+    const { file } = await uploadTickets(service.url, kim.token, query, lines);
+    await reads(kim, '/ticket-files');
+    await reads(kim, `/ticket-files/${file as string}/tickets`);
+  },
+};

@@ -1,0 +1,242 @@
+// What becomes of lots when their holder leaves, is suspended, or comes back.
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { memberStream, type MembershipEvent } from '#community';
+import {
+  balances,
+  holdingsOf,
+  listing,
+  lotFold,
+  lotStream,
+  materialCustody,
+  trustProcesses,
+  type HeldLot,
+  type HoldingsEvent,
+  type LotEvent,
+} from '#custody';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { GiveUpOwnership } from '#custody/trust/trust.commands.ts';
+import { after, SYSTEM_ACTOR, type Recorded } from '#kernel';
+import { given } from '../../support/given.ts';
+import { Commons, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+
+const LATER = after(MIDSUMMER, { days: 7 });
+const EVENTS = {
+  suspended: (person: string): MembershipEvent => ({
+    type: 'MemberSuspended',
+    data: {
+      person,
+      roles: ['member'],
+      by: ['zara', 'oren'],
+      ground: 'taking-of-material',
+      until: LATER,
+      appealUntil: LATER,
+    },
+  }),
+  reinstated: (person: string): MembershipEvent => ({
+    type: 'MemberReinstated',
+    data: { person, roles: ['member'], because: 'overturned' },
+  }),
+  left: (person: string): MembershipEvent => ({ type: 'MemberLeft', data: { person, roles: ['member'] } }),
+  back: (person: string): MembershipEvent => ({
+    type: 'MemberAdmitted',
+    data: { person, roles: ['member'], as: 'admitted', again: true },
+  }),
+};
+
+const becomes = (commons: Commons, name: string, what: keyof typeof EVENTS): Promise<void> =>
+  commons.tell(memberStream(idOf(name)), EVENTS[what](idOf(name)));
+const lotOf = (commons: Commons, lot: string): HeldLot =>
+  commons
+    .events()
+    .filter(({ stream }) => stream === lotStream(lot))
+    .reduce((state, event) => lotFold.evolve(state, event as Recorded<LotEvent>), lotFold.initial) as HeldLot;
+
+async function withMara(): Promise<{ commons: Commons; mara: string; lot: string }> {
+  const commons = await Commons.found();
+  const mara = await commons.member('mara');
+  await commons.member('nils');
+  return { commons, mara, lot: await commons.lot({ owner: mara, custodian: mara }) };
+}
+
+describe('when a holder leaves', () => {
+  test('the community has the lot in trust, and the owner is who it was; offers from and to the holder lapse', async () => {
+    const { commons, mara, lot } = await withMara();
+    const asked = await commons.lot();
+    await commons.makes('mara', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
+    await commons.makes('kaito', OfferCustody, { lot: asked, to: mara, passes: 'custody' });
+    await becomes(commons, 'mara', 'left');
+    await commons.settle(...trustProcesses);
+    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, trust: { for: mara, ended: true } });
+    expect([lot, asked].map((one) => lotOf(commons, one).offer)).toEqual([undefined, undefined]);
+    const tables = commons.tables(materialCustody);
+    expect(tables.lot.get(lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, inTrustFor: mara, transfer: null });
+    expect([...tables.transfer.scan()].map(({ state }) => state)).toEqual(['lapsed', 'lapsed']);
+  });
+
+  test('the owner can take it home, unless a protocol keeps it in, or give it up', async () => {
+    const { commons, mara, lot } = await withMara();
+    const kept = await commons.lot({ owner: mara, custodian: mara });
+    await becomes(commons, 'mara', 'left');
+    await commons.settle(...trustProcesses);
+    const transfer = await commons.makes('kaito', OfferCustody, { lot, to: mara, passes: 'custody' });
+    await commons.does('mara', AcceptOffer, { lot, transfer });
+    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: mara });
+    expect(
+      (await refusal(commons.does('kaito', OfferCustody, { lot: await commons.lot(), to: mara, passes: 'custody' })))
+        .name,
+    ).toBe('CannotHold');
+    await commons.enact('silk-stays', silkStays());
+    expect((await refusal(commons.does('kaito', OfferCustody, { lot: kept, to: mara, passes: 'custody' }))).name).toBe(
+      'DeniedByProtocol',
+    );
+    expect((await refusal(commons.does('nils', GiveUpOwnership, { lot: kept }))).name).toBe('NotYourLot');
+    await commons.does('mara', GiveUpOwnership, { lot: kept });
+    expect(lotOf(commons, kept)).toMatchObject({ owner: COMMUNITY, custodian: COMMUNITY });
+    // Nothing is in trust any more for who has given it up.
+    await becomes(commons, 'mara', 'back');
+    await commons.settle(...trustProcesses);
+    expect(lotOf(commons, kept)).toMatchObject({ custodian: COMMUNITY });
+  });
+});
+
+describe('when a holder is suspended', () => {
+  test('the lot waits, and comes back with the member', async () => {
+    const { commons, mara, lot } = await withMara();
+    await becomes(commons, 'mara', 'suspended');
+    await commons.settle(...trustProcesses);
+    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY });
+    expect(
+      (await refusal(commons.does('kaito', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' }))).name,
+    ).toBe('HeldInTrust');
+    await becomes(commons, 'mara', 'reinstated');
+    await commons.settle(...trustProcesses);
+    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: mara });
+    expect(lotOf(commons, lot).trust).toBeUndefined();
+    expect(commons.tables(materialCustody).lot.get(lot)).toMatchObject({ custodian: mara, inTrustFor: null });
+  });
+
+  test('and leaves then, it waits no longer', async () => {
+    const { commons, lot } = await withMara();
+    await becomes(commons, 'mara', 'suspended');
+    await commons.settle(...trustProcesses);
+    await becomes(commons, 'mara', 'left');
+    await commons.settle(...trustProcesses);
+    await commons.does('kaito', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
+    expect(lotOf(commons, lot).offer).toBeDefined();
+  });
+});
+
+test('two services that owe the same at once do it once', async () => {
+  const commons = await Commons.found({ voids: true });
+  const mara = await commons.member('mara');
+  const lots = [
+    await commons.lot({ owner: mara, custodian: mara }),
+    await commons.lot({ owner: mara, custodian: mara }),
+  ];
+  const other = commons.replica();
+  await becomes(commons, 'mara', 'left');
+  await Promise.all([commons.settle(...trustProcesses), commons.settleOn(other, ...trustProcesses)]);
+  await commons.settle(...trustProcesses);
+  expect(
+    commons
+      .events('CustodyEntrusted')
+      .map(({ data }) => (data as { lot: string }).lot)
+      .toSorted(),
+  ).toEqual(lots.toSorted());
+  expect(commons.events('HoldingsListed')).toHaveLength(1);
+});
+
+test('holdings are listed in parts, each lot once', async () => {
+  const { commons, mara } = await withMara();
+  for (let n = 0; n < 4; n += 1) await commons.lot({ owner: mara, custodian: mara });
+  const tables = commons.tables(materialCustody);
+  const all = holdingsOf(tables, mara).lots;
+  expect(all).toHaveLength(5);
+  expect(holdingsOf(tables, mara, all[1]).lots).toEqual(all.slice(2));
+});
+
+test('a list that a later change of standing has overtaken comes to its end, and the later one has the rest', () => {
+  const part = (changedAt: number, lots: readonly string[], next?: string): HoldingsEvent => ({
+    type: 'HoldingsListed',
+    data: { person: 'mara', changedAt, lots, ...(next === undefined ? {} : { next }) },
+  });
+  const lists = given(listing, part(7, ['a'], 'a'), part(9, ['a'], 'a'), { holdings: { lots: ['b'] } });
+  const overtaken = lists
+    .when('ListHoldings', { person: 'mara', changedAt: 7, after: 'a' }, { actor: SYSTEM_ACTOR })
+    .then(part(7, []));
+  expect(overtaken.state).toEqual({ changedAt: 9, upTo: 'a' });
+  lists
+    .when('ListHoldings', { person: 'mara', changedAt: 9, after: 'a' }, { actor: SYSTEM_ACTOR })
+    .then(part(9, ['b']));
+  lists
+    .when('ListHoldings', { person: 'mara', changedAt: 9 }, { actor: SYSTEM_ACTOR })
+    .thenRefused('HoldingsListedAlready');
+});
+
+/** What can happen, to whom, and which of what is owed is carried out before the next thing happens. */
+const step = fc.record({
+  who: fc.constantFrom('mara', 'nils'),
+  what: fc.constantFrom('suspended', 'reinstated', 'left', 'back', 'offers', 'gives up'),
+  settled: fc.nat(2),
+});
+const CAN: Readonly<Record<string, readonly string[]>> = {
+  suspended: ['member'],
+  reinstated: ['suspended'],
+  left: ['member', 'suspended'],
+  back: ['left'],
+};
+
+test('whoever leaves, is suspended and comes back in whatever order: nothing is lost, nobody who is away holds what is another’s, and only owners part with what is theirs', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 14 }), async (steps) => {
+      const { commons, mara, lot } = await withMara();
+      const nils = idOf('nils');
+      const lots = [
+        lot,
+        await commons.lot({ owner: nils, custodian: nils }),
+        await commons.lot({ owner: nils, custodian: mara }),
+        await commons.lot(),
+      ];
+      const standing: Record<string, string> = { mara: 'member', nils: 'member' };
+      const owners = new Map(lots.map((one) => [one, lotOf(commons, one).owner]));
+      for (const [nth, { who, what, settled }] of steps.entries()) {
+        const one = lots[nth % lots.length] as string;
+        if (CAN[what]?.includes(standing[who] as string)) {
+          await becomes(commons, who, what as keyof typeof EVENTS);
+          standing[who] = what === 'suspended' || what === 'left' ? what : 'member';
+        } else if (what === 'gives up') {
+          await commons.does(who, GiveUpOwnership, { lot: one }).then(
+            () => owners.set(one, COMMUNITY),
+            () => undefined,
+          );
+        } else if (what === 'offers') {
+          const to = who === 'mara' ? 'nils' : 'mara';
+          const offered = await commons
+            .makes(who, OfferCustody, { lot: one, to: idOf(to), passes: 'custody' })
+            .catch(() => undefined);
+          if (offered !== undefined && nth % 2 === 0)
+            await commons.does(to, AcceptOffer, { lot: one, transfer: offered }).catch(() => undefined);
+        }
+        await commons.settle(...trustProcesses.slice(0, settled));
+      }
+      await commons.settle(...trustProcesses);
+      const those = (wanted: string): string[] =>
+        Object.entries(standing).flatMap(([name, is]) => (is === wanted ? [idOf(name)] : []));
+      const here = [COMMUNITY, ...those('member')];
+      for (const one of lots) {
+        const { custodian, owner, offer, trust } = lotOf(commons, one);
+        // Who has left may have been given back what is the own.
+        const mayHave = [...here, ...those('left').filter((person) => person === owner)];
+        expect(mayHave).toContain(custodian);
+        expect(owner).toBe(owners.get(one));
+        if (offer) expect(mayHave).toContain(offer.to);
+        if (trust) expect(here).not.toContain(trust.for);
+      }
+      expect(balances(commons.tables(materialCustody), commons.viewer('kaito')).balanced).toEqual([
+        { material: 'biosilk', quantity: { amount: '50', unit: 'KGM' }, lots: 4 },
+      ]);
+    }),
+    { numRuns: 40 },
+  );
+});

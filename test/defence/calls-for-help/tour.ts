@@ -1,0 +1,38 @@
+// A tour of every route and event for calls for help.
+import type { Tour } from '../../tours/tour.ts';
+
+const EVENTS = [
+  'CallForHelpOpened',
+  'CallForHelpChanged',
+  'CallForHelpEnded',
+  'HelpPledged',
+  'PledgeArrived',
+  'PledgeWithdrawn',
+  'PledgeRemoved',
+];
+
+export const callsForHelp: Tour = {
+  sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
+  async walk({ commons, mara, does, makes, reads }) {
+    const stranger = { id: '', token: undefined };
+    const [dueAt, until] = [commons.place.in({ hours: 1 }), commons.place.in({ hours: 6 })];
+    const fair = { title: 'Open day', where: 'The yard', startsAt: dueAt, endsAt: until };
+    const subject = await makes(mara, 'POST /gatherings', fair);
+    const ice = { kind: 'things', what: 'Ice', amount: 100, unit: 'kg' };
+    const appeal = { title: 'Bring ice', where: 'The yard', until, needs: [ice] };
+    const call = await makes(mara, 'POST /calls-for-help', { ...appeal, occasion: 'gathering', subject });
+    const path = `/calls-for-help/${call}`;
+    await does(mara, `PUT ${path}`, { ...appeal, needs: [{ ...ice, need: 1, amount: 200 }] });
+    const link = `/help/${call}/${(await reads(mara, path))['code'] as string}`;
+
+    const { body } = await does(stranger, `POST ${link}/pledges`, { need: 1, amount: 40, dueAt, name: 'Bo' });
+    const own = `${link}/pledges/${body['receipt'] as string}`;
+    const pledge = await makes(mara, `POST ${link}/pledges`, { need: 1, amount: 60, dueAt });
+    await does(mara, `POST ${path}/pledges/${pledge}/arrival`, { amount: 50 });
+    for (const read of [link, own]) await reads(stranger, read);
+    for (const read of [path, `/calls-for-help?subject=${subject}`]) await reads(mara, read);
+    await does(stranger, `POST ${own}/withdrawal`);
+    await does(mara, `DELETE ${path}/pledges/${pledge}`);
+    await does(mara, `POST ${path}/end`);
+  },
+};

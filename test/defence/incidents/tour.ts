@@ -1,0 +1,27 @@
+// A tour of every route and event for incidents.
+import type { Tour } from '../../tours/tour.ts';
+
+const EVENTS = ['IncidentOpened', 'AlarmJoined', 'IncidentNoteAdded', 'IncidentClosed', 'AlarmPlanSaved'];
+
+export const incidents: Tour = {
+  sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
+  // It is public.
+  checkedElsewhere: ['EmergencyNumberSet'],
+  async walk({ commons, kim, zara, does, makes, reads }) {
+    const site = await makes(kim, 'POST /places', { name: 'Boiler room', party: commons.community });
+    const plan = { contacts: [kim.id], firstStep: 'Turn it off.', call: 'The plumber', phone: '020 7946 0123' };
+    await does(kim, `POST /incidents/plans/${site}`, plan);
+    await reads(zara, `/incidents/plans/${site}`);
+    await does(zara, 'POST /incidents/emergency-number', { number: '112' });
+    await reads(zara, '/incidents/emergency-number');
+
+    const mistake = await makes(zara, 'POST /incidents', { site, kind: 'leak' });
+    await does(zara, `POST /incidents/${mistake}/false-alarm`, { reason: 'Tapped by mistake.' });
+    const incident = await makes(zara, 'POST /incidents', { site, kind: 'heat' });
+    await does(kim, 'POST /incidents', { site, kind: 'heat' });
+    await does(kim, `POST /incidents/${incident}/notes`, { text: 'The valve is stuck.' });
+    await does(kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it monthly.' });
+    await reads(zara, `/incidents/${incident}`);
+    await reads(zara, '/incidents?state=closed');
+  },
+};

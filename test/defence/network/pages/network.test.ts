@@ -1,0 +1,235 @@
+// The network over HTTP: the map, a barrier chosen on it, and the check at a gate.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { ANY_OUTSIDER } from '#custody/leaving';
+import type { GateCheck } from '#defence/network';
+import { browserOf, Browser } from '../../../support/plain-browser.ts';
+import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
+
+let yard: Yard;
+let kim: Browser, mara: Browser, lee: Browser;
+let shed: string, quay: string, deepwell: string;
+
+beforeAll(async () => {
+  yard = await openYard();
+  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
+  [kim, mara, lee] = [await signIn(yard.kim), await signIn(yard.mara), await signIn(yard.lee)];
+  for (const name of ['Glass', 'Copper', 'Timber', 'Silk', 'Slate'])
+    await yard.does(yard.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'reclaimed' });
+  [shed, quay] = [await addPlace('Shed <b>'), await addPlace('Quay')];
+  deepwell = await yard.commons.town.party('external', 'Deepwell');
+});
+afterAll(() => yard.close());
+
+const addPlace = (name: string, party = yard.community) => yard.makes(yard.kim, 'POST /places', { name, party });
+const move = (lot: string, place: string) => yard.does(yard.kim, `POST /lots/${lot}/moves`, { place });
+const head = () => yard.service.service.stores.log.head().position;
+const pictureIn = (html: string) => /<svg class="net-map.*?<\/svg>/s.exec(html)?.[0];
+
+/** The address of the first link with this text or label. */
+function linkIn(html: string, name: string): string {
+  const link = [...html.matchAll(/<a ((?:"[^"]*"|[^">])*)>([^<]*)/g)].find(
+    ([, tag, text]) => text === name || tag?.includes(`"${name}"`),
+  );
+  const href = /href="([^"#]*)/.exec(link?.[1] ?? '')?.[1];
+  if (href === undefined) throw new Error(`there is no link "${name}"`);
+  return href.replaceAll('&amp;', '&');
+}
+
+async function placeNamed(name: string) {
+  const { rows } = await yard.reads<{ rows: { name: string }[] }>(yard.mara, '/network');
+  return rows.find((row) => row.name === name);
+}
+
+const atTheGate = async (label: string, to = '', asOf = '') =>
+  (await mara.open(`/network/gate?${new URLSearchParams({ label, to, ...(asOf && { asOf }) }).toString()}`)).text;
+
+describe('the map', () => {
+  test('is for members', async () => {
+    const [visitor, outsider] = [new Browser(yard.service.url), await browserOf(yard.service, yard.rana.id)];
+    for (const path of ['/network', '/network/gate?label=x']) {
+      expect([(await visitor.open(path)).status, (await outsider.open(path)).status]).toEqual([403, 403]);
+      expect((await yard.tries(yard.rana, `GET ${path}`)).status).toBe(403);
+    }
+  });
+
+  test('says how it comes to life while there are no places or no loads', async () => {
+    const { rows } = await yard.reads<{ rows: [{ since: number }] }>(yard.mara, '/places');
+    const founded = rows[0].since - 1;
+    expect((await mara.open(`/network?asOf=${founded}`)).text).toContain('There are no places on the map yet');
+    expect((await mara.open('/network')).text).toContain('A thread grows here whenever a lot is moved');
+  });
+
+  test('draws a thread for each load, and the same picture for the same data', async () => {
+    const lot = await yard.lot('glass', 100);
+    for (const place of [shed, yard.place, shed]) await move(lot, place);
+    const { html, text } = await mara.open('/network');
+    expect(text).toContain('3 loads have moved between our places. No barrier is in force.');
+    expect(text).toMatch(/Shed <b> .*Stores glass\. Loads to and from East yard \(3\)\./);
+    expect(/class="thread" d="([^"]*)"/.exec(html)?.[1]?.match(/M/g)).toHaveLength(3);
+    expect(pictureIn((await kim.open('/network')).html)).toBe(pictureIn(html));
+  });
+
+  test('follows a lot that is split, merged, used up or sold', async () => {
+    const bay = await addPlace('Bay');
+    const [heap, load] = [
+      await yard.lot('slate', 10, { location: 'Bay' }),
+      await yard.lot('slate', 5, { location: 'Bay' }),
+    ];
+    await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots: [load] });
+    const part = await yard.makes(yard.kim, `POST /lots/${heap}/splits`, { parts: [kg(4)] });
+    expect(await placeNamed('Bay')).toMatchObject({ key: bay, loads: 0, stored: [{ material: 'slate', lots: 2 }] });
+    await yard.does(yard.kim, `POST /lots/${part}/write-offs`, { cause: 'used', reason: 'Roof' });
+    const transfer = await yard.makes(yard.kim, `POST /lots/${heap}/offers`, { to: yard.meridian, passes: 'custody' });
+    const place = await addPlace('Smelter', yard.meridian);
+    await yard.does(yard.rana, `POST /lots/${heap}/offers/${transfer}/acceptance`, { place });
+    expect(await placeNamed('Bay')).toMatchObject({ loads: 0, stored: [] });
+    expect(await placeNamed('Smelter')).toBeUndefined();
+    expect((await yard.tries(yard.kim, `PUT /places/${place}/gate`, { gate: true })).status).toBe(422);
+  });
+
+  test('has the gates that keepers mark, and tells other members who can', async () => {
+    const marking = (gate: string) => ({ place: quay, 'gate:boolean': gate });
+    expect((await mara.open('/network')).text).toContain('Keepers and stewards can mark a place as a gate.');
+    expect((await mara.send('/network/gates', marking('true'))).text).toContain('Only keepers and stewards');
+    await kim.send('/network/gates', marking('true'));
+    expect(await placeNamed('Quay')).toMatchObject({ gate: true });
+    expect((await mara.open('/network')).html).toContain('aria-label="Choose Quay (gate)"');
+    await kim.send('/network/gates', marking('false'));
+    expect(await placeNamed('Quay')).toMatchObject({ gate: false });
+    expect((await mara.open(`/record?about=${quay}`)).text).toMatch(/Kim marked Quay as a gate/);
+  });
+});
+
+describe('choosing places', () => {
+  test('leads to a proposal while there is no guardian', async () => {
+    const chosen = await mara.open(linkIn((await mara.open('/network')).html, 'Choose Shed &lt;b>'));
+    expect(chosen.text).toContain('Stored at Shed <b>: glass. A barrier covers these materials everywhere');
+    expect(chosen.text).toContain('The community has no guardian');
+    const { html } = await mara.open(linkIn(chosen.html, 'Propose a barrier'));
+    expect(fieldsOn(html, '/proposals')).toMatchObject({ kind: 'raise-barrier', 'scope.materials.glass': 'true' });
+  });
+
+  test('never offers a barrier over everything for an empty place', async () => {
+    const { text } = await mara.open(`/network?places=${quay},nonsense`);
+    expect(text).toContain('Nothing is stored at Quay.');
+    expect(text).not.toContain('Propose a barrier');
+  });
+
+  test('fills in a guardian’s order, and the map then shows what it protects', async () => {
+    await yard.commons.decides({ kind: 'grant-role', person: yard.lee.id, role: 'guardian' });
+    await Promise.all([yard.lot('glass', 1), yard.lot('timber', 1)]);
+    const path = `/network?places=${shed}`;
+    expect((await mara.open(path)).text).toContain('A guardian can order a barrier at once. Ask Lee.');
+    const { html } = await lee.open(linkIn((await lee.open(path)).html, 'Order a barrier'));
+    const order = { ...fieldsOn(html, '/barriers/new'), title: 'Glass stays', reasons: 'Barges.' };
+    expect((await lee.send('/barriers/new', order)).status).toBe(303);
+    const { text } = await mara.open('/network');
+    expect(text).toMatch(/Glass stays In force until .* It covers glass\./);
+    expect(text).toMatch(/East yard partly protected .* Shed <b> protected/);
+  });
+});
+
+describe('at a gate', () => {
+  test('a barrier says no, records nothing, and did not before it was raised', async () => {
+    const lot = await yard.lot('copper', 5);
+    const before = head();
+    const scope = { materials: ['copper'], parties: 'all-external', exceptions: [deepwell] };
+    await yard.does(yard.lee, 'POST /barriers', {
+      title: 'No copper',
+      scope,
+      reasons: 'Raids.',
+      until: yard.commons.place.in({ days: 2 }),
+    });
+    const position = await yard.commons.place.passes({});
+    for (const to of ['', yard.meridian])
+      expect(await atTheGate(lot, to)).toMatch(/leave\? No Lot .*“No copper”.*“Raids\.”/);
+    expect(await atTheGate(lot, deepwell)).toMatch(/leave\? Yes Lot .* Nothing keeps it here/);
+    expect(await atTheGate(lot, '', String(before))).toContain('leave? Yes');
+    expect(head()).toBe(position);
+  });
+
+  test('a label can be scanned or typed, and a wrong one comes back as it was typed', async () => {
+    const lot = await yard.lot('timber', 7);
+    for (const label of [`https://town.example/lots/${lot}`, `${lot.slice(0, 4)} ${lot.slice(4, 8)}`.toUpperCase()])
+      expect(await atTheGate(label)).toMatch(/leave\? Yes Lot .* 7.kg of timber/);
+    const { status, html, text } = await mara.open('/network/gate?label=0000+zz');
+    expect([status, text.includes('No lot or container has this label'), html.includes('value="0000 zz"')]).toEqual([
+      404,
+      true,
+      true,
+    ]);
+  });
+
+  test('a hold says no', async () => {
+    const site = await addPlace('Cellar');
+    const lot = await yard.lot('timber', 3, { location: 'Cellar' });
+    const incident = await yard.makes(yard.kim, 'POST /incidents', { site, kind: 'break-in' });
+    await yard.does(yard.kim, `POST /incidents/${incident}/holds`, { hours: 72 });
+    expect(await atTheGate(lot)).toMatch(/leave\? No Lot .* Kim .* on hold/);
+  });
+
+  test('one lot stops its container', async () => {
+    const lots = [await yard.lot('timber', 2), await yard.lot('glass', 3)];
+    await yard.does(yard.kim, 'POST /containers', { name: 'Pallet 7', place: yard.place, lots });
+    const text = await atTheGate('pallet 7');
+    expect(text).toMatch(/leave\? No Pallet 7 Lot .* of glass “Glass stays”/);
+    expect(text).not.toContain('of timber');
+  });
+
+  test('a load that was handed over may go, until a barrier calls it back', async () => {
+    const lot = await yard.lot('slate', 9);
+    const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+    expect(await atTheGate(lot)).toMatch(/leave\? Yes .* on offer to Meridian/);
+    expect(await atTheGate(lot, deepwell)).toContain('leave? No');
+    await yard.does(yard.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+    expect(await atTheGate(lot)).toMatch(/leave\? Yes .* handed over to Meridian/);
+    const scope = { materials: ['slate'], parties: 'all-external' };
+    await yard.does(yard.lee, 'POST /barriers', {
+      title: 'No slate',
+      scope,
+      reasons: 'Raids.',
+      until: yard.commons.place.in({ days: 2 }),
+    });
+    expect(await atTheGate(lot)).toMatch(/leave\? No .*“No slate”/);
+  });
+
+  test('a rule against one outsider asks who is taking it, and then answers as the handover would', async () => {
+    await yard.commons.enacts('no-silk', [
+      { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: [yard.meridian], exceptions: [] },
+    ]);
+    const lot = await yard.lot('silk', 4);
+    const check = (query = '') => yard.reads<GateCheck>(yard.mara, `/network/gate?label=${lot}${query}`);
+    expect(await check()).toMatchObject({ answer: 'wait', lots: [{ ground: 'depends' }] });
+    for (const to of [deepwell, ANY_OUTSIDER]) expect(await check(`&to=${to}`)).toMatchObject({ answer: 'yes' });
+    const { answer, lots } = await check(`&to=${yard.meridian}`);
+    const { body } = await yard.tries(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+    expect(answer).toBe('no');
+    expect(body).toMatchObject({ details: { clauses: lots[0]?.refusal?.details['clauses'] } });
+  });
+
+  test('a carrier who may not buy a lot waits until the offer says that it only carries it', async () => {
+    const [tin, barges] = [await yard.material('Tin'), await yard.commons.town.party('carrier', 'Barges')];
+    await yard.commons.enacts('tin-stays', [
+      { kind: 'untouchable', id: 'tin', materials: [tin], parties: 'all-external', exceptions: [], carriers: [barges] },
+    ]);
+    const lot = await yard.lot(tin, 4);
+    expect(await atTheGate(lot, barges)).toMatch(/leave\? Wait .* may be carried or stored, but not sold/);
+    await yard.does(yard.kim, `POST /lots/${lot}/offers`, { to: barges, passes: 'custody' });
+    expect(await atTheGate(lot)).toMatch(/leave\? Yes .* on offer to Barges/);
+  });
+
+  test('a rule that shuts out pushy outsiders asks who is taking it', async () => {
+    const [zinc, lead] = [await yard.material('Zinc'), await yard.material('Lead')];
+    const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
+    await yard.commons.enacts('watchful', [
+      { kind: 'untouchable', id: 'lead', materials: [lead], parties: [yard.meridian], exceptions: [] },
+      { kind: 'barrier-response', id: 'shut', materials: [zinc, lead], closes },
+    ]);
+    const request = { party: yard.meridian, material: lead, quantity: kg(1), purpose: 'Trade' };
+    await yard.tries(yard.rana, 'POST /requests', request);
+    const lot = await yard.lot(zinc, 4);
+    expect(await atTheGate(lot)).toContain('leave? Wait');
+    expect(await atTheGate(lot, deepwell)).toContain('leave? Yes');
+  });
+});

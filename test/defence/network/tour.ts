@@ -1,0 +1,15 @@
+// A tour of every route and event for the network of places.
+import type { Tour } from '../../tours/tour.ts';
+
+export const network: Tour = {
+  sight: { GateMarked: [] },
+  async walk(yard) {
+    const { kim, mara, community, does, makes, reads } = yard;
+    const gate = await makes(kim, 'POST /places', { name: 'River gate', party: community });
+    await does(kim, `PUT /places/${gate}/gate`, { gate: true });
+    const lot = await yard.lot(await yard.material('Slate'), 5);
+    await does(kim, `POST /lots/${lot}/moves`, { place: gate });
+    await reads(mara, '/network');
+    await reads(mara, `/network/gate?label=${lot}`);
+  },
+};

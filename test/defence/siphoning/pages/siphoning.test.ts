@@ -1,0 +1,230 @@
+// Who is after what: members' reports, the summaries and their patterns, and who may see them.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import type { PatternWithEntries, Summary } from '#defence/siphoning';
+import type { Person } from '../../../journeys/people.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+
+type Answered = Omit<Summary, 'patterns'> & { trend: number[]; patterns: PatternWithEntries[] };
+
+const SOLD = 'ownership-and-custody';
+let yard: Yard;
+let mara: Browser, rana: Browser, arno: Browser;
+let agent: Person;
+let aurelia: string, silk: string, glass: string;
+
+beforeAll(async () => {
+  yard = await openYard();
+  aurelia = await yard.commons.town.party('external', 'Aurelia');
+  agent = await yard.commons.representative(aurelia, 'Arno');
+  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
+  [mara, rana, arno] = [await signIn(yard.mara), await signIn(yard.rana), await signIn(agent)];
+});
+afterAll(() => yard.close());
+
+const summary = (who: Somebody, party: string, query = '') =>
+  yard.reads<Answered>(who, `/defence/parties/${party}${query}`);
+
+async function asks(who: Somebody, party: string, material: string, amount: number): Promise<number> {
+  const { status } = await yard.tries(who, 'POST /requests', {
+    party,
+    material,
+    quantity: kg(amount),
+    purpose: 'Trade',
+  });
+  await yard.shown();
+  return status;
+}
+
+/** Mara sells a lot of her own. */
+async function sells(material: string, amount: number, to: string, buyer: Somebody): Promise<void> {
+  const lot = await yard.lot(material, amount, { owner: yard.mara.id, custodian: yard.mara.id });
+  const transfer = await yard.makes(yard.mara, `POST /lots/${lot}/offers`, { to, passes: SOLD });
+  await yard.does(buyer, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+}
+
+describe('a member’s report', () => {
+  test('needs neither a party nor a catalogue, and is shown as that member’s word', async () => {
+    expect((await mara.open('/defence')).html).toContain('href="/reported-attempts/new"');
+    expect((await mara.open('/reported-attempts/new')).text).not.toContain('Which material');
+    const sent = await mara.send('/reported-attempts/new', {
+      channel: 'gate',
+      statement: 'A <b>van</b> wanted cable.',
+    });
+    expect(sent.location).toBe('/reported-attempts');
+    for (const path of ['/reported-attempts', '/defence'])
+      expect((await mara.open(path)).text).toContain(
+        'Unknown or unlisted party “A <b>van</b> wanted cable.” Reported by Mara · At the gate',
+      );
+  });
+
+  test('can be withdrawn by the member who made it, and then no longer counts', async () => {
+    const mistaken = { channel: 'gate', statement: 'The wrong firm.', party: aurelia };
+    const report = await yard.makes(yard.mara, 'POST /reported-attempts', mistaken);
+    const [before, withdrawal] = [await yard.commons.place.head(), `/reported-attempts/${report}/withdrawal`];
+    expect((await mara.open('/reported-attempts')).html).toContain(`href="${withdrawal}"`);
+    expect((await yard.tries(yard.kim, `POST ${withdrawal}`)).body['name']).toBe('NotYourAttemptReport');
+    expect((await mara.open(withdrawal)).text).toContain('It will no longer be listed or counted');
+    expect((await mara.send(withdrawal)).location).toBe('/reported-attempts');
+    expect((await mara.open('/defence')).text).not.toMatch(/The wrong firm|Aurelia/);
+    expect((await summary(yard.mara, aurelia)).reports).toBe(0);
+    expect((await mara.open(`/reported-attempts?asOf=${before}`)).text).toContain('The wrong firm.');
+    expect((await yard.tries(yard.mara, `POST ${withdrawal}`)).body['name']).toBe('NoSuchAttemptReport');
+  });
+
+  test('is refused with a time in the future, a facility or an unknown material, and keeps what was typed', async () => {
+    const report = { channel: 'phone', statement: 'They rang twice.' };
+    const { status, html } = await mara.send('/reported-attempts/new', { ...report, occurredAt: '2999-01-01T10:00' });
+    expect([status, html.includes('They rang twice.')]).toEqual([422, true]);
+    const refusal = async (who: Somebody, more: object) =>
+      (await yard.tries(who, 'POST /reported-attempts', { ...report, ...more })).body['name'];
+    expect(await refusal(yard.mara, { party: yard.loom })).toBe('NotAnOutsideParty');
+    expect(await refusal(yard.mara, { material: 'gold' })).toBe('NotInTheCatalogue');
+    expect(await refusal(yard.rana, {})).toBe('MayNotReportAttempt');
+  });
+
+  test('shuts nobody out, enters no total, and stays hidden from the party', async () => {
+    glass = await yard.material('Glass');
+    const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
+    await yard.commons.enacts('watchful', [{ kind: 'barrier-response', id: 'shut', materials: [glass], closes }]);
+    const report = { channel: 'phone', statement: 'Offered cash.', party: yard.meridian, material: glass };
+    const { location } = await mara.send('/reported-attempts/new', report);
+    expect(location).toBe(`/defence/parties/${yard.meridian}#reports`);
+    expect(await summary(yard.mara, yard.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
+    expect((await mara.open('/defence')).text).toContain('No outsider’s request was refused');
+    expect((await mara.open('/defence')).text).not.toContain('Asked for nothing');
+
+    expect(await yard.reads(yard.rana, '/defence')).toEqual({ rows: [] });
+    expect(await yard.reads(yard.rana, '/reported-attempts')).toEqual({ rows: [] });
+    expect((await summary(yard.rana, yard.meridian)).reports).toBe(0);
+    expect((await rana.open(`/defence/parties/${yard.meridian}`)).text).not.toMatch(/Offered cash|Mara/);
+    expect((await rana.open('/reported-attempts')).status).toBe(403);
+    expect(await asks(yard.rana, yard.meridian, glass, 10)).toBe(200);
+  });
+});
+
+describe('the summary of a party', () => {
+  let beforeAffiliation: number;
+
+  beforeAll(async () => {
+    const { commons, meridian } = yard;
+    silk = await yard.material('Silk');
+    await commons.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: [meridian] }]);
+    await asks(yard.rana, meridian, silk, 80);
+    await commons.place.passes({ days: 31 });
+    // Too long after the refusal to be pointed out.
+    await sells(silk, 5, aurelia, agent);
+    await asks(yard.rana, meridian, silk, 70);
+    await asks(agent, aurelia, silk, 60);
+    await sells(silk, 40, aurelia, agent);
+    await sells(glass, 25, meridian, yard.rana);
+    beforeAffiliation = await commons.place.head();
+    await yard.does(yard.zara, `POST /parties/${meridian}/affiliates`, { affiliate: aurelia });
+    const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
+    [mara, rana, arno] = [await signIn(yard.mara), await signIn(yard.rana), await signIn(agent)];
+  });
+
+  test('says what it and its affiliates asked for, were refused and got, and the trend', async () => {
+    const { rows } = await yard.reads<{ rows: Answered[] }>(yard.mara, '/defence');
+    expect(rows).toMatchObject([
+      {
+        party: yard.meridian,
+        affiliates: [aurelia],
+        trend: [0, 0, 0, 1, 0, 0, 0, 1],
+        materials: [
+          { material: silk, asked: 3, refused: 2, refusedBy: [{ rule: 'silk-stays', refused: 2 }], received: [kg(45)] },
+          { material: glass, asked: 1, refused: 0, received: [kg(25)] },
+        ],
+      },
+    ]);
+    const { text } = await mara.open('/defence');
+    expect(text).toContain('Meridian Together with Aurelia Asked for silk (3 times), glass (once)');
+    expect(text).toContain('Refused silk, by silk-stays (twice) Received 45 kg of silk, 25 kg of glass');
+    expect(text).toContain('1 refusal in the last four weeks, 1 in the four weeks before.');
+  });
+
+  test('points out three patterns with their entries, also from before the affiliation was known', async () => {
+    const { patterns } = await summary(yard.mara, aurelia);
+    const told = patterns.map(({ kind, entries }) => [
+      kind,
+      ...entries.map((one) => `${one.kind} ${one.quantity.amount}`),
+    ]);
+    expect(told).toEqual([
+      ['repeated-tries', 'refusal 80', 'refusal 70'],
+      ['asked-by-affiliate', 'refusal 80', 'request 60'],
+      ['through-a-member', 'refusal 70', 'handover 40'],
+    ]);
+    const { text } = await mara.open(`/defence/parties/${aurelia}`);
+    expect(text).toContain('Aurelia received silk from a member within 30 days of a refusal to Meridian.');
+    expect(text).toContain('Aurelia received 40 kg of silk from Mara');
+  });
+
+  test('can be read as of any moment', async () => {
+    const then = await summary(yard.mara, yard.meridian, `?asOf=${beforeAffiliation}`);
+    expect([then.affiliates, then.patterns.map(({ kind }) => kind)]).toEqual([[], ['repeated-tries']]);
+    const { text } = await mara.open(`/defence/parties/${yard.meridian}?asOf=${beforeAffiliation}`);
+    expect(text).toContain('2 of 3 requests were refused.');
+    expect(text).not.toMatch(/Aurelia|Propose a rule|Record an attempt/);
+  });
+
+  test('shows a representative their own party’s figures, and nothing of its affiliates', async () => {
+    expect(await summary(agent, aurelia)).toMatchObject({ party: aurelia, affiliates: [], refused: 0, patterns: [] });
+    for (const path of ['/defence', `/defence/parties/${aurelia}`])
+      expect((await arno.open(path)).text).not.toMatch(/Meridian|Mara|Patterns/);
+    const theirs = `/defence/parties/${yard.meridian}`;
+    expect((await arno.open(theirs)).status).toBe(404);
+    expect((await yard.tries(agent, `GET ${theirs}`)).status).toBe(404);
+    expect((await new Browser(yard.service.url).open(theirs)).status).toBe(403);
+  });
+
+  test('leads to a rule and to a barrier with the parties and the materials ticked', async () => {
+    const { html } = await mara.open(`/defence/parties/${yard.meridian}`);
+    for (const [label, at] of [
+      ['Propose a rule', 'clauses.0'],
+      ['Propose a barrier', 'scope'],
+    ]) {
+      const href = new RegExp(`href="([^"]+)">${label}<`).exec(html)?.[1] ?? '';
+      const form = (await mara.open(href.replaceAll('&amp;', '&'))).html;
+      const ticked = [...form.matchAll(/<input[^>]* name="([^"]+)"[^>]* checked/g)].map(([, name]) => name);
+      const wanted = [`materials.${silk}`, `materials.${glass}`, `parties.${yard.meridian}`, `parties.${aurelia}`];
+      expect(ticked).toEqual(expect.arrayContaining(wanted.map((name) => `${at}.${name}`)));
+    }
+  });
+
+  test('follows a corrected weight', async () => {
+    const timber = await yard.material('Timber');
+    const lot = await yard.lot(timber, 100);
+    const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: aurelia, passes: SOLD });
+    const { body } = await yard.does(agent, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+    const correction = { entry: body['position'], quantity: kg(90), reason: 'The pallet was weighed too.' };
+    const id = await yard.makes(yard.kim, `POST /lots/${lot}/corrections`, correction);
+    await yard.does(yard.lee, `POST /corrections/${id}/confirmation`);
+    const { materials } = await summary(yard.mara, aurelia);
+    expect(materials.find(({ material }) => material === timber)?.received).toEqual([kg(90)]);
+  });
+
+  test('counts a lot once, however often it changes hands between affiliates', async () => {
+    const slate = await yard.material('Slate');
+    const lot = await yard.lot(slate, 30);
+    const hands = async (giver: Somebody, to: string, taker: Somebody) => {
+      const transfer = await yard.makes(giver, `POST /lots/${lot}/offers`, { to, passes: SOLD });
+      await yard.does(taker, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+    };
+    await hands(yard.kim, aurelia, agent);
+    await hands(agent, yard.meridian, yard.rana);
+    const received = async (who: Somebody) =>
+      (await summary(who, yard.meridian)).materials.find(({ material }) => material === slate)?.received;
+    expect([await received(yard.mara), await received(yard.rana)]).toEqual([[kg(30)], [kg(30)]]);
+  });
+});
+
+test('the headline counts every offer that was stopped in the last seven days', async () => {
+  const lot = await yard.lot(silk, 10);
+  const offer = () => yard.tries(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: SOLD });
+  await offer();
+  await yard.commons.place.passes({ days: 8 });
+  await Promise.all(Array.from({ length: 101 }, offer));
+  await yard.shown();
+  const { text } = await (await browserOf(yard.service, yard.mara.id)).open('/defence');
+  expect(text).toContain('Protocols stopped 101 of our own sales or offers');
+});

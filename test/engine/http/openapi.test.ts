@@ -1,0 +1,165 @@
+// The document that the service gives of itself.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import request from 'supertest';
+import { catalogue } from '#registry.ts';
+import { faultsOf, routesOf, type ApiDescription, type Operation } from '../../support/openapi.ts';
+import { startTestService, type TestService } from '../../support/service.ts';
+import { openHamlet, type Hamlet } from './hamlet.ts';
+
+let hamlet: Hamlet;
+let document: ApiDescription;
+beforeAll(async () => {
+  hamlet = await openHamlet();
+  document = (await request(hamlet.url).get('/openapi.json')).body as ApiDescription;
+});
+afterAll(() => hamlet.close());
+
+const of = (method: string, path: string): Operation => document.paths[path]?.[method] as Operation;
+const named = (operation: Operation): string[] =>
+  operation.parameters.map((one) => `${one.in} ${one.name}${one.required ? '!' : ''}`);
+const problems = (operation: Operation, status: number): string[] => {
+  const schema = operation.responses[status]?.content?.['application/problem+json']?.schema as
+    | { allOf: [unknown, { properties: { name: { enum: string[] } } }] }
+    | undefined;
+  return schema?.allOf[1].properties.name.enum ?? [];
+};
+
+describe('the document', () => {
+  test('has no faults', () => {
+    expect(faultsOf(document)).toEqual([]);
+  });
+
+  test('has every route', () => {
+    expect(
+      routesOf(document)
+        .map(({ method, path }) => `${method} ${path}`)
+        .toSorted(),
+    ).toEqual([
+      'get /events',
+      'get /feed',
+      'get /health/live',
+      'get /health/ready',
+      'get /metrics',
+      'get /notes',
+      'get /notes/forgotten/route',
+      'get /notes/{note}',
+      'get /openapi.json',
+      'post /notes',
+      'post /notes/clear',
+      'post /notes/pictures',
+      'post /notes/{note}/hide',
+    ]);
+  });
+
+  test("tells a command's properties and constraints from its class, path parameters apart", () => {
+    const pin = of('post', '/notes');
+    expect(pin.requestBody).toEqual({
+      required: true,
+      content: { 'application/json': { schema: { $ref: '#/components/schemas/PinNote' } } },
+    });
+    expect(document.components.schemas['PinNote']).toEqual({
+      type: 'object',
+      properties: {
+        text: { type: 'string', minLength: 1, maxLength: 2000 },
+        frame: { $ref: '#/components/schemas/Frame', type: 'object' },
+      },
+      required: ['text'],
+      additionalProperties: false,
+    });
+    expect(document.components.schemas['Frame']).toMatchObject({
+      properties: { width: { minimum: 1, maximum: 10 } },
+      additionalProperties: false,
+    });
+    const hide = of('post', '/notes/{note}/hide');
+    expect(document.components.schemas['HideNote']).toMatchObject({
+      properties: { because: { enum: ['old', 'wrong'] } },
+    });
+    expect((document.components.schemas['HideNote'] as { properties: object }).properties).not.toHaveProperty('note');
+    expect(named(hide)).toEqual([
+      'path note!',
+      'header Idempotency-Key!',
+      'header If-Match',
+      'header Biolithic-On-Behalf-Of',
+      'header Biolithic-Dry-Run',
+    ]);
+    expect(hide.parameters[0]?.schema).toEqual({ type: 'string', pattern: '^[0-9a-f-]{36}$' });
+  });
+
+  test('tells what reads and lists take', () => {
+    expect(named(of('get', '/notes'))).toEqual([
+      'query asOf',
+      'query waitFor',
+      'header If-None-Match',
+      'query by',
+      'query cursor',
+      'query limit',
+    ]);
+    expect(named(of('get', '/feed'))).toEqual([
+      'query positions',
+      'query after',
+      'query types',
+      'header Last-Event-ID',
+    ]);
+  });
+
+  test('tells the problems of each route by name', () => {
+    const pin = of('post', '/notes');
+    expect(problems(pin, 422)).toEqual(['NoDryRun', 'IdempotencyKeyReused', 'HamletRudeNote']);
+    expect(problems(pin, 412)).toEqual(['StreamChanged']);
+    expect(problems(pin, 403)).toContain('NotLinked');
+    expect(problems(of('post', '/notes/pictures'), 403)).toEqual(['NotRepresentative', 'RoleRequired']);
+    expect(problems(pin, 500)).toEqual(['InternalError']);
+    expect(problems(of('get', '/notes'), 401)).toEqual(['InvalidToken']);
+  });
+});
+
+/** The path to each property, parameter and header without a description, at any depth. */
+function undescribed(node: unknown, path: readonly string[] = []): string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const needsOne = ['properties', 'parameters', 'headers'].includes(path.at(-1) ?? '');
+  return Object.entries(node).flatMap(([key, child]) => {
+    const here = [...path, child?.in ? child.name : key];
+    return [...(needsOne && !child.description ? [here.join(' ')] : []), ...undescribed(child, here)];
+  });
+}
+
+describe('descriptions', () => {
+  let service: TestService;
+  beforeAll(async () => {
+    // A simulated clock adds its own routes.
+    service = await startTestService({ argv: ['--clock', 'simulated'] });
+  });
+  afterAll(() => service.close());
+
+  test('every property, parameter and header of the real service has one', async () => {
+    const { body } = await request(service.url).get('/openapi.json').expect(200);
+    expect(undescribed(body)).toEqual([]);
+  });
+
+  test('every event type has one, for tools and on the page', async () => {
+    const { body } = await request(service.url).get('/openapi.json').expect(200);
+    const listed: { const: string; description?: string }[] = body.components.schemas.EventType.oneOf;
+    const types = catalogue.types().map((name) => catalogue.describe(name).wire);
+    expect(listed.flatMap((one) => (one.description ? [one.const] : [])).toSorted()).toEqual(types.toSorted());
+    const { text } = await request(service.url).get('/docs').expect(200);
+    expect(types.filter((type) => !text.includes(`<dt id="${type}">`))).toEqual([]);
+    expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>.');
+  });
+
+  test('are never made up for what has none', () => {
+    expect(undescribed(document)).toEqual(
+      expect.arrayContaining([
+        'components schemas PinNote properties text',
+        'paths /notes get parameters by',
+        'paths /notes/{note} get parameters note',
+      ]),
+    );
+  });
+});
+
+test('the page to browse it needs nothing from elsewhere', async () => {
+  const page = await request(hamlet.url).get('/docs');
+  expect(page.headers['content-type']).toContain('text/html');
+  expect(page.text).not.toMatch(/https?:\/\//);
+  expect(page.headers['content-security-policy']).toContain("default-src 'self'");
+});

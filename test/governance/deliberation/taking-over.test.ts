@@ -1,0 +1,110 @@
+// Taking over: a proposal that was admitted outlives the membership of its proposer.
+import { describe, expect, test } from '@jest/globals';
+import { membership, type MembershipEvent } from '#community';
+import { awaitingProposer, deliberation, protocolStatus, revising, takingOver, type ProposalEvent } from '#governance';
+import { after } from '#kernel';
+import { folded, given, NOON, recorded, type Past } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
+import {
+  admitted,
+  drafted,
+  ILMARI,
+  inDeliberation,
+  living,
+  member,
+  needsRebase,
+  NOOR,
+  outsider,
+  P,
+  passed,
+  STRANGER,
+  submitted,
+  text,
+  ZARA,
+} from '../village.ts';
+
+const left: MembershipEvent = { type: 'MemberLeft', data: { person: ILMARI, roles: ['member'] } };
+const suspended: MembershipEvent = {
+  type: 'MemberSuspended',
+  data: { person: ILMARI, roles: ['member'], by: [ZARA, NOOR], ground: 'disruption', until: NOON, appealUntil: NOON },
+};
+const takenOver = (proposer = NOOR): ProposalEvent => ({
+  type: 'ProposalTakenOver',
+  data: { proposal: P, proposer, before: ILMARI },
+});
+
+const around = {
+  representatives: [],
+  membership: member,
+  proposer: folded(membership, admitted(ILMARI), left),
+  sponsors: { textRevision: 1, persons: [ZARA] },
+  isSponsored: false,
+};
+const takes = (past: readonly Past<ProposalEvent>[], more: Partial<typeof around> = {}, actor = NOOR, now = NOON) =>
+  given(takingOver, ...past, { ...around, ...more }).when('TakeOverProposal', { proposal: P }, { actor, now });
+
+describe('a proposal whose proposer is gone', () => {
+  test('is taken over by a member while it is deliberated on or needs a new text', () => {
+    takes(inDeliberation).then(takenOver());
+    takes([...passed, needsRebase(2)]).then(takenOver());
+    takes([drafted()]).thenRefused('WrongPhase', { phase: 'draft' });
+    takes(passed).thenRefused('WrongPhase', { phase: 'passed' });
+    takes([]).thenRefused('NoSuchProposal');
+    takes(inDeliberation, { membership: outsider }, STRANGER).thenRefused('MembersOnly');
+  });
+
+  test('waits a week for those who sponsored it, where one of them is a member still', () => {
+    const week = after(NOON, { days: 7 });
+    takes(inDeliberation, { isSponsored: true }).thenRefused('SponsorsFirst', { until: week });
+    takes(inDeliberation, { isSponsored: true }, ZARA).then(takenOver(ZARA));
+    takes(inDeliberation, { isSponsored: true }, NOOR, week).then(takenOver());
+  });
+
+  test('is left to nobody whom it is about, and not taken from who is suspended and comes back', () => {
+    const about: ProposalEvent = drafted(ILMARI, 1, { ...text, measure: { kind: 'expel-member', person: NOOR } });
+    takes([about, ...inDeliberation.slice(1)]).thenRefused('OwnCase');
+    for (const proposer of [folded(membership, admitted(ILMARI)), folded(membership, admitted(ILMARI), suspended)])
+      takes(inDeliberation, { proposer }).thenRefused('ProposerIsMember');
+  });
+
+  test('is not buried by who has taken it over: only who drafted it takes it back', () => {
+    given(deliberation, ...inDeliberation, takenOver())
+      .when('WithdrawProposal', { proposal: P }, { actor: NOOR })
+      .thenRefused('NotOnesOwn');
+    given(deliberation, ...inDeliberation)
+      .when('WithdrawProposal', { proposal: P }, { actor: ILMARI })
+      .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
+  });
+
+  test('is from then on the other one’s to write anew, and waits on nobody’s page any more', () => {
+    const anew = { ...text, prose: 'Nobody outside gets it.' };
+    const context = {
+      charter: living,
+      membership: member,
+      unregistered: [],
+      uncatalogued: [],
+      concerned: { persons: {}, parties: {} },
+      required: {},
+    };
+    const revises = (actor: string) =>
+      given(revising, ...inDeliberation, takenOver(), context).when(
+        'ReviseProposal',
+        { proposal: P, ...anew },
+        { actor },
+      );
+    revises(ILMARI).thenRefused('NotTheProposer');
+    expect(revises(NOOR).decision).toMatchObject({ accepted: true });
+    const waiting = (...events: readonly ProposalEvent[]) =>
+      awaitingProposer(
+        tablesAfter(protocolStatus, recorded<ProposalEvent>(events)),
+        { person: ZARA, parties: [] },
+        (person) => person !== ILMARI,
+        9,
+      ).map(({ key }) => key);
+    expect([
+      waiting(drafted(), submitted),
+      waiting(...inDeliberation),
+      waiting(...inDeliberation, takenOver()),
+    ]).toEqual([[], [P], []]);
+  });
+});

@@ -1,0 +1,39 @@
+// How a text became another one, word by word.
+import { describe, expect, test } from '@jest/globals';
+import { passages } from '#governance';
+
+/** `[gone]` and `{new}`. */
+const told = (from: string, to: string): string =>
+  passages(from, to)
+    .map(({ text, how }) => ({ kept: text, lost: `[${text}]`, gained: `{${text}}` })[how])
+    .join('');
+
+describe('a reader sees', () => {
+  test.each([
+    ['Silk stays.', 'Silk stays.', 'Silk stays.'],
+    ['No shredder runs at night.', 'No shredder runs on Sundays.', 'No shredder runs [at night]{on Sundays}.'],
+    ['Silk stays here.', 'Our glass stays here.', '[Silk ]{Our glass }stays here.'],
+    ['Silk and glass stay.', 'Silk stays.', 'Silk [and glass stay]{stays}.'],
+    ['', 'A bench.', '{A bench.}'],
+  ])('%s → %s as %s', (from, to, shown) => {
+    expect(told(from, to)).toBe(shown);
+  });
+
+  test('both texts whole, whatever has changed', () => {
+    const [from, to] = ['One two  three.\nFour, five: six!\n\n7 eight', 'Two one three.\n\nFour; fünf, six? eight 7'];
+    const kept = (how: string): string =>
+      passages(from, to)
+        .filter((one) => one.how !== how)
+        .map(({ text }) => text)
+        .join('')
+        .replaceAll(/\s+/g, '');
+    expect([kept('gained'), kept('lost')]).toEqual([from, to].map((text) => text.replaceAll(/\s+/g, '')));
+  });
+
+  test('a text that has nothing left of the old one as two texts, within a moment', () => {
+    const [from, to] = ['a', 'b'].map((letter) =>
+      Array.from({ length: 20_000 }, (_, i) => `${letter}${i}`).join(' '),
+    ) as [string, string];
+    expect(passages(from, to).map(({ how }) => how)).toEqual(['lost', 'gained']);
+  });
+});

@@ -1,0 +1,988 @@
+// Disputes on a vote: standing, the lot, the ruling, and remedies that rest on counts.
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { faultOfRules, FOUNDING_RULES, lotOf, membership, outcomeOf, type DecisionRule } from '#community';
+import {
+  aftermath,
+  annulling,
+  annulment,
+  arbitersDrawing,
+  contestEnding,
+  couldChange,
+  countOf,
+  disputes,
+  disputesAwaiting,
+  disputeShown,
+  disputesView,
+  disputing,
+  elect,
+  isCommitted,
+  leastAffected,
+  proposal,
+  protocolStatus,
+  recounting,
+  ruling,
+  rulingDeadline,
+  secretOf,
+  seedOf,
+  voting,
+  type Aftermath,
+  type DisputeEvent,
+  type Finding,
+  type Judgement,
+  type ProposalEvent,
+  type RecountOnRecord,
+  type Remedy,
+} from '#governance';
+import { after, derivedId, msOf } from '#kernel';
+import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
+import { RememberedView, tablesAfter } from '../../support/memory-tables.ts';
+import {
+  admitted,
+  certified,
+  CLOSES,
+  frozen,
+  ILMARI,
+  inDeliberation,
+  NOOR,
+  opened as votingOpened,
+  P,
+  pollsClosed,
+  sealed,
+  STRANGER,
+  text,
+  votingClosed,
+  ZARA,
+} from '../village.ts';
+
+const COMMAND = '00000000-0000-5000-8000-000000000001';
+const D = derivedId(COMMAND);
+const OTHER = '00000000-0000-5000-8000-0000000000dd';
+const WITH: Aftermath = { contest: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 5 } } };
+const CONTEST_ENDS = after(CLOSES, { days: 2 });
+const RULING_ENDS = after(CLOSES, { days: 5 });
+const LATER = after(CLOSES, { days: 6 });
+
+const decided = (yes: number, no: number, of: Aftermath = WITH): Past<ProposalEvent>[] => {
+  const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+  const outcome = outcomeOf(freeze.data.rule, { yes, no, abstain: 0, roll: 9 });
+  return [
+    ...inDeliberation,
+    at({ ...freeze, data: { ...freeze.data, aftermath: of } }, { position: 5 }),
+    sealed(),
+    votingOpened,
+    pollsClosed,
+    votingClosed(7),
+    certified(yes, no, outcome),
+    { type: 'ProposalContestable', data: { proposal: P, until: CONTEST_ENDS, outcome } },
+  ];
+};
+const passed = folded(proposal, ...decided(5, 3));
+const frozenRule = (frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>).data.rule;
+const failed = folded(proposal, ...decided(3, 5));
+const annulled: ProposalEvent = { type: 'ProposalAnnulled', data: { proposal: P, dispute: D, reason: 'Irregularity' } };
+const as = (...roles: ('member' | 'arbiter')[]) => folded(membership, admitted(NOOR, ['member', ...roles]));
+const context = (more: object = {}) => ({
+  proposal: passed,
+  membership: as(),
+  representatives: [],
+  candidates: { arbiter: [], steward: [] },
+  hands: [],
+  secret: '',
+  recount: undefined,
+  ...more,
+});
+const claim = { proposal: P, irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'sealed' } as const;
+const opened = (by = NOOR, dispute = D, remedy: Remedy = 'recount', affected = 1): DisputeEvent => ({
+  type: 'DisputeOpened',
+  data: { ...claim, dispute, round: 1, by, remedy, affected, arbiters: 3, until: RULING_ENDS },
+});
+const PANEL = ['a', 'b', 'c'];
+const drawn = (arbiters: readonly string[] = PANEL, dispute = D): DisputeEvent => ({
+  type: 'ArbitersDrawn',
+  data: { proposal: P, dispute, seed: 's', candidates: PANEL, arbiters },
+});
+const opinion = (arbiter: string, finding: Finding): DisputeEvent => ({
+  type: 'OpinionGiven',
+  data: { proposal: P, dispute: D, arbiter, finding, reasons: 'r' },
+});
+const ruled = (
+  finding: Finding,
+  voices: readonly [number, number],
+  remedy: Remedy = 'recount',
+  resumes?: string,
+): DisputeEvent => ({
+  type: 'DisputeRuled',
+  data: {
+    proposal: P,
+    dispute: D,
+    finding,
+    remedy,
+    for: voices[0],
+    against: voices[1],
+    ...(resumes === undefined ? {} : { resumes }),
+  },
+});
+const lapsed = (reason: 'NoRuling' | 'NoArbiters', resumes?: string): DisputeEvent => ({
+  type: 'DisputeLapsed',
+  data: { proposal: P, dispute: D, reason, ...(resumes === undefined ? {} : { resumes }) },
+});
+
+describe('a dispute', () => {
+  const open = (past: readonly Past<DisputeEvent>[], how: object = {}, more: object = {}, act: object = {}) =>
+    given(disputing, past, context(more)).when(
+      'OpenDispute',
+      { ...claim, ...how },
+      { actor: NOOR, now: CLOSES, ...act },
+    );
+
+  test('is opened by who was on the roll of the vote, or proposed it; against what passed and what failed', () => {
+    open([]).then(opened());
+    open([], {}, { proposal: failed }).then(opened());
+    open([], {}, { membership: membership.initial }).thenRefused('NoStanding');
+    open([], {}, { membership: folded(membership, at(admitted(NOOR), { position: 40 })) }).thenRefused('NoStanding');
+    open([], {}, { membership: membership.initial }, { actor: ILMARI }).then(opened(ILMARI));
+    // Nobody is struck off a roll without a way to have it looked at.
+    const [draft, submission, admission, freeze, ...rest] = decided(5, 3) as [
+      ProposalEvent,
+      ProposalEvent,
+      ProposalEvent,
+      ProposalEvent,
+      ...ProposalEvent[],
+    ];
+    const struck = { ...freeze, data: { ...freeze.data, corrections: { added: [], struck: [NOOR] } } } as ProposalEvent;
+    open([], {}, { proposal: folded(proposal, draft, submission, admission, struck, ...rest) }).then(opened());
+  });
+
+  test('is opened within the contest, where the charter has arbiters, once by each', () => {
+    open([], {}, {}, { now: CONTEST_ENDS }).thenRefused('NotContestable', { until: CONTEST_ENDS });
+    open([], {}, { proposal: folded(proposal, ...decided(5, 3, { contest: { days: 2 } })) }).thenRefused(
+      'NotContestable',
+      { until: CONTEST_ENDS, arbiters: 0 },
+    );
+    open([], {}, { proposal: folded(proposal, ...decided(5, 3), annulled) }).thenRefused('NotContestable', {
+      phase: 'annulled',
+    });
+    open([], {}, { proposal: proposal.initial }).thenRefused('NoSuchProposal');
+    open([opened(NOOR, OTHER)]).thenRefused('DisputedAlready');
+  });
+
+  test('on what was decided in an emergency holds up nothing, and is for who could have been there', () => {
+    const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+    const emergency = { session: 's', presence: { n: 1, d: 3 }, effect: { days: 14 } };
+    const { disputes: rule } = WITH as { readonly disputes: NonNullable<Aftermath['disputes']> };
+    const held = (of: Aftermath): Past<ProposalEvent>[] => [
+      ...inDeliberation,
+      at({ ...freeze, data: { ...freeze.data, emergency, aftermath: of } }, { position: 5 }),
+      sealed(),
+      votingOpened,
+      pollsClosed,
+      votingClosed(7),
+    ];
+    const until = after(CLOSES, emergency.effect);
+    const certify = (of: Aftermath) =>
+      given(voting, held(of), { tally: { yes: 5, no: 3, abstain: 0, stampedLater: [] }, lot: 'held to' }).when(
+        'CertifyProposal',
+        { proposal: P },
+        { now: CLOSES },
+      ).decision;
+    expect(certify({ disputes: rule })).toMatchObject({
+      events: [
+        { type: 'ProposalCertified' },
+        { type: 'ProposalDisputable', data: { proposal: P, until, lot: 'held to' } },
+      ],
+    });
+    expect(certify({})).toMatchObject({ events: [{ type: 'ProposalCertified' }] });
+    const enacted = [
+      ...held({ disputes: rule }),
+      certified(5, 3, 'passed'),
+      { type: 'ProposalDisputable', data: { proposal: P, until } },
+      { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } },
+    ] as const;
+    const done = { proposal: folded(proposal, ...enacted) };
+    expect(done.proposal).toMatchObject({ status: 'enacted' });
+    open([], {}, done).then(opened());
+    open([], {}, done, { now: until }).thenRefused('NotContestable', { until });
+    open([], {}, { ...done, membership: membership.initial }).thenRefused('NoStanding');
+    const upheld = folded(disputes, opened(NOOR, D, 'annul'), drawn(), ruled('upheld', [2, 0], 'annul'));
+    given(annulment, [...enacted], { disputes: upheld })
+      .when('AnnulVote', { proposal: P, dispute: D })
+      .then({ ...annulled, data: { ...annulled.data, enacted: true } } as ProposalEvent);
+    given(protocolStatus, [...enacted]).thenRow('proposal', P, { state: 'enacted', contestableUntil: until });
+  });
+
+  test('is joined by whoever says the same: so nobody can take up the places of others', () => {
+    const joined = (by = NOOR, dispute = OTHER, until = RULING_ENDS): DisputeEvent => ({
+      type: 'DisputeJoined',
+      data: { proposal: P, dispute, claim: D, by, affected: 1, reasons: 'sealed', until },
+    });
+    const [first, over] = [
+      opened(ZARA, OTHER),
+      { ...lapsed('NoRuling'), data: { ...lapsed('NoRuling').data, dispute: OTHER } } as DisputeEvent,
+    ];
+    open([first]).then(joined());
+    // Arbiters have their whole time again.
+    open([first], {}, {}, { now: after(CLOSES, { days: 1 }) }).then(joined(NOOR, OTHER, LATER));
+    open([first, joined()]).thenRefused('DisputedAlready');
+    open([first], { irregularity: 'roll' }).then({
+      ...opened(),
+      data: { ...opened().data, irregularity: 'roll' },
+    } as DisputeEvent);
+    open([first], { remedy: 'annul' }).then(opened(NOOR, D, 'annul'));
+    // After the ruling, or as one of its arbiters, somebody is heard by others.
+    open([first, over]).then(opened());
+    open([first, drawn([NOOR], OTHER)]).then(opened());
+    const all = Array.from({ length: 100 }, (_, n) => [
+      opened(`p${n}`, `d${n}`),
+      { ...over, data: { ...over.data, dispute: `d${n}` } } as DisputeEvent,
+    ]).flat();
+    open(all).thenRefused('TooManyDisputes');
+    open(all.slice(0, -1)).then(joined(NOOR, 'd99'));
+    given(rulingDeadline, [first, joined(NOOR, OTHER, LATER)]).thenRuns(
+      OTHER,
+      { command: 'LapseDispute', body: { proposal: P, dispute: OTHER } },
+      LATER,
+    );
+  });
+
+  test('is corrected by who has mistyped it, until an arbiter has found on it', () => {
+    const joined: DisputeEvent = {
+      type: 'DisputeJoined',
+      data: { proposal: P, dispute: D, claim: OTHER, by: ZARA, affected: 1, reasons: 'sealed', until: RULING_ENDS },
+    };
+    const corrected = (by = NOOR, id = D): DisputeEvent => ({
+      type: 'DisputeCorrected',
+      data: { proposal: P, dispute: D, claim: id, by, affected: 3, reasons: 'better' },
+    });
+    const correct = (
+      past: readonly Past<DisputeEvent>[],
+      {
+        actor = NOOR,
+        id = D,
+        affected = 3,
+        now = CLOSES,
+        more = {},
+      }: { actor?: string; id?: string; affected?: number; now?: string; more?: object } = {},
+    ) =>
+      given(disputing, past, context(more)).when(
+        'CorrectDispute',
+        { proposal: P, dispute: id, affected, reasons: 'better' },
+        { actor, now },
+      );
+    correct([opened(), drawn()]).then(corrected());
+    correct([opened(), joined], { actor: ZARA, id: OTHER }).then(corrected(ZARA, OTHER));
+    correct([opened(), joined], { id: OTHER }).thenRefused('NotTheDisputant');
+    correct([opened()], { id: OTHER }).thenRefused('NoSuchDispute');
+    correct([opened(), drawn(), opinion('a', 'upheld')]).thenRefused('HeardAlready');
+    // What was found before somebody joined still counts.
+    correct([opened(), drawn(), opinion('a', 'upheld'), joined]).thenRefused('HeardAlready');
+    correct([opened(), lapsed('NoRuling')]).thenRefused('DisputeSettled');
+    correct([opened()], { now: RULING_ENDS }).thenRefused('DisputeSettled');
+    correct([opened(NOOR, D, 'annul', 2)], {
+      affected: 1,
+      more: { proposal: folded(proposal, ...decided(6, 3)) },
+    }).thenRefused('CouldNotChangeOutcome', { least: 2 });
+    given(disputesView, opened(), joined, corrected(ZARA, OTHER)).thenRow('dispute', OTHER, {
+      state: 'joined',
+      affected: 3,
+      reasons: 'better',
+    });
+    given(disputesView, opened(), joined, corrected(ZARA, OTHER)).thenRow('dispute', D, {
+      affected: 1,
+      reasons: 'sealed',
+    });
+  });
+
+  test('that asks for a recount is not needed where one is granted', () => {
+    const granted = [opened(ZARA), ruled('upheld', [2, 0])];
+    const anew = { commandId: '70000000-0000-5000-8000-000000000000' };
+    open(granted, {}, {}, anew).thenRefused('RecountedAlready');
+    const counted: DisputeEvent = {
+      type: 'VoteRecounted',
+      data: { proposal: P, dispute: D, recounted: {} as never, agrees: true, annuls: false },
+    };
+    open([...granted, counted], {}, {}, anew).thenRefused('RecountedAlready');
+    open([
+      opened(ZARA, OTHER),
+      { ...ruled('rejected', [0, 2]), data: { ...ruled('rejected', [0, 2]).data, dispute: OTHER } } as DisputeEvent,
+    ]).then(opened());
+  });
+
+  test('asks for annulment only where so many ballots could have changed the outcome', () => {
+    open([], { remedy: 'annul', affected: 1 }).then(opened(NOOR, D, 'annul', 1));
+    open([], { remedy: 'annul', affected: 1 }, { proposal: folded(proposal, ...decided(6, 3)) }).thenRefused(
+      'CouldNotChangeOutcome',
+      { least: 2 },
+    );
+    open([], { remedy: 'annul', affected: 2 }, { proposal: folded(proposal, ...decided(6, 3)) }).then(
+      opened(NOOR, D, 'annul', 2),
+    );
+    open([], { remedy: 'recount', affected: 1 }, { proposal: folded(proposal, ...decided(6, 3)) }).then(opened());
+  });
+
+  test('has its arbiters drawn by lot among those who are no party to it', () => {
+    const arbitersAnd = (steward: readonly string[], arbiter: readonly string[] = ['x', NOOR, 'y', ILMARI, 'z', 'w']) =>
+      context({ candidates: { arbiter, steward }, secret: 'mine' });
+    const past = [at(opened(), { position: 77, time: 1234 })];
+    const { decision } = given(ruling, past, arbitersAnd([ZARA])).when('DrawArbiters', { proposal: P, dispute: D });
+    const seed = seedOf('root', 'mine', D);
+    const arbiters = lotOf(seed, ['w', 'x', 'y', 'z'], 3);
+    expect(decision).toMatchObject({
+      accepted: true,
+      events: [{ type: 'ArbitersDrawn', data: { secret: 'mine', seed, candidates: ['w', 'x', 'y', 'z'], arbiters } }],
+    });
+    given(ruling, [...past, drawn()], arbitersAnd([]))
+      .when('DrawArbiters', { proposal: P, dispute: D })
+      .thenRefused('DisputeSettled');
+    const nobody = given(ruling, past, arbitersAnd([NOOR], [NOOR, ILMARI])).when('DrawArbiters', {
+      proposal: P,
+      dispute: D,
+    });
+    expect(nobody.decision).toMatchObject({
+      accepted: true,
+      events: [{ data: { arbiters: [] } }, lapsed('NoArbiters', CONTEST_ENDS)],
+    });
+    // A community has stewards before it has elected anybody else.
+    const young = given(ruling, past, arbitersAnd([ZARA, ILMARI], [NOOR])).when('DrawArbiters', {
+      proposal: P,
+      dispute: D,
+    });
+    expect(young.decision).toMatchObject({
+      accepted: true,
+      events: [{ data: { candidates: [ZARA], arbiters: [ZARA], office: 'steward' } }],
+    });
+    const bySteward = (role: 'steward' | 'arbiter') =>
+      given(
+        ruling,
+        [...past, { ...drawn([ZARA]), data: { ...drawn([ZARA]).data, office: 'steward' } } as DisputeEvent],
+        context({ membership: folded(membership, admitted(ZARA, ['member', role])) }),
+      ).when('GiveOpinion', { proposal: P, dispute: D, finding: 'upheld', reasons: 'r' }, { actor: ZARA, now: CLOSES });
+    bySteward('steward').then(opinion(ZARA, 'upheld'), ruled('upheld', [1, 0]));
+    bySteward('arbiter').thenRefused('NotAnArbiter');
+  });
+});
+
+describe('the bench of a dispute', () => {
+  const bench = (arbiter: readonly string[], steward: readonly string[], hands: object = {}) => {
+    const { decision } = given(
+      ruling,
+      [opened()],
+      context({ candidates: { arbiter, steward }, secret: 'mine', ...hands }),
+    ).when('DrawArbiters', { proposal: P, dispute: D });
+    const [first] = decision.accepted ? decision.events : [];
+    return first?.type === 'ArbitersDrawn' ? first.data : undefined;
+  };
+
+  test('has nobody on it who has counted the vote, as long as there is somebody else', () => {
+    expect(bench(['a', 'b'], ['c'], { hands: ['a'] })).toMatchObject({ candidates: ['b'] });
+    expect(bench(['a'], ['b', 'c'], { hands: ['a', 'b'] })).toMatchObject({ candidates: ['c'], office: 'steward' });
+  });
+
+  test('has nobody on it who has said who counts it, or whose votes count, as long as there is somebody else', () => {
+    expect(bench(['a', 'b'], ['b', 'c'], { hands: ['b'] })).toMatchObject({ candidates: ['a'] });
+    expect(bench(['b'], ['b', 'c'], { hands: ['b'] })).toMatchObject({ candidates: ['c'], office: 'steward' });
+    // Two stewards who name all others officers are not left alone as the judges of what they decided.
+    expect(bench([], ['a', 'b', 'c'], { hands: ['a', 'b', 'c'] })).toMatchObject({
+      candidates: ['a', 'b', 'c'],
+      office: 'steward',
+    });
+  });
+
+  test('is odd, also where there are too few: one alone rejects no more than one alone upholds', () => {
+    const BENCH = ['a', 'b', 'c', 'd', 'e'];
+    expect([0, 1, 2, 3, 4, 5].map((many) => bench(BENCH.slice(0, many), [])?.arbiters.length)).toEqual([
+      0, 1, 1, 3, 3, 3,
+    ]);
+  });
+});
+
+describe('an arbiter whose office ends before the ruling', () => {
+  const BENCH = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const order = lotOf('s', BENCH, BENCH.length);
+  const [first, second, third, fourth, fifth] = order as [string, string, string, string, string];
+  const lot: DisputeEvent = {
+    type: 'ArbitersDrawn',
+    data: { proposal: P, dispute: D, seed: 's', candidates: BENCH, arbiters: [first, second, third] },
+  };
+  const inPlace = (before: string, arbiter: string): DisputeEvent => ({
+    type: 'ArbiterReplaced',
+    data: { proposal: P, dispute: D, before, arbiter },
+  });
+  const replace = (past: readonly Past<DisputeEvent>[], before: string, gone: readonly string[], now = CLOSES) =>
+    given(
+      ruling,
+      past,
+      context({ holds: (office: string, person: string) => office === 'arbiter' && !gone.includes(person) }),
+    ).when('ReplaceArbiter', { proposal: P, dispute: D, arbiter: before }, { now });
+
+  test('is replaced by the next of the same lot who still is one', () => {
+    replace([opened(), lot], second, [second]).then(inPlace(second, fourth));
+    replace([opened(), lot], second, [second, fourth]).then(inPlace(second, fifth));
+    replace([opened(), lot, inPlace(second, fourth)], fourth, [second, fourth]).then(inPlace(fourth, fifth));
+    expect(folded(disputes, opened(), lot, inPlace(second, fourth))[0]?.arbiters).toEqual([first, fourth, third]);
+  });
+
+  test('leaves the place empty where nobody can take it, and the own opinion where there is one', () => {
+    const nothing = (past: readonly Past<DisputeEvent>[], gone: readonly string[], now?: string) =>
+      replace(past, first, gone, now)
+        .thenRefused('DisputeSettled')
+        .leaving({ type: 'UndertakingSettled', data: { undertaking: `${D} ${first}` } });
+    nothing(
+      [opened(), lot],
+      order.filter((one) => one !== second && one !== third),
+    );
+    nothing([opened(), lot, opinion(first, 'upheld')], [first]);
+    nothing([opened(), lot], []);
+    nothing([opened(), lot], [first], RULING_ENDS);
+    nothing([opened(), lot, lapsed('NoRuling')], [first]);
+    nothing([], [first]);
+  });
+});
+
+describe('the lot', () => {
+  test('is the same in whatever order candidates come, draws nobody twice, and all where there are too few', () => {
+    fc.assert(
+      fc.property(
+        fc.string(),
+        fc.uniqueArray(fc.uuid(), { maxLength: 12 }),
+        fc.nat(15),
+        fc.nat(11),
+        (seed, candidates, count, turn) => {
+          const lot = lotOf(seed, candidates, count);
+          expect(lotOf(seed, [...candidates.slice(turn), ...candidates.slice(0, turn)], count)).toEqual(lot);
+          expect(new Set(lot).size).toBe(Math.min(count, candidates.length));
+          for (const one of lot) expect(candidates).toContain(one);
+        },
+      ),
+    );
+  });
+
+  test('rests on a secret that was fixed before the dispute was, and of which the ones before it tell nothing', () => {
+    const key = Buffer.from('of the service');
+    const commitment = secretOf(key, P, 0);
+    for (const n of [1, 2, 100]) {
+      expect(isCommitted(commitment, secretOf(key, P, n), n)).toBe(true);
+      expect(isCommitted(commitment, secretOf(key, OTHER, n), n)).toBe(false);
+    }
+    expect(isCommitted(commitment, secretOf(key, P, 2), 1)).toBe(false);
+  });
+
+  test('falls on everybody alike, over many disputes', () => {
+    const drawnOften = new Map<string, number>();
+    for (let n = 0; n < 2_000; n++)
+      for (const one of lotOf(seedOf('root', 'secret', `d${n}`), ['a', 'b', 'c', 'd'], 1))
+        drawnOften.set(one, (drawnOften.get(one) ?? 0) + 1);
+    for (const times of drawnOften.values()) expect(Math.abs(times - 500)).toBeLessThan(100);
+    expect(drawnOften.size).toBe(4);
+  });
+});
+
+describe('the ruling', () => {
+  const opine = (
+    past: readonly Past<DisputeEvent>[],
+    arbiter: string,
+    finding: Finding,
+    more: object = {},
+    now = CLOSES,
+  ) =>
+    given(ruling, past, context({ membership: as('arbiter'), ...more })).when(
+      'GiveOpinion',
+      { proposal: P, dispute: D, finding, reasons: 'r' },
+      { actor: arbiter, now },
+    );
+  const before = [opened(), drawn()];
+
+  test('is what a majority of those drawn finds', () => {
+    opine(before, 'a', 'upheld').then(opinion('a', 'upheld'));
+    opine([...before, opinion('a', 'upheld')], 'b', 'upheld').then(opinion('b', 'upheld'), ruled('upheld', [2, 0]));
+    opine([...before, opinion('a', 'upheld'), opinion('b', 'rejected')], 'c', 'rejected').then(
+      opinion('c', 'rejected'),
+      ruled('rejected', [1, 2], 'recount', CONTEST_ENDS),
+    );
+    // Two were drawn once, where there were no more: both must agree; one against is enough to reject.
+    opine([opened(), drawn(['a', 'b'])], 'a', 'rejected').then(
+      opinion('a', 'rejected'),
+      ruled('rejected', [0, 1], 'recount', CONTEST_ENDS),
+    );
+  });
+
+  test('counts each arbiter’s last opinion: others may have joined since the first', () => {
+    opine([...before, opinion('a', 'rejected')], 'a', 'upheld').then(opinion('a', 'upheld'));
+    opine([...before, opinion('a', 'rejected'), opinion('a', 'upheld')], 'b', 'upheld').then(
+      opinion('b', 'upheld'),
+      ruled('upheld', [2, 0]),
+    );
+  });
+
+  const joins = (by = ZARA, until = LATER): DisputeEvent => ({
+    type: 'DisputeJoined',
+    data: { proposal: P, dispute: D, claim: `claim of ${by}`, by, affected: 2, reasons: 'sealed', until },
+  });
+
+  test('is waited for anew when somebody joins: an arbiter changes the own opinion, or stands by it', () => {
+    const said = opinion('a', 'rejected');
+    opine([...before, said, joins()], 'a', 'rejected').then(said);
+    opine([...before, said, joins(), said], 'a', 'rejected').thenRefused('OpinionGivenAlready');
+    const awaited = (...past: readonly Past<DisputeEvent>[]) => {
+      const later = past.map((event, n) => at(event, { position: 50 + n, time: msOf(NOON) + n }));
+      return disputesAwaiting(
+        tablesAfter(disputesView, recorded([...before, ...later])),
+        tablesAfter(protocolStatus, recorded(decided(5, 3))),
+        'a',
+        10,
+      );
+    };
+    expect([awaited(said), awaited(said, joins()), awaited(said, joins(), said)]).toEqual([
+      [],
+      [{ proposal: P, dispute: D, title: text.title, until: LATER }],
+      [],
+    ]);
+  });
+
+  test('lets what passed go on only when no other dispute is open, and what failed never', () => {
+    const other = opened(ZARA, OTHER);
+    opine([opened(), other, drawn(['a'])], 'a', 'rejected').then(opinion('a', 'rejected'), ruled('rejected', [0, 1]));
+    opine([opened(), drawn(['a'])], 'a', 'rejected', { proposal: failed }).then(
+      opinion('a', 'rejected'),
+      ruled('rejected', [0, 1]),
+    );
+  });
+
+  test('is given by who was drawn and still is an arbiter, once, in time', () => {
+    opine(before, STRANGER, 'upheld').thenRefused('NotAnArbiter');
+    opine(before, 'a', 'upheld', { membership: as() }).thenRefused('NotAnArbiter');
+    opine([...before, opinion('a', 'upheld')], 'a', 'upheld').thenRefused('OpinionGivenAlready');
+    opine(before, 'a', 'upheld', {}, RULING_ENDS).thenRefused('DisputeSettled', { until: RULING_ENDS });
+    opine([...before, ruled('upheld', [2, 0])], 'c', 'upheld').thenRefused('DisputeSettled');
+    opine(before, 'a', 'upheld', { proposal: folded(proposal, ...decided(5, 3), annulled) }).thenRefused(
+      'DisputeSettled',
+    );
+    opine([], 'a', 'upheld').thenRefused('NoSuchDispute');
+  });
+
+  test('is on the dispute, not on a claim that has joined it: whoever takes one for the other is told', () => {
+    const joined: DisputeEvent = {
+      type: 'DisputeJoined',
+      data: { proposal: P, dispute: OTHER, claim: D, by: ZARA, affected: 1, reasons: 'sealed', until: LATER },
+    };
+    opine([opened(NOOR, OTHER), drawn(PANEL, OTHER), joined], 'a', 'upheld').thenRefused('NoSuchDispute', {
+      heardIn: OTHER,
+    });
+  });
+
+  test('that does not come by its deadline leaves the decision standing', () => {
+    const lapse = (now: string) =>
+      given(ruling, before, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
+    lapse(CLOSES).thenRefused('NotYetDue', { due: RULING_ENDS });
+    lapse(RULING_ENDS).then(lapsed('NoRuling', CONTEST_ENDS));
+  });
+
+  test('has its time once more where the service was away at its end', () => {
+    const back = after(RULING_ENDS, { hours: 13 });
+    const until = after(back, { days: 5 });
+    const again: DisputeEvent = { type: 'RulingExtended', data: { proposal: P, dispute: D, reason: 'Outage', until } };
+    const lapse = (past: readonly Past<DisputeEvent>[], now: string) =>
+      given(ruling, past, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
+    lapse(before, back).then(again);
+    given(rulingDeadline, before, again)
+      .thenOwed(D)
+      .thenRuns(D, { command: 'LapseDispute', body: { proposal: P, dispute: D } }, until);
+    given(disputesView, before, again).thenRow('dispute', D, { state: 'open', until });
+    opine([...before, again], 'a', 'upheld', {}, back).then(opinion('a', 'upheld'));
+    lapse([...before, again], after(until, { days: 30 })).then(lapsed('NoRuling', CONTEST_ENDS));
+    // Who joins gives them all of it anew: that was not extended yet.
+    const further = after(until, { days: 1 });
+    lapse([...before, again, joins(ZARA, further)], after(further, { hours: 13 })).then({
+      ...again,
+      data: { ...again.data, until: after(further, { days: 5, hours: 13 }) },
+    } as DisputeEvent);
+  });
+});
+
+describe('a remedy', () => {
+  const upheld = (remedy: Remedy) => [opened(NOOR, D, remedy), drawn(), ruled('upheld', [2, 0], remedy)];
+  const counted: RecountOnRecord = {
+    recounted: { yes: 5, no: 3, abstain: 0, roll: 9, outcome: 'passed' },
+    agrees: true,
+  };
+  const recounted = (more: object): DisputeEvent => ({
+    type: 'VoteRecounted',
+    data: { proposal: P, dispute: D, ...counted, annuls: false, ...more },
+  });
+
+  test('is a recount on record, after which the contest goes on', () => {
+    given(disputing, upheld('recount'), context({ recount: counted }))
+      .when('RecountVote', { proposal: P, dispute: D })
+      .then(recounted({ resumes: CONTEST_ENDS }));
+    given(disputing, upheld('annul'), context({ recount: counted }))
+      .when('RecountVote', { proposal: P, dispute: D })
+      .thenRefused('DisputeSettled');
+  });
+
+  test('is annulment where a recount comes to another outcome', () => {
+    const other: RecountOnRecord = {
+      recounted: { yes: 3, no: 5, abstain: 0, roll: 9, outcome: 'NotApproved' },
+      agrees: false,
+    };
+    given(disputing, upheld('recount'), context({ recount: other }))
+      .when('RecountVote', { proposal: P, dispute: D })
+      .then(recounted({ ...other, annuls: true }));
+    const differs = folded(disputes, ...upheld('recount'), recounted({ ...other, annuls: true }));
+    given(annulment, decided(5, 3), { disputes: differs })
+      .when('AnnulVote', { proposal: P, dispute: D })
+      .then({ type: 'ProposalAnnulled', data: { proposal: P, dispute: D, reason: 'RecountDiffers' } });
+    const agrees = folded(disputes, ...upheld('recount'), recounted({}));
+    given(annulment, decided(5, 3), { disputes: agrees })
+      .when('AnnulVote', { proposal: P, dispute: D })
+      .thenRefused('DisputeSettled');
+  });
+
+  test('is annulment, of what passed and of what failed, once', () => {
+    const annul = (past: readonly Past<ProposalEvent>[], state = folded(disputes, ...upheld('annul'))) =>
+      given(annulment, past, { disputes: state }).when('AnnulVote', { proposal: P, dispute: D });
+    annul(decided(5, 3)).then(annulled);
+    annul(decided(3, 5)).then(annulled);
+    annul([...decided(5, 3), annulled]).thenRefused('WrongPhase', { phase: 'annulled' });
+    annul(decided(5, 3), folded(disputes, opened(NOOR, D, 'annul'))).thenRefused('DisputeSettled');
+    annul(decided(5, 3), []).thenRefused('NoSuchDispute');
+    given(protocolStatus, decided(5, 3), opened(), annulled).thenRow('proposal', P, { state: 'annulled', disputes: 0 });
+  });
+
+  const veto = {
+    guardians: 1,
+    grounds: ['unlawful'],
+    window: { days: 2 },
+    override: frozenRule,
+    voting: { days: 7 },
+  } as const;
+  const overridden = (yes: number, no: number): Past<ProposalEvent>[] => {
+    const outcome = yes > no ? 'passed' : 'NotApproved';
+    return [
+      ...decided(5, 3, { ...WITH, veto }).slice(0, -1),
+      { type: 'ProposalTimelocked', data: { proposal: P, reason: 'Certified', until: CLOSES } },
+      { type: 'ProposalVetoed', data: { proposal: P, guardians: [ZARA] } },
+      { type: 'OverrideVotingOpened', data: { proposal: P, round: 2, rule: frozenRule, closesAt: CLOSES } },
+      pollsClosed,
+      votingClosed(40),
+      certified(yes, no, outcome),
+      ...(outcome === 'passed' ? [] : [{ type: 'VetoUpheld', data: { proposal: P, outcome } } as const]),
+      { type: 'ProposalContestable', data: { proposal: P, until: CONTEST_ENDS, outcome } },
+    ];
+  };
+
+  /** Of the second round. */
+  const onVeto = upheld('annul').map((event) =>
+    event.type === 'DisputeOpened' ? { ...event, data: { ...event.data, round: 2 } } : event,
+  );
+
+  test('of a vote on a veto is another such vote, whichever way it went: the veto is there still', () => {
+    const again: ProposalEvent = {
+      type: 'OverrideVotingOpened',
+      data: { proposal: P, round: 3, rule: frozenRule, closesAt: after(CLOSES, { days: 7 }), watched: true },
+    };
+    for (const past of [overridden(5, 3), overridden(3, 5)]) {
+      given(disputing, context({ proposal: folded(proposal, ...past) }))
+        .when('OpenDispute', claim, { actor: NOOR, now: CLOSES })
+        .then({ ...opened(), data: { ...opened().data, round: 2 } } as DisputeEvent);
+      const state = given(annulment, past, { disputes: folded(disputes, ...onVeto) })
+        .when('AnnulVote', { proposal: P, dispute: D }, { now: CLOSES })
+        .then(annulled, again).state;
+      // What had passed before the veto is what is decided on, however often.
+      expect(state).toMatchObject({ status: 'override-voting', round: 3, rollRound: 1, lastVote: { round: 1 } });
+    }
+    given(aftermath, overridden(5, 3), { disputes: [] })
+      .when('EndContest', { proposal: P }, { now: CONTEST_ENDS })
+      .then({ type: 'ProposalTimelocked', data: { proposal: P, reason: 'VetoOverridden', until: CONTEST_ENDS } });
+  });
+
+  test('touches the vote that was disputed, and none that came after it', () => {
+    const anew: Past<ProposalEvent>[] = [
+      ...overridden(5, 3),
+      annulled,
+      { type: 'OverrideVotingOpened', data: { proposal: P, round: 3, rule: frozenRule, closesAt: CLOSES } },
+    ];
+    const third = [
+      ...anew,
+      pollsClosed,
+      votingClosed(60),
+      certified(5, 3, 'passed'),
+      { type: 'ProposalContestable', data: { proposal: P, until: CONTEST_ENDS, outcome: 'passed' } } as const,
+    ];
+    const other = {
+      ...opened(ZARA, OTHER, 'annul'),
+      data: { ...opened(ZARA, OTHER, 'annul').data, round: 2 },
+    } as DisputeEvent;
+    const past = [...onVeto, other, drawn(['a'], OTHER)];
+    // The one that was upheld has had its remedy, and stays nothing any more.
+    given(aftermath, third, { disputes: folded(disputes, ...past) })
+      .when('EndContest', { proposal: P }, { now: CONTEST_ENDS })
+      .then({ type: 'ProposalTimelocked', data: { proposal: P, reason: 'VetoOverridden', until: CONTEST_ENDS } });
+    given(annulment, third, { disputes: folded(disputes, ...past) })
+      .when('AnnulVote', { proposal: P, dispute: D })
+      .thenRefused('DisputeSettled');
+    // Nor is another one on the same vote ruled on.
+    for (const now of [anew, third]) {
+      given(ruling, past, context({ membership: as('arbiter'), proposal: folded(proposal, ...now) }))
+        .when(
+          'GiveOpinion',
+          { proposal: P, dispute: OTHER, finding: 'upheld', reasons: 'r' },
+          { actor: 'a', now: CLOSES },
+        )
+        .thenRefused('DisputeSettled');
+    }
+    const recount: RecountOnRecord = {
+      recounted: { yes: 3, no: 5, abstain: 0, roll: 9, outcome: 'NotApproved' },
+      agrees: false,
+    };
+    const owed = [
+      ...onVeto,
+      { ...other, data: { ...other.data, remedy: 'recount' } },
+      { ...ruled('upheld', [2, 0]), data: { ...ruled('upheld', [2, 0]).data, dispute: OTHER } },
+    ] as DisputeEvent[];
+    given(disputing, owed, context({ proposal: folded(proposal, ...third), recount }))
+      .when('RecountVote', { proposal: P, dispute: OTHER })
+      .then({ type: 'VoteRecounted', data: { proposal: P, dispute: OTHER, ...recount, annuls: false } });
+  });
+
+  test('is owed at once, the draw too, and a ruling by its deadline', () => {
+    const body = { proposal: P, dispute: D };
+    given(arbitersDrawing, [opened()]).thenRuns(D, { command: 'DrawArbiters', body }, NOON);
+    given(arbitersDrawing, [opened(), drawn()]).thenOwed();
+    given(rulingDeadline, [opened(), drawn()]).thenRuns(D, { command: 'LapseDispute', body }, RULING_ENDS);
+    for (const end of [ruled('upheld', [2, 0]), lapsed('NoArbiters')])
+      given(rulingDeadline, [opened(), end]).thenOwed();
+    given(recounting, upheld('recount')).thenOwed(D).thenRuns(D, { command: 'RecountVote', body });
+    given(recounting, upheld('annul')).thenOwed();
+    given(recounting, upheld('recount'), recounted({})).thenOwed();
+    given(annulling, upheld('recount'), recounted({ annuls: true })).thenOwed(P);
+    // Two disputes that are upheld annul a vote once.
+    const second = {
+      ...ruled('upheld', [2, 0], 'annul'),
+      data: { ...ruled('upheld', [2, 0], 'annul').data, dispute: OTHER },
+    } as DisputeEvent;
+    given(annulling, upheld('annul'), second).thenOwed(P);
+    given(annulling, upheld('annul'), second, annulled).thenOwed();
+  });
+});
+
+test('what passed waits while a dispute is open, and no longer', () => {
+  const end = (...past: readonly DisputeEvent[]) =>
+    given(aftermath, decided(5, 3), { disputes: folded(disputes, ...past), membership: membership.initial }).when(
+      'EndContest',
+      { proposal: P },
+      { now: CONTEST_ENDS },
+    );
+  end(opened()).thenRefused('NotYetDue');
+  end(opened(), ruled('upheld', [2, 0])).thenRefused('NotYetDue');
+  end(opened(), lapsed('NoRuling')).then({ type: 'ProposalReleased', data: { proposal: P, reason: 'ContestOver' } });
+  given(contestEnding, decided(5, 3)).thenRuns(
+    `contest ${P}`,
+    { command: 'EndContest', body: { proposal: P } },
+    CONTEST_ENDS,
+  );
+  given(contestEnding, [...decided(5, 3), opened()]).thenOwed();
+  given(contestEnding, [...decided(5, 3), opened(), opened(ZARA, OTHER), lapsed('NoRuling')]).thenOwed();
+  given(contestEnding, [...decided(5, 3), opened(), lapsed('NoRuling', CONTEST_ENDS)]).thenRuns(
+    `contest ${P}`,
+    { command: 'EndContest', body: { proposal: P } },
+    CONTEST_ENDS,
+  );
+});
+
+test('disputes are shown with their lot, their opinions and what became of them', () => {
+  const view = given(disputesView, opened(), drawn(), opinion('a', 'upheld'), ruled('upheld', [2, 0]), {
+    type: 'VoteRecounted',
+    data: {
+      proposal: P,
+      dispute: D,
+      recounted: { yes: 5, no: 3, abstain: 0, roll: 9, outcome: 'passed' },
+      agrees: true,
+      annuls: false,
+    },
+  });
+  view.thenRow('dispute', D, {
+    proposal: P,
+    state: 'upheld',
+    by: NOOR,
+    remedy: 'recount',
+    affected: 1,
+    lot: { secret: null, seed: 's', office: 'arbiter', candidates: PANEL, arbiters: PANEL },
+    opinions: [{ arbiter: 'a', finding: 'upheld', reasons: 'r', at: NOON }],
+    recount: { recounted: { yes: 5, no: 3, abstain: 0, roll: 9, outcome: 'passed' }, agrees: true },
+  });
+  given(disputesView, opened(), drawn(), {
+    type: 'ArbiterReplaced',
+    data: { proposal: P, dispute: D, before: 'b', arbiter: 'd' },
+  }).thenRow('dispute', D, {
+    lot: { secret: null, seed: 's', office: 'arbiter', candidates: PANEL, arbiters: ['a', 'd', 'c'] },
+  });
+  given(disputesView, opened(), lapsed('NoRuling')).thenRow('dispute', D, { state: 'lapsed' });
+  const joins: DisputeEvent = {
+    type: 'DisputeJoined',
+    data: { proposal: P, dispute: D, claim: 'c', by: ZARA, affected: 2, reasons: 'sealed', until: LATER },
+  };
+  const withOthers = new RememberedView(
+    disputesView,
+    recorded([opened(), drawn(), opinion('a', 'rejected'), joins, opinion('a', 'upheld')]),
+  );
+  const shown = (id: string) => disputeShown(withOthers.at(5), { open: (sealed) => sealed }, P, id);
+  expect(shown(D)).toMatchObject({
+    state: 'open',
+    affected: 1,
+    until: LATER,
+    joinedAt: NOON,
+    opinions: [{ arbiter: 'a', finding: 'upheld', reasons: 'r', at: NOON }],
+  });
+  expect(shown('c')).toMatchObject({
+    state: 'joined',
+    heardIn: D,
+    joinedAt: null,
+    by: ZARA,
+    affected: 2,
+    irregularity: 'miscount',
+  });
+  // A whole town can join: each writes the own claim, and not what all arbiters have said once more.
+  expect(withOthers.everIn('dispute').rows).toHaveLength(5);
+  const onPage = (...past: readonly Past<DisputeEvent>[]) =>
+    given(protocolStatus, [...decided(5, 3), ...past] as readonly Past<DisputeEvent | ProposalEvent>[]);
+  onPage(opened(), opened(ZARA, OTHER)).thenRow('proposal', P, { state: 'contestable', disputes: 2 });
+  onPage(opened(), ruled('upheld', [2, 0])).thenRow('proposal', P, { disputes: 1 });
+  onPage(opened(), ruled('rejected', [0, 2])).thenRow('proposal', P, { disputes: 0 });
+});
+
+describe('the margin', () => {
+  const fraction = fc.tuple(fc.nat(4), fc.integer({ min: 1, max: 4 })).map(([n, d]) => ({ n: Math.min(n, d), d }));
+  const threshold = fc.constantFrom<DecisionRule['threshold']>(
+    { n: 1, d: 2, strict: true },
+    { n: 1, d: 2, strict: false, tie: 'status-quo' },
+    { n: 1, d: 2, strict: false, tie: 'passes' },
+    { n: 2, d: 3, strict: false },
+    { n: 3, d: 4, strict: true },
+  );
+  const rule = fc.record({ quorum: fraction, turnout: fraction, threshold, floor: fraction });
+  const votes = fc
+    .tuple(rule, fc.nat(4), fc.nat(4), fc.nat(3), fc.nat(4))
+    .filter(([, yes, no, abstain, none]) => yes + no + abstain + none > 0);
+
+  test('is what trying every change of so many ballots finds', () => {
+    fc.assert(
+      fc.property(votes, fc.integer({ min: 1, max: 6 }), ([of, yes, no, abstain, none], affected) => {
+        const roll = yes + no + abstain + none;
+        const outcome = outcomeOf(of, { yes, no, abstain, roll });
+        let possible = false;
+        for (let y = 0; y <= roll; y++)
+          for (let n = 0; n <= roll - y; n++)
+            for (let a = 0; a <= roll - y - n; a++) {
+              const same = Math.min(y, yes) + Math.min(n, no) + Math.min(a, abstain) + Math.min(roll - y - n - a, none);
+              if (
+                roll - same <= affected &&
+                (outcomeOf(of, { yes: y, no: n, abstain: a, roll }) === 'passed') !== (outcome === 'passed')
+              )
+                possible = true;
+            }
+        expect(couldChange({ yes, no, abstain, roll, rule: of, outcome }, affected)).toBe(possible);
+      }),
+      { numRuns: 3_000 },
+    );
+  });
+
+  test('is as wide as what delegates carried: one ballot of theirs may be the votes of many', () => {
+    const counted: Judgement = { yes: 60, no: 39, abstain: 0, roll: 100, rule: frozenRule, outcome: 'passed' };
+    expect([couldChange(counted, 1), leastAffected(counted)]).toEqual([false, 11]);
+    const carrying = (delegates: number, carried: number, largest: number): Judgement => ({
+      ...counted,
+      delegation: { delegates, carried, largest, hash: 'h' },
+    });
+    expect([
+      couldChange(carrying(1, 20, 20), 1),
+      leastAffected(carrying(3, 9, 3)),
+      leastAffected(carrying(1, 2, 2)),
+    ]).toEqual([true, 3, 9]);
+  });
+
+  test('has a least number, below which nothing changes', () => {
+    fc.assert(
+      fc.property(votes, ([of, yes, no, abstain, none]) => {
+        const counts = { yes, no, abstain, roll: yes + no + abstain + none };
+        const counted: Judgement = { ...counts, rule: of, outcome: outcomeOf(of, counts) };
+        const least = leastAffected(counted);
+        for (let affected = 1; affected <= counts.roll; affected++)
+          expect(couldChange(counted, affected)).toBe(least !== undefined && affected >= least);
+      }),
+    );
+  });
+});
+
+describe('the margin of an election', () => {
+  const options = ['a', 'b', 'c'].map((option) => ({
+    option,
+    title: option,
+    prose: option,
+    measure: { kind: 'resolution' } as const,
+  }));
+  const approval = fc.subarray(['a', 'b', 'c']).map((codes) => codes.join(',') || 'none');
+  const ranking = fc.shuffledSubarray(['a', 'b', 'c', 'status-quo'], { minLength: 1 }).map((codes) => codes.join('>'));
+  const voters = 24;
+  const rule: DecisionRule = { quorum: { n: 1, d: 3 }, threshold: { n: 1, d: 2, strict: true }, floor: { n: 1, d: 4 } };
+  const result = (method: 'approval' | 'ranked', choices: readonly string[]): Judgement => {
+    const measure = { kind: 'choose-one', method, tie: 'status-quo', options } as const;
+    const count = countOf(
+      measure,
+      choices.map((choice) => [choice, 1] as const),
+    );
+    const { outcome, election } = elect(measure, count, { rule, roll: voters, rollRoot: 'root' });
+    return { ballots: count.ballots, abstain: count.abstain, election, outcome, rule, roll: voters };
+  };
+  const electedBy = (judgement: Judgement) => ('election' in judgement ? judgement.election.elected : undefined);
+
+  // Most lean one way, so that margins are wide often enough for this to mean something.
+  test.each([
+    ['approval', approval, 'a'],
+    ['ranked', ranking, 'a>status-quo'],
+  ] as const)(
+    'by %s: where it is said to hold, no change of so many ballots elects another',
+    (method, choice, usual) => {
+      let held = 0;
+      fc.assert(
+        fc.property(
+          fc.array(fc.oneof({ weight: 5, arbitrary: fc.constant(usual) }, choice), {
+            minLength: 12,
+            maxLength: voters,
+          }),
+          fc.integer({ min: 1, max: 6 }),
+          fc.array(fc.tuple(fc.nat(voters), choice), { minLength: 1, maxLength: 6 }),
+          (choices, affected, changes) => {
+            const before = result(method, choices);
+            if (couldChange(before, affected)) return;
+            held += 1;
+            const others = [...choices];
+            for (const [voter, other] of changes.slice(0, affected)) others[voter % others.length] = other;
+            expect(electedBy(result(method, others))).toBe(electedBy(before));
+            expect(electedBy(result(method, choices.slice(Math.min(affected, choices.length))))).toBe(
+              electedBy(before),
+            );
+          },
+        ),
+        { numRuns: 1_000 },
+      );
+      expect(held).toBeGreaterThan(50);
+    },
+  );
+
+  test('is wide where one is far ahead, and none where nothing was elected', () => {
+    const clear = result(
+      'approval',
+      Array.from({ length: 20 }, () => 'a'),
+    );
+    expect([couldChange(clear, 3), leastAffected(clear)]).toEqual([false, 10]);
+    expect(couldChange(result('ranked', ['a>status-quo', 'status-quo>a']), 1)).toBe(true);
+  });
+});
+
+test('the charter has an odd number of arbiters, or none', () => {
+  const of = (arbiters: number, ruling = { days: 5 }) =>
+    faultOfRules({ ...FOUNDING_RULES, disputes: { arbiters, ruling } });
+  expect([of(0), of(1), of(15)]).toEqual([undefined, undefined, undefined]);
+  for (const wrong of [of(2), of(17), of(-1), of(3, { days: 0 }), of(3, { days: 91 })])
+    expect(wrong).toEqual(expect.any(String));
+});

@@ -1,0 +1,189 @@
+// Looking back on the pages: disputing a vote, and telling what happened from what was known at the time.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { FOUNDING_RULES } from '#community';
+import { timingOf } from '#custody/ledger';
+import type { Recorded } from '#kernel';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import { fieldsOn } from '../../../web/form-fields.ts';
+
+let yard: Yard;
+const as = ({ id }: Somebody) => browserOf(yard.service, id);
+
+beforeAll(async () => {
+  const veto = { guardians: 1, grounds: ['unlawful'], window: { days: 1 }, override: FOUNDING_RULES.decision.charter };
+  yard = await openYard({ rules: { contest: { ordinary: { days: 2 } }, veto } });
+  await yard.commons.elects({ guardian: [yard.lee.id] });
+});
+afterAll(() => yard.close());
+
+describe('a dispute', () => {
+  const COMPLAINT = { irregularity: 'miscount', affected: '1', remedy: 'recount', reasons: 'It went too fast.' };
+  let proposal: string;
+  let dispute: string;
+
+  test('is sent, corrected and joined, and a refused form keeps what was typed', async () => {
+    const { page } = await yard.commons.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
+    proposal = `/proposals/${page.key}`;
+    const form = `${proposal}/dispute`;
+    const [mara, iva] = [await as(yard.mara), await as(yard.commons.iva)];
+    expect((await mara.open(proposal)).html).toContain(`href="${form}"`);
+    const refused = await iva.send(form, { ...COMPLAINT, affected: 'many' });
+    expect([refused.status, refused.text]).toEqual([400, expect.stringContaining(COMPLAINT.reasons)]);
+    dispute = (await iva.send(form, COMPLAINT)).location ?? '';
+    expect((await iva.open(form)).text).toContain('already disputed this vote');
+
+    const correction = `${dispute}/correction`;
+    expect((await iva.open(dispute)).html).toContain(`href="${correction}"`);
+    expect((await mara.open(correction)).status).toBe(403);
+    await iva.send(correction, { affected: '2', reasons: 'Two <b>tellers</b> were cousins.' });
+
+    const joining = fieldsOn((await mara.open(`${form}?join=${dispute.split('/').at(-1)}`)).html, form);
+    const { location } = await mara.send(form, { ...joining, reasons: 'I saw it too.' });
+    expect((await mara.open(location ?? '')).location).toBe(dispute);
+    const { text } = await mara.open(dispute);
+    expect(text).toMatch(/Iva .* Two <b>tellers<\/b> were cousins\. .* Mara .* I saw it too\./);
+    expect(text).toContain('Zara has not given an opinion yet.');
+    expect(text).not.toMatch(/Join this dispute|Give my opinion/);
+  });
+
+  test('asks a visitor to sign in, and shows an outsider neither complaints nor names', async () => {
+    expect((await new Browser(yard.service.url).open(dispute)).location).toMatch(/^\/sign-in/);
+    const rana = await as(yard.rana);
+    const { text } = await rana.open(dispute);
+    expect(text).toContain('This vote is disputed');
+    expect(text).not.toMatch(/cousins|Mara|Iva|Zara|Counted again/);
+    expect((await rana.open(`${dispute}/correction`)).status).toBe(404);
+  });
+
+  test('is ruled on where the arbiter’s task leads, and an opinion that comes too late is not lost', async () => {
+    const zara = await as(yard.zara);
+    const rules = (finding: string, reasons: string) => zara.send(`${dispute}/opinions`, { finding, reasons });
+    expect((await zara.open('/')).html).toContain(`href="${dispute}"`);
+    expect((await rules('upheld', 'It costs nothing to look.')).location).toBe(dispute);
+    expect((await zara.open(dispute)).text).toMatch(
+      /was upheld The recount gave the same figures.*Zara upholds the dispute\. It costs nothing to look\./,
+    );
+    expect((await zara.open('/cases')).html).toContain(`href="${dispute}"`);
+    expect((await (await as(yard.rana)).open('/cases')).html).not.toContain(dispute);
+    for (const complainant of [yard.commons.iva, yard.mara])
+      expect((await (await as(complainant)).open('/?waits=all')).text).toContain('The dispute was upheld.');
+    expect((await zara.open('/?waits=all')).text).not.toContain('The dispute was upheld.');
+    const late = await rules('rejected', 'On second thoughts.');
+    expect([late.status, late.text]).toEqual([409, expect.stringContaining('On second thoughts.')]);
+  });
+
+  test('still shows the count that it was about after a later vote on the proposal', async () => {
+    const { place, zara, oren, iva } = yard.commons;
+    await place.passes({ days: 2, hours: 1 });
+    await yard.does(yard.lee, `POST ${proposal}/veto`, { ground: 'unlawful', reasons: 'The county forbids it.' });
+    await place.passes({ days: 1 });
+    for (const voter of [zara, oren, iva]) await voter.puts(`${proposal}/ballot`, { choice: 'no' });
+    const { body } = await zara.reads(proposal, await place.passes({ days: 7 }));
+    expect(body.certificate).toMatchObject({ yes: 0, no: 3 });
+    const { text } = await (await as(iva)).open(dispute);
+    expect(text).toContain('This dispute is about vote 1 on the proposal.');
+    expect(text).toContain('Announced Now Yes 2 2 No 1 1');
+  });
+
+  test('is not offered if nobody could rule on it, and the page says what to do instead', async () => {
+    // Oren proposes, and it is about Iva. That leaves Zara as the only steward.
+    const { page } = await yard.commons.decides({ kind: 'grant-role', person: yard.commons.iva.id, role: 'keeper' });
+    const seenBy = async (who: Somebody) => (await (await as(who)).open(`/proposals/${page.key}`)).text;
+    expect(await seenBy(yard.mara)).toMatch(/drawn by lot from: Zara\. .* does not bar anybody\. Dispute this vote/);
+    const text = await seenBy(yard.zara);
+    expect(text).toMatch(/Nobody could rule on a dispute of yours.*Propose an arbiter/);
+    expect(text).not.toContain('Dispute this vote');
+
+    const file = await (await as(yard.mara)).open(`/case-files/vote/${page.key}`);
+    expect(file.text).toMatch(new RegExp(`What it would do ${yard.commons.iva.id.slice(0, 8)} `));
+    expect(file.html).not.toMatch(/\bIva\b/);
+    await yard.commons.place.passes({ days: 3 });
+    expect(await seenBy(yard.mara)).toContain('The time to dispute this vote is over.');
+  });
+});
+
+describe('what was known', () => {
+  const NOTICE = 'Later entries change this picture';
+  const LATE = 'Late entry: happened on 26 January, 14:00, recorded on 1 February, 09:00';
+  let [glass, copper, lot] = ['', '', ''];
+  let mara: Browser;
+
+  const shown = async (path: string) => (await mara.open(path)).text;
+  const at = (path: string, day: string) => `${path}${path.includes('?') ? '&' : '?'}at=${day}T12:00`;
+
+  beforeAll(async () => {
+    [glass, copper] = [await yard.material(), await yard.material('Copper')];
+    lot = await yard.lot(glass, 100);
+    mara = await as(yard.mara);
+  });
+
+  test('a correction shows both dates, and changes the days since the entry that it corrects', async () => {
+    await yard.service.passTime('2147-05-01T09:00:00.000Z');
+    const mistyped = await yard.lot(copper, 100);
+    await yard.service.passTime('2147-05-03T09:00:00.000Z');
+    await yard.does(yard.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(98), reason: 'Mistyped.' });
+    const dates = 'Correction to the entry of 1 May, 10:00, recorded on 3 May, 10:00';
+    mara = await as(yard.mara);
+    expect(await shown(`/lots/${mistyped}`)).toContain(dates);
+    expect(await shown(at(`/lots/${mistyped}`, '2147-05-02'))).toMatch(new RegExp(`${NOTICE}.*−2 kg ${dates}`));
+    expect(await shown(at('/lots', '2147-04-30'))).not.toContain(NOTICE);
+  });
+
+  test('a lot offered on 25 January and accepted on 1 February as “arrived on the 26th” shows both dates', async () => {
+    await yard.service.passTime('2148-01-25T09:00:00.000Z');
+    await (await as(yard.kim)).send(`/lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
+    await yard.service.passTime('2148-02-01T09:00:00.000Z');
+    mara = await as(yard.mara);
+    const [, arrival = ''] = /href="([^"]+\/arrival)"/.exec((await mara.open(`/lots/${lot}`)).html) ?? [];
+    await mara.send(arrival, { ...fieldsOn((await mara.open(arrival)).html, arrival), when: '2148-01-26T14:00' });
+    for (const path of [`/lots/${lot}`, '/movements', `/record?about=${lot}`]) {
+      const text = await shown(path);
+      expect(text).toContain(LATE);
+      expect(text.match(/Late entry/g)).toHaveLength(1);
+      expect(text).not.toContain(NOTICE);
+    }
+    expect(await shown(`/case-files/lot/${lot}`)).toMatch(
+      /happened on \w+ 26 January 2148, 14:00, recorded on \w+ 1 Feb/,
+    );
+  });
+
+  test('its page of the 28th is as it was known then, and links to the entry that changes it', async () => {
+    const { text, html } = await mara.open(at(`/lots/${lot}`, '2148-01-28'));
+    const headingIn = (page: string) => /<h1>.*<\/h1>/.exec(page)?.[0];
+    expect(headingIn(html)).toMatch(/held and owned by all\sof\sus/);
+    expect(headingIn((await mara.open(`/lots/${lot}`)).html)).toContain('held by you');
+    expect(text).toMatch(new RegExp(`${NOTICE}.*Mara ${LATE}`));
+    const [, link = ''] = /href="(\/movements\?lot=[^"]+)"/.exec(html) ?? [];
+    expect(await shown(link.replace('&amp;', '&'))).toContain(LATE);
+  });
+
+  test('the stock, the accounts and the movements of that day say so too', async () => {
+    for (const path of ['/lots', '/ledger', `/movements?material=${glass}`])
+      expect(await shown(at(path, '2148-01-28'))).toContain(NOTICE);
+  });
+
+  test('it changes neither an earlier day nor another material', async () => {
+    expect(await shown(at(`/lots/${lot}`, '2148-01-25'))).not.toContain(NOTICE);
+    expect(await shown(at(`/movements?material=${copper}`, '2148-01-28'))).not.toContain(NOTICE);
+  });
+
+  test('an outsider is not told of an entry that they may not see', async () => {
+    const rana = await as(yard.rana);
+    for (const path of ['/lots', '/movements']) {
+      const { status, text } = await rana.open(at(path, '2148-01-28'));
+      expect([status, text.includes(NOTICE)]).toEqual([200, false]);
+    }
+  });
+
+  test('an event is late after more than an hour, and a correction has the date of its entry', () => {
+    const [earlier, recordedAt] = ['2148-01-20T09:00:00.000Z', '2148-02-01T09:00:00.000Z'];
+    const timing = (type: string, data: object) =>
+      timingOf({ type, data, time: Date.parse(recordedAt) } as Recorded, () => earlier);
+    expect(timing('OfferAccepted', {})).toBeUndefined();
+    expect(timing('OfferAccepted', { occurredAt: '2148-02-01T08:00:00.000Z' })).toBeUndefined();
+    const happenedAt = '2148-02-01T07:59:00.000Z';
+    expect(timing('OfferAccepted', { occurredAt: happenedAt })).toEqual({ kind: 'late', happenedAt, recordedAt });
+    expect(timing('CorrectionMade', { entry: 7 })).toEqual({ kind: 'correction', happenedAt: earlier, recordedAt });
+  });
+});

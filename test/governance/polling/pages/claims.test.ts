@@ -1,0 +1,57 @@
+// Late is not on the roll and has voted all the same: stewards read why, and decide whether it counts, by pages alone.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { Commons, type Person } from '../../../journeys/people.ts';
+import { browserOf, type Browser } from '../../../support/plain-browser.ts';
+
+let commons: Commons;
+let late: Person;
+let vote: string;
+let page: string;
+let [zara, oren, iva, hers]: Browser[] = [];
+
+const finds = (steward: Browser | undefined, finding: string, reason = 'The minutes say so.') =>
+  (steward as Browser).send(`${page}/${late.id}/findings`, { finding, reason });
+const read = async (who: Browser | undefined) => (await (who as Browser).open(page)).text;
+
+beforeAll(async () => {
+  commons = await Commons.found({ rules: { canvass: { days: 2 } } });
+  const proposal = await commons.town.proposal('ferry', []);
+  late = await commons.member('Late');
+  await commons.place.passes({ days: 3 });
+  vote = `/proposals/${proposal}`;
+  page = `${vote}/claims`;
+  [zara, oren, iva, hers] = await Promise.all(
+    [commons.zara, commons.oren, commons.iva, late].map(({ id }) => browserOf(commons.place.service, id)),
+  );
+});
+afterAll(() => commons.close());
+
+test('somebody missing from the roll is offered a provisional ballot, which needs grounds', async () => {
+  const [claimant, steward, form] = [hers as Browser, zara as Browser, `${vote}/provisional-ballot`];
+  expect((await claimant.open(vote)).html).toContain(`href="${form}"`);
+  expect((await steward.open(vote)).text).not.toContain('Provisional');
+  const groundless = await claimant.send(form, { choice: 'yes', grounds: '' });
+  expect(groundless.text).toContain('Why should you be on the roll? : Fill this in.');
+  expect(groundless.html).toMatch(/value="yes"[^>]*checked/);
+  const cast = await claimant.send(form, { choice: 'yes', grounds: 'I was admitted at the spring meeting.' });
+  expect(cast.location).toBe(vote);
+  expect((await claimant.open(vote)).text).toContain('It counts if two stewards uphold your claim.');
+  expect((await steward.open(vote)).html).toContain(`href="${page}"`);
+});
+
+test('who has a part in the vote reads the claim, and others are asked to decide', async () => {
+  const texts = await Promise.all([zara, iva, oren].map(read));
+  for (const text of texts)
+    expect(text).toMatch(/One person claims a vote\. .*“I was admitted at the spring meeting\.”/);
+  expect(texts.map((text) => text.includes('Their vote should count'))).toEqual([true, true, false]);
+  expect(await read(hers)).toContain('Only a steward can do this');
+});
+
+test('without a reason nothing is decided; when two find the same, the vote counts', async () => {
+  expect((await finds(zara, 'upheld', '')).status).toBe(400);
+  expect((await finds(zara, 'upheld')).location).toBe(page);
+  expect(await read(iva)).toContain('Zara: it should count. The minutes say so.');
+  await finds(iva, 'upheld');
+  expect(await read(zara)).toContain('The vote counts.');
+  expect((await (hers as Browser).open(vote)).text).toContain('Your claim was upheld, so your ballot counts.');
+});

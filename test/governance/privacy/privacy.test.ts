@@ -1,0 +1,238 @@
+// The privacy of a vote: what it is by the charter, and what is to be seen of a ballot that is not open.
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { charter, faultOfRules, FOUNDING_RULES, membership, type Privacy, type PrivacyRule } from '#community';
+import {
+  ballot,
+  canonicalChoice,
+  conceal,
+  deliberation,
+  isConcealed,
+  longestChoice,
+  privacyOf,
+  proposal,
+  revealing,
+  type ChooseOne,
+  type Measure,
+  type ProposalEvent,
+  type ProposedText,
+} from '#governance';
+import { at, folded, given, NOON } from '../../support/given.ts';
+import {
+  admitted,
+  admittedBy,
+  cast,
+  drafted,
+  frozen,
+  ILMARI,
+  inDeliberation,
+  inForce,
+  living,
+  member,
+  opened,
+  P,
+  sealed,
+  steward,
+  STRANGER,
+  submitted,
+  text,
+  withdrawn,
+  ZARA,
+} from '../village.ts';
+
+const recall: Measure = { kind: 'recall-role', person: STRANGER, role: 'keeper' };
+const resolution: Measure = { kind: 'resolution' };
+const asking = (measure: Measure, privacy?: Privacy): ProposedText => ({
+  ...text,
+  measure,
+  ...(privacy ? { privacy } : {}),
+});
+const option = (code: string) => ({ option: code, title: code, prose: code, measure: { kind: 'resolution' } as const });
+
+describe('the charter', () => {
+  const ruled = (rule: Partial<PrivacyRule>) => ({
+    privacy: {
+      usual: 'open',
+      persons: 'secret',
+      allowed: ['open', 'secret'],
+      trustees: 0,
+      release: { days: 7 },
+      ...rule,
+    } as const,
+  });
+
+  test('has persons voted on in secret and the rest in the open, unless it says otherwise or a proposal asks for it', () => {
+    expect(privacyOf(asking(resolution), {})).toBe('open');
+    expect(privacyOf(asking(recall), {})).toBe('secret');
+    expect(
+      privacyOf(
+        asking({
+          kind: 'choose-one',
+          method: 'ranked',
+          tie: 'lot',
+          options: [
+            option('none-of-them'),
+            { ...option('her'), measure: { kind: 'grant-role', person: STRANGER, role: 'keeper' } },
+          ],
+        }),
+        {},
+      ),
+    ).toBe('secret');
+    expect(privacyOf(asking(resolution, 'secret'), {})).toBe('secret');
+    expect(privacyOf(asking(recall), ruled({ persons: 'open' }))).toBe('open');
+    expect(
+      privacyOf(asking(recall, 'secret'), ruled({ persons: 'sealed', allowed: ['open', 'sealed', 'secret'] })),
+    ).toBe('secret');
+  });
+
+  test('is not undone by who proposes a vote on a person: it is never less private than such votes are', () => {
+    for (const less of ['open', 'sealed'] as const) expect(privacyOf(asking(recall, less), {})).toBeUndefined();
+    expect(privacyOf(asking(recall, 'open'), ruled({ persons: 'sealed' }))).toBeUndefined();
+    given(deliberation, {
+      charter: living,
+      membership: member,
+      unregistered: [],
+      uncatalogued: [],
+      concerned: { persons: {}, parties: {} },
+    })
+      .when('DraftProposal', asking(recall, 'open'), { actor: ILMARI })
+      .thenRefused('PrivacyNotAllowed', { allowed: ['secret'] });
+  });
+
+  test('can refuse what is asked for, but not what it has itself', () => {
+    expect(privacyOf(asking(recall, 'open'), ruled({ allowed: [] }))).toBeUndefined();
+    expect(privacyOf(asking(recall, 'secret'), ruled({ allowed: [] }))).toBe('secret');
+  });
+
+  test('cannot have votes secret as a rule, and tell how they stand', () => {
+    const secret = { ...FOUNDING_RULES, ...ruled({ usual: 'secret' }) };
+    expect(faultOfRules(secret)).toContain('lateSwing must be 0');
+    const quiet = { ...secret, lateSwing: { n: 0, d: 1 } };
+    expect(faultOfRules(quiet)).toBeUndefined();
+    expect(faultOfRules({ ...quiet, delegation: { allowed: true, topics: [] } })).toContain('cannot be delegated');
+    expect(faultOfRules({ ...FOUNDING_RULES, delegation: { allowed: true, topics: [] } })).toBeUndefined();
+  });
+});
+
+describe('a freeze', () => {
+  const delegating = folded(charter, ...inForce, {
+    type: 'RulesChanged',
+    data: {
+      proposal: 'q',
+      charterRevision: 2,
+      rules: { ...FOUNDING_RULES, delegation: { allowed: true, topics: [] } },
+    },
+  });
+  const context = {
+    charter: delegating,
+    membership: steward,
+    unregistered: [],
+    uncatalogued: [],
+    concerned: { persons: {}, parties: {} },
+  };
+  const onIt = (written: ProposedText) =>
+    given(deliberation, [drafted(ILMARI, 1, written), submitted, admittedBy()], context).when(
+      'FreezeProposal',
+      { proposal: P, textRevision: 1 },
+      { actor: ZARA },
+    );
+  const fixed = (written: ProposedText) => {
+    const { decision } = onIt(written);
+    return decision.accepted ? decision.events[0]?.data : undefined;
+  };
+
+  test('of a vote that is to be secret has neither late swing nor delegation', () => {
+    expect(fixed(asking(resolution, 'secret'))).toMatchObject({ privacy: 'secret' });
+    expect(Object.keys(fixed(asking(resolution, 'secret')) ?? {})).not.toEqual(expect.arrayContaining(['lateSwing']));
+    expect(fixed(asking(resolution, 'secret'))).not.toHaveProperty('delegation');
+    expect(fixed(asking(resolution))).toMatchObject({ lateSwing: {}, delegation: {} });
+    expect(fixed(asking(resolution))).not.toHaveProperty('privacy');
+  });
+
+  test('is refused where the charter does not allow any more what the text asks for, as is the draft', () => {
+    const strict = folded(charter, ...inForce, {
+      type: 'RulesChanged',
+      data: {
+        proposal: 'q',
+        charterRevision: 2,
+        rules: {
+          ...FOUNDING_RULES,
+          privacy: { usual: 'open', persons: 'open', allowed: [], trustees: 0, release: { days: 7 } },
+        },
+      },
+    });
+    const asked = asking(resolution, 'secret');
+    given(deliberation, [drafted(ILMARI, 1, asked), submitted, admittedBy()], { ...context, charter: strict })
+      .when('FreezeProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
+      .thenRefused('PrivacyNotAllowed');
+    given(deliberation, { ...context, membership: member, charter: strict })
+      .when('DraftProposal', asked, { actor: ILMARI })
+      .thenRefused('PrivacyNotAllowed', { allowed: [] });
+    expect(living.status).toBe('in-force');
+  });
+});
+
+describe('a secret ballot', () => {
+  const service = new Uint8Array(32).fill(7);
+  const secretly = { ...frozen(), data: { ...frozen().data, privacy: 'secret' } } as ProposalEvent;
+  const context = {
+    proposal: folded(proposal, ...inDeliberation, at(secretly, { position: 4 }), sealed(), opened),
+    membership: folded(membership, admitted(ILMARI, ['member'], { position: 4 })),
+    conceal: (choice: string) => `secret.${choice.length}`,
+  };
+
+  test('cannot be tried out: what it would look like could be looked for in the log', () => {
+    given(ballot, context)
+      .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, rehearsed: true })
+      .thenRefused('BallotNotTried', { privacy: 'secret' });
+  });
+
+  test('goes on record concealed, replaced and withdrawn like any other', () => {
+    const vote = (choice: string) => ['CastBallot', { proposal: P, choice }, { actor: ILMARI, now: NOON }] as const;
+    given(ballot, context)
+      .when(...vote('yes'))
+      .then(cast(ILMARI, 'secret.3'));
+    given(ballot, cast(ILMARI, 'secret.3'), context)
+      .when(...vote('no'))
+      .then(cast(ILMARI, 'secret.2', 0));
+    given(ballot, context)
+      .when(...vote('maybe'))
+      .thenRefused('InvalidChoice');
+    given(ballot, cast(ILMARI, 'secret.3'), context)
+      .when('WithdrawBallot', { proposal: P }, { actor: ILMARI, now: NOON })
+      .then({ ...withdrawn(ILMARI, 'yes'), data: { ...withdrawn(ILMARI, 'yes').data, choice: 'secret.3' } } as never);
+  });
+
+  test('is read with the service’s key and in its own vote only; all are of one length, and no two alike', () => {
+    const codes = fc.uniqueArray(
+      fc
+        .stringMatching(/^[a-z][a-z0-9-]{0,12}$/)
+        .filter((code) => !['yes', 'no', 'abstain', 'none', 'status-quo'].includes(code)),
+      { minLength: 2, maxLength: 6 },
+    );
+    fc.assert(
+      fc.property(
+        codes,
+        fc.constantFrom('approval' as const, 'ranked' as const),
+        fc.infiniteStream(fc.nat()),
+        (options, method, random) => {
+          const election: ChooseOne = { kind: 'choose-one', method, tie: 'lot', options: options.map(option) };
+          const some = options.filter(() => (random.next().value as number) % 2 === 0);
+          const said = [
+            'abstain',
+            canonicalChoice(election, options.join(method === 'ranked' ? '>' : ',')) ?? '',
+            canonicalChoice(election, some.join(method === 'ranked' ? '=' : ',') || 'abstain') ?? '',
+          ];
+          const length = longestChoice(election);
+          const concealed = said.map((choice, n) => conceal(service, 'vote', choice, { length, once: `command ${n}` }));
+          expect(concealed.every(isConcealed)).toBe(true);
+          expect(new Set(concealed.map((one) => one.length)).size).toBe(1);
+          expect(new Set(concealed).size).toBe(said.length);
+          expect(concealed.map(revealing(service, 'vote'))).toEqual(said);
+          expect(() => revealing(service, 'another vote')(concealed[0] ?? '')).toThrow();
+          expect(() => revealing(new Uint8Array(32), 'vote')(concealed[0] ?? '')).toThrow();
+        },
+      ),
+    );
+  });
+});

@@ -1,0 +1,326 @@
+// A proposal's way through its pages: admission, calling the vote, its roll, comments, and the protocol that comes of it.
+import { generateKeyPairSync } from 'node:crypto';
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { Commons, type Person } from '../../../journeys/people.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+
+let commons: Commons;
+let mara: Person;
+let visitor: Browser;
+let browsers: Record<'zara' | 'oren' | 'iva' | 'mara', Browser>;
+
+const READ = { 'textRevision:number': '1' };
+
+beforeAll(async () => {
+  commons = await Commons.found({ rules: { reading: { seconds: 0 }, voting: { days: 3 } } });
+  mara = await commons.member('Mara');
+  visitor = new Browser(commons.place.service.url);
+  const of = ({ id }: Person) => browserOf(commons.place.service, id);
+  const { zara, oren, iva } = commons;
+  browsers = { zara: await of(zara), oren: await of(oren), iva: await of(iva), mara: await of(mara) };
+});
+afterAll(() => commons.close());
+
+/** @returns its address */
+async function submitted(by: Person, text: object = {}): Promise<string> {
+  const { body } = await by.posts('/proposals', {
+    title: 'Tea',
+    prose: 'At four.',
+    measure: { kind: 'resolution' },
+    ...text,
+  });
+  await by.posts(`/proposals/${body.id}/submission`);
+  return `/proposals/${body.id}`;
+}
+
+async function admitted(text: object = {}, by = commons.oren): Promise<string> {
+  const at = await submitted(by, text);
+  await commons.zara.posts(`${at}/admission`);
+  return at;
+}
+
+async function voting(text: object = {}): Promise<string> {
+  const at = await admitted(text);
+  expect((await browsers.zara.send(`${at}/freeze`, READ)).location).toBe(at);
+  await commons.place.passes({ minutes: 1 });
+  return at;
+}
+
+async function decided(at: string, choice: string): Promise<void> {
+  for (const one of [commons.zara, commons.oren, commons.iva]) await one.puts(`${at}/ballot`, { choice });
+  await commons.place.passes({ days: 3 });
+}
+
+describe('before the vote', () => {
+  test('a steward who proposed something is told who can admit it', async () => {
+    const { text } = await browsers.oren.open(await submitted(commons.oren));
+    expect(text).toContain('Stewards cannot admit their own proposals. Iva or Zara can admit it.');
+  });
+
+  test('a steward declines a proposal, and its page says why', async () => {
+    const at = await submitted(mara);
+    const form = `${at}/inadmissibility`;
+    expect((await browsers.zara.open(at)).html).toContain(`href="${form}"`);
+    await browsers.zara.send(form, { 'hidden.textRevision:number': '1', reason: 'Not ours to decide.' });
+    expect((await browsers.mara.open(at)).text).toMatch(/Zara.* declined it: “Not ours to decide\.”/);
+  });
+
+  test('a supporter withdraws their support', async () => {
+    const at = await submitted(commons.oren);
+    const form = `${at}/sponsorship/withdrawal`;
+    await browsers.mara.send(`${at}/sponsorship`, READ);
+    expect((await browsers.mara.open(at)).html).toContain(`href="${form}"`);
+    await browsers.mara.send(form);
+    expect((await browsers.mara.open(at)).text).not.toContain('Supported by');
+  });
+
+  test('the proposer is asked before the proposal is withdrawn', async () => {
+    const at = await submitted(mara);
+    expect((await browsers.mara.open(at)).html).toContain(`href="${at}/withdrawal"`);
+    expect((await browsers.mara.open(`${at}/withdrawal`)).text).toContain('you cannot undo this');
+    await browsers.mara.send(`${at}/withdrawal`);
+    expect((await browsers.mara.open(at)).text).toContain('Tea Withdrawn');
+  });
+
+  test('a member takes over a proposal whose proposer has left', async () => {
+    const noor = await commons.member('Noor');
+    const at = await admitted({}, noor);
+    expect((await browsers.mara.open(at)).html).not.toContain('/takeover');
+    await noor.posts('/membership/resignation');
+    expect((await browsers.mara.open(at)).html).toContain(`href="${at}/takeover"`);
+    await browsers.mara.send(`${at}/takeover`);
+    expect((await browsers.mara.open(at)).text).toContain('Mara took it over.');
+  });
+});
+
+describe('calling the vote', () => {
+  test('the steward sees the dates, and can choose a later last day', async () => {
+    const at = await admitted();
+    expect((await browsers.zara.open(at)).text).toContain('The vote opens at once and runs until Saturday 4 March');
+    for (const lastDay of ['2147-03-02', '2147-02-31', 'soon']) {
+      const refused = await browsers.zara.send(`${at}/freeze`, { ...READ, lastDay });
+      expect([400, 422]).toContain(refused.status);
+      expect(refused.html).toContain(`value="${lastDay}"`);
+    }
+    await browsers.iva.send(`${at}/freeze`, { ...READ, lastDay: '2147-03-10' });
+    const { text } = await browsers.mara.open(at);
+    expect(text).toContain('10 March, 23:59 The vote closes.');
+    expect(text).toMatch(/Zara.* admitted it\. Iva.* called the vote\./);
+    expect((await visitor.open(at)).text).toContain('A member proposed it. A member admitted it.');
+  });
+
+  test('a sealed vote names the trustees who are ticked', async () => {
+    const at = await admitted({ privacy: 'sealed' });
+    const keys: string[] = [];
+    for (const trustee of [commons.oren, commons.iva, mara]) {
+      const { x: key = '' } = generateKeyPairSync('x25519').publicKey.export({ format: 'jwk' });
+      await trustee.posts(`${at}/trustee-keys`, { key });
+      keys.push(key);
+    }
+    const { html } = await browsers.zara.open(at);
+    for (const key of keys) expect(html).toContain(`name="trustees.${key}" checked`);
+    const ticked = Object.fromEntries(keys.map((key) => [`trustees.${key}`, 'on']));
+    await browsers.zara.send(`${at}/freeze`, { ...READ, 'sealed:boolean': 'true', ...ticked });
+    expect((await mara.reads(at, await commons.place.head())).body.sealing).toMatchObject({
+      threshold: 2,
+      trustees: keys.map((key) => ({ key })),
+    });
+  });
+
+  test('with nobody ticked, the service opens a sealed vote', async () => {
+    const at = await admitted({ privacy: 'sealed' });
+    await browsers.zara.send(`${at}/freeze`, { ...READ, 'sealed:boolean': 'true' });
+    expect((await mara.reads(at, await commons.place.head())).body.sealing.threshold).toBe(1);
+  });
+});
+
+test('a visitor to an open vote is offered to sign in, and to come back', async () => {
+  const at = await voting();
+  expect((await visitor.open(at)).html).toContain(`href="/sign-in?to=${encodeURIComponent(at)}">Sign in to vote`);
+});
+
+describe('the roll and the ballots', () => {
+  test('an open vote links to both, and a withdrawn ballot leaves them', async () => {
+    const at = await voting();
+    await browsers.mara.send(`${at}/ballot`, { choice: 'no' });
+    const { html } = await browsers.mara.open(at);
+    for (const to of ['roll', 'ballots', 'ballot/withdrawal']) expect(html).toContain(`href="${at}/${to}"`);
+    expect((await browsers.iva.open(`${at}/roll`)).text).toMatch(/4 members are entitled to vote\..* Mara Voted Oren/);
+    expect((await browsers.iva.open(`${at}/ballots`)).text).toContain('Mara No');
+    await browsers.mara.send(`${at}/ballot/withdrawal`);
+    expect((await browsers.iva.open(`${at}/ballots`)).text).toContain('There are no ballots.');
+  });
+
+  test.each([
+    ['ranked', 'cocoa>tea', 'Mara 1. cocoa 2. tea'],
+    ['approval', 'cocoa,tea', 'Mara cocoa and tea'],
+    ['approval', 'none', 'Mara None of them'],
+  ])('a ballot of the %s kind that says %s is put into words', async (method, choice, told) => {
+    const options = ['tea', 'cocoa'].map((option) => ({
+      option,
+      title: option,
+      prose: option,
+      measure: { kind: 'resolution' },
+    }));
+    const at = await voting({ measure: { kind: 'choose-one', method, options } });
+    await mara.puts(`${at}/ballot`, { choice });
+    expect((await browsers.iva.open(`${at}/ballots`)).text).toContain(told);
+  });
+
+  test('a secret vote has only its roll, and visitors see neither', async () => {
+    const at = await voting({ privacy: 'secret' });
+    expect((await browsers.iva.open(at)).html).not.toContain(`${at}/ballots`);
+    expect((await browsers.iva.open(`${at}/ballots`)).location).toBe(`${at}/roll`);
+    expect((await visitor.open(at)).html).not.toContain(`${at}/roll`);
+    expect((await visitor.open(`${at}/roll`)).location).toMatch(/^\/sign-in/);
+  });
+
+  test('a long list goes on after a person, in the order of names, and can be searched', async () => {
+    const at = await voting();
+    const namesOn = async (query: string) =>
+      [...(await browsers.iva.open(`${at}/roll?${query}`)).html.matchAll(/href="\/members\/[^"]+">(\w+)/g)].map(
+        ([, name]) => name,
+      );
+    const all = await namesOn('');
+    expect(all).toEqual(all.toSorted());
+    const later = await namesOn(`after=${mara.id}`);
+    expect(later).toContain('Zara');
+    expect(later).toEqual(all.slice(all.indexOf('Mara') + 1));
+    expect(await namesOn('search=ARA')).toEqual(['Mara', 'Zara']);
+    expect((await browsers.iva.open(`${at}/roll?after=nobody`)).status).toBe(404);
+  });
+});
+
+describe('a comment', () => {
+  async function commented(): Promise<{ at: string; comment: string }> {
+    const at = await admitted();
+    const { body } = await mara.posts(`${at}/comments`, { text: 'Coffee is better.' });
+    return { at, comment: `${at}/comments/${body.id}` };
+  }
+
+  test('is edited, and then withdrawn, by its author', async () => {
+    const { at, comment } = await commented();
+    expect((await browsers.mara.open(at)).html).toContain(`href="${comment}/edit"`);
+    expect((await browsers.mara.open(`${comment}/edit`)).text).toContain('Coffee is better.');
+    expect((await browsers.iva.open(`${comment}/edit`)).status).toBe(403);
+    await browsers.mara.send(`${comment}/edit`, { text: 'Cocoa is best.' });
+    expect((await visitor.open(comment)).text).toMatch(/Cocoa is best\. Earlier versions .* Coffee is better\./);
+    await browsers.mara.send(`${comment}/withdrawal`);
+    expect((await visitor.open(comment)).text).not.toMatch(/Cocoa|Coffee/);
+  });
+
+  test.each([
+    ['restore', 'restored it on appeal', true],
+    ['uphold', 'decided that it stays hidden', false],
+  ])('is hidden and appealed, and another steward decides to %s', async (decision, told, isShown) => {
+    const { at, comment } = await commented();
+    expect((await browsers.oren.open(at)).html).not.toContain(`${comment}/hiding`);
+    expect((await browsers.zara.open(at)).html).toContain(`href="${comment}/hiding"`);
+    await browsers.zara.send(`${comment}/hiding`, { reason: 'Off topic.' });
+    expect((await visitor.open(at)).text).toContain('A member hid this comment: “Off topic.”');
+    expect((await browsers.mara.open(at)).html).toContain(`href="${comment}/appeal"`);
+    await browsers.mara.send(`${comment}/appeal`, { statement: 'It is a drink.' });
+
+    const form = `${comment}/appeal-decision/${decision}`;
+    expect((await browsers.zara.open(comment)).html).not.toContain(form);
+    expect((await visitor.open(comment)).text).not.toMatch(/Coffee|a drink/);
+    expect((await commons.iva.reads('/my-page')).body.tasks).toContainEqual(expect.objectContaining({ href: comment }));
+    expect((await browsers.iva.open(comment)).html).toContain(`href="${form}"`);
+    expect((await browsers.iva.open(form)).html).toContain(`name="hidden.restore:boolean" value="${isShown}"`);
+    await browsers.iva.send(form, { 'hidden.restore:boolean': String(isShown), reason: 'I have read it.' });
+    const { text } = await visitor.open(comment);
+    expect(text).toContain(`${told}: “I have read it.”`);
+    expect(text.includes('Coffee is better.')).toBe(isShown);
+  });
+});
+
+test('a generated title names the member to members alone, even if it was stored with the name', async () => {
+  // Today lists only the first few open votes.
+  await commons.place.passes({ days: 10 });
+  const title = 'Mara becomes a keeper';
+  const at = await voting({ title, measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
+  for (const path of [at, '/proposals', '/proposals?search=mara', '/'])
+    expect((await browsers.iva.open(path)).text).toContain(title);
+  expect((await commons.iva.reads(at)).body.title).toBe(title);
+
+  await commons.place.passes({ days: 3 });
+  expect((await visitor.open(at)).text).toContain('A member becomes a keeper');
+  for (const path of [at, '/proposals', '/']) expect((await visitor.open(path)).html).not.toContain('Mara');
+  const { anybody } = commons.place;
+  for (const path of [at, '/proposals', `${at}/revisions`, `${at}/revisions/1`])
+    expect((await anybody.reads(path)).text).not.toContain('Mara');
+  expect((await anybody.reads('/proposals?search=mara')).text).not.toContain('keeper');
+});
+
+test('an election names its candidates to members, and marks who was chosen', async () => {
+  const title = 'A member becomes a guardian';
+  const options = Object.entries({ first: mara, second: commons.iva }).map(([option, { id: person }]) => ({
+    option,
+    title,
+    prose: title,
+    measure: { kind: 'grant-role', person, role: 'guardian' },
+  }));
+  const at = await voting({ measure: { kind: 'choose-one', method: 'ranked', tie: 'lot', options } });
+  await decided(at, 'first>second');
+  expect((await browsers.mara.open(at)).text).toContain('Chosen Mara becomes a guardian Iva becomes a guardian');
+  expect((await visitor.open(at)).html).not.toMatch(/\b(Mara|Iva)\b/);
+});
+
+describe('a protocol', () => {
+  const PROTOCOL = '/protocols/copper-stays';
+  const clauses = [{ kind: 'untouchable', id: 'c1', materials: ['copper'], parties: 'all-external', exceptions: [] }];
+  const title = 'Copper is ours';
+  let adoption: string;
+
+  beforeAll(async () => {
+    await commons.town.material('copper');
+    const measure = {
+      kind: 'adopt-protocol',
+      protocol: 'copper-stays',
+      clauses,
+      until: commons.place.in({ days: 60 }),
+    };
+    adoption = await voting({ title, measure });
+    await decided(adoption, 'yes');
+  });
+
+  test('tells members what it refused lately', async () => {
+    const before = commons.place.service.service.stores.log.head().position;
+    for (const path of [PROTOCOL, '/'])
+      expect((await browsers.mara.open(path)).text).toContain('It has refused nothing in the last 30 days.');
+    const party = await commons.town.party('external', 'Harbour Metals');
+    const buyer = await commons.representative(party, 'Hugo');
+    await buyer.posts('/requests', {
+      party,
+      material: 'copper',
+      quantity: { amount: '40', unit: 'KGM' },
+      purpose: 'To melt.',
+    });
+    for (const path of [PROTOCOL, '/protocols', '/'])
+      expect((await browsers.mara.open(path)).text).toMatch(
+        /It refused one handover .* 40 kg of copper for Harbour Metals/,
+      );
+    expect((await browsers.mara.open(`/?asOf=${before}`)).text).toContain('It has refused nothing');
+    const { text } = await visitor.open(PROTOCOL);
+    expect(text).toContain('In force since');
+    expect(text).not.toContain('Harbour Metals');
+  });
+
+  test('that will end can be proposed for renewal', async () => {
+    const form = `${PROTOCOL}/renewal`;
+    expect((await browsers.mara.open(PROTOCOL)).html).toContain(`href="${form}"`);
+    const { location } = await browsers.mara.send(form, { until: '2148-01-01T12:00' });
+    expect((await browsers.mara.open(location ?? '')).text).toContain('It ends by itself on 1 January 2148.');
+    expect((await browsers.mara.open('/proposals')).text).toContain(`Your drafts ${title}`);
+  });
+
+  test('that was repealed is nowhere said to be in force', async () => {
+    const writtenAgainst = (await mara.reads('/community')).body.charterRevision;
+    const repeal = await voting({ measure: { kind: 'repeal-protocol', protocol: 'copper-stays' }, writtenAgainst });
+    expect((await visitor.open(repeal)).text).toContain(`“${title}” is repealed`);
+    await decided(repeal, 'yes');
+    for (const path of [adoption, '/proposals']) expect((await visitor.open(path)).text).toContain(`${title} Repealed`);
+    expect((await visitor.open('/protocols')).text).toMatch(/No protocol is in force\..* Copper is ours Repealed on/);
+    expect((await visitor.open(PROTOCOL)).html).toContain(`href="${repeal}"`);
+  });
+});

@@ -1,0 +1,219 @@
+// What a proposal's page says of it.
+import { describe, expect, test } from '@jest/globals';
+import { protocolStatus, type ProposalEvent, type ProposalRow } from '#governance';
+import { lineOf } from '#governance/proposals/pages/board.page.tsx';
+import { effectOf, headlineOf } from '#governance/proposals/pages/effect.ts';
+import { standingOf } from '#governance/proposals/pages/proposal.ts';
+import { explanationOf, stateOf } from '#governance/proposals/pages/state.ts';
+import { stepsAhead } from '#governance/proposals/pages/timeline.ts';
+import { ballotsOf } from '#governance/voting/pages/voters.ts';
+import { whyClosed } from '#governance/disputes/pages/dispute.ts';
+import { after } from '#kernel';
+import { markedNew } from '#web/kit/clause.ts';
+import {
+  cast,
+  certified,
+  clause,
+  CLOSES,
+  drafted,
+  enacted,
+  frozen,
+  inDeliberation,
+  inVoting,
+  measure,
+  opened,
+  OPENS,
+  P,
+  passed,
+  pollsClosed,
+  sealed,
+  text,
+  votingClosed,
+} from '../../village.ts';
+import { at, recorded, type Past } from '../../../support/given.ts';
+import { tablesAfter } from '../../../support/memory-tables.ts';
+import { reader } from '../../../web/reader.ts';
+
+const member = { person: 'm', linked: true, member: true, roles: ['member' as const], parties: [] };
+
+const frozenWith = (aftermath: object) => {
+  const { data, ...rest } = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+  return [...inDeliberation, at({ ...rest, data: { ...data, aftermath } }, { position: 4 }), sealed(), opened];
+};
+
+const DISPUTABLE = { close: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 7 } } };
+
+function seen(...events: readonly object[]) {
+  const tables = tablesAfter(protocolStatus, recorded(events as Past[]) as never);
+  return { tables, row: tables.proposal.get(P) as ProposalRow };
+}
+
+describe('what it would do', () => {
+  test('is said in the headline where it is one thing', () => {
+    const { tables, row } = seen(...inVoting);
+    expect(headlineOf(reader(), tables, row)).toBe('nobody from outside gets our moss.');
+    expect(effectOf(reader(), tables, row).sentences).toEqual([
+      'Nobody from outside may take moss, to own or to hold.',
+    ]);
+  });
+
+  test('marks what is new beside what is in force', () => {
+    const wider: ProposalEvent = drafted(undefined, 2, {
+      ...text,
+      measure: { ...measure, clauses: [{ ...clause, materials: ['moss', 'glass-cullet'] }] },
+    });
+    const { tables, row } = seen(enacted('before', 2), wider);
+    expect(headlineOf(reader(), tables, row)).toBe('nobody from outside gets our glass cullet.');
+    expect(effectOf(reader(), tables, row)).toMatchObject({
+      inForce: 'Moss stays',
+      sentences: [`Nobody from outside may take moss or ${markedNew('glass cullet')}, to own or to hold.`],
+    });
+  });
+
+  test('is put side by side with the rules that there are', () => {
+    const { tables, row } = seen(
+      drafted(undefined, 1, {
+        ...text,
+        measure: { kind: 'change-rules', rules: { corroborations: 3, reading: { days: 1, hours: 12 } } },
+      }),
+    );
+    expect(effectOf(reader(), tables, row).rules).toEqual([
+      expect.objectContaining({
+        rule: 'Witnesses who confirm sabotage',
+        becomes: 'It takes three witnesses besides the reporter to confirm sabotage.',
+      }),
+      expect.objectContaining({
+        rule: 'Time to read before a vote',
+        becomes: 'Members have 1 day and 12 hours to read the final text before voting begins.',
+      }),
+    ]);
+  });
+});
+
+describe('how it stands', () => {
+  test('is told to members while the vote is open, and to everybody after it', () => {
+    const open = seen(...inVoting);
+    const counted = { yes: 4, no: 1, abstain: 0, carried: 0 };
+    expect(standingOf(reader({ viewer: member }), open.tables, open.row, counted)).toMatchObject({
+      count: { yes: 4, no: 1, roll: 9, quorum: 3 },
+      sentences: [expect.stringMatching(/^As it stands, it passes\./)],
+    });
+    expect(standingOf(reader(), open.tables, open.row, counted)).toBeUndefined();
+    const over = seen(...passed);
+    expect(standingOf(reader(), over.tables, over.row)).toMatchObject({
+      count: { yes: 5, no: 1 },
+      sentences: ['It passed.'],
+    });
+  });
+
+  test('is not said to have passed once the vote is annulled', () => {
+    const { tables, row } = seen(...passed);
+    expect(standingOf(reader(), tables, { ...row, state: 'annulled' })?.sentences).toEqual([
+      'The vote was annulled, so this count no longer stands.',
+    ]);
+  });
+
+  test('comes with the reason why it cannot be disputed', () => {
+    const { row } = seen(...passed);
+    const aftermath = { close: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 7 } } };
+    expect(whyClosed(reader(), row)).toBe('noTime');
+    expect(whyClosed(reader(), { ...row, aftermath })).toBe('notClose');
+    expect(whyClosed(reader(), seen(...inVoting).row)).toBeUndefined();
+  });
+
+  test('is said to be unknown where too many delegate to look at each', () => {
+    const { data, ...rest } = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+    const { tables, row } = seen(
+      ...inDeliberation,
+      at({ ...rest, data: { ...data, delegation: {} } }, { position: 4 }),
+      sealed(),
+      opened,
+      cast('m', 'yes'),
+    );
+    expect(standingOf(reader({ viewer: member }), tables, row)).toEqual({
+      count: undefined,
+      sentences: [expect.stringMatching(/^So far 1 voted themselves\. So many let somebody else/)],
+    });
+  });
+});
+
+describe('what comes next', () => {
+  const ahead = (events: readonly object[]) => stepsAhead(reader({ now: OPENS }), seen(...events).row);
+
+  test('is the late swing, and then the close', () => {
+    expect(ahead(inVoting).map((step) => step.text)).toEqual([
+      'If the result changes after this, the vote stays open longer.',
+      'The vote closes. If it passes, it takes effect as soon as it is counted.',
+    ]);
+  });
+
+  test('includes the wait that a close result has', () => {
+    expect(ahead(frozenWith({ close: { days: 2 } })).at(-1)?.text).toContain('A close result first waits 2 days');
+  });
+
+  test('includes a timelock', () => {
+    expect(ahead(frozenWith({ timelock: { days: 5 } })).at(-1)).toMatchObject({
+      at: after(CLOSES, { days: 5 }),
+      text: 'If it has passed, it takes effect then at the earliest.',
+    });
+  });
+
+  test('says why 3 to 0 of 9 has to wait', () => {
+    const until = after(CLOSES, { days: 2 });
+    const { row } = seen(...frozenWith(DISPUTABLE), pollsClosed, votingClosed(7), certified(3, 0, 'passed'), {
+      type: 'ProposalContestable',
+      data: { proposal: P, until, outcome: 'passed' },
+    });
+    expect(explanationOf(reader({ now: CLOSES }), row, [])).toMatch(
+      /^Just a few different ballots could have changed the result, so it has to wait\. The vote can be disputed until /,
+    );
+  });
+});
+
+describe('its state', () => {
+  const concluded = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } };
+  const inForce = [...passed, enacted(P, 2), concluded];
+  const end = { protocol: measure.protocol, proposal: 'later', charterRevision: 3 };
+
+  test.each([
+    ['In force', []],
+    ['Repealed', [{ type: 'ProtocolRepealed', data: end }]],
+    ['No longer in force', [{ type: 'ProtocolEnded', data: end }]],
+    ['Replaced by a newer text', [enacted('later', 3)]],
+  ])('follows its protocol: %s', (state, later) => {
+    const { tables, row } = seen(...inForce, ...later);
+    expect(stateOf(reader(), row, tables)).toBe(state);
+    expect(lineOf(reader(), row, tables)).toBe(`${state}. 5 yes, 1 no, 0 abstained.`);
+    expect(headlineOf(reader(), tables, row)).toBeUndefined();
+  });
+
+  test('is never "in force" for a statement', () => {
+    const statement = drafted(undefined, 1, { ...text, measure: { kind: 'resolution' } });
+    const { tables, row } = seen(statement, ...passed.slice(1), concluded);
+    expect(stateOf(reader(), row, tables)).toBe('Adopted as a statement');
+    expect(effectOf(reader(), tables, row).sentences).toEqual(['This is only a statement. Nothing will be enforced.']);
+  });
+
+  test('of a failed vote says why, and for how long it can be disputed', () => {
+    const until = after(CLOSES, { days: 2 });
+    const { tables, row } = seen(...frozenWith(DISPUTABLE), pollsClosed, votingClosed(7), certified(1, 0, 'NoQuorum'), {
+      type: 'ProposalContestable',
+      data: { proposal: P, until, outcome: 'NoQuorum' },
+    });
+    const counted = 'Failed. Too few people voted. 1 yes, 0 no, 0 abstained.';
+    expect(headlineOf(reader(), tables, row)).toBeUndefined();
+    expect(lineOf(reader({ now: CLOSES }), row, tables)).toContain(`${counted} The vote can be disputed until`);
+    expect(lineOf(reader({ now: until }), row, tables)).toBe(counted);
+    // A charter without arbiters allows no disputes.
+    expect(lineOf(reader({ now: CLOSES }), { ...row, aftermath: { contest: { days: 2 } } }, tables)).toBe(counted);
+  });
+});
+
+test('a large town’s ballots come a hundred at a time', async () => {
+  const members = Array.from({ length: 101 }, (_, n) => ({ person: `voter-${n + 1}`, name: `Voter ${n + 1}` }));
+  const { tables, row } = seen(...inVoting, ...members.map(({ person }) => cast(person, 'yes')));
+  const events = [{ type: 'MembersEntered', data: { members } }];
+  const { rows, next } = await ballotsOf(reader({ viewer: member, events }), tables, row);
+  expect(rows).toHaveLength(100);
+  expect(next).toBe('voter-100');
+});

@@ -1,0 +1,89 @@
+// A protocol for a time: announced before it ends, and proposed anew with the text that is in force.
+import { describe, expect, test } from '@jest/globals';
+import { charter, type CharterEvent } from '#community';
+import { proposal, protocolStatus, renewing, sunset, sunsetAnnouncing, type Proposal } from '#governance';
+import { after, derivedId } from '#kernel';
+import { COMMAND, folded, given, NOON } from '../../support/given.ts';
+import { drafted, enacted, ILMARI, inForce, measure, member, outsider, P, passed, text } from '../village.ts';
+
+const UNTIL = after(NOON, { days: 200 });
+const forATime = (until = UNTIL): CharterEvent =>
+  ({ ...enacted(P, 2), data: { ...enacted(P, 2).data, until } }) as CharterEvent;
+const announced: CharterEvent = {
+  type: 'SunsetAnnounced',
+  data: { protocol: measure.protocol, proposal: P, until: UNTIL },
+};
+
+describe('the end of a protocol', () => {
+  test('is announced thirty days before, or in the last third of a short time; once', () => {
+    const run = { command: 'AnnounceSunset', body: { protocol: measure.protocol } };
+    given(sunsetAnnouncing, forATime()).thenRuns(measure.protocol, run, after(NOON, { days: 170 }));
+    given(sunsetAnnouncing, forATime(after(NOON, { days: 9 }))).thenRuns(
+      measure.protocol,
+      run,
+      after(NOON, { days: 6 }),
+    );
+    for (const over of [announced, enacted('newer', 3)]) given(sunsetAnnouncing, forATime(), over).thenOwed();
+    given(sunsetAnnouncing, enacted(P, 2)).thenOwed();
+  });
+
+  test('is on record and on its page', () => {
+    given(sunset, inForce, forATime()).when('AnnounceSunset', { protocol: measure.protocol }).then(announced);
+    given(sunset, inForce, enacted(P, 2))
+      .when('AnnounceSunset', { protocol: measure.protocol })
+      .thenRefused('ProtocolNotInForce');
+    given(protocolStatus, forATime(), announced).thenRow('protocol', measure.protocol, {
+      until: UNTIL,
+      announcedAt: NOON,
+    });
+    given(protocolStatus, forATime(), announced, enacted('newer', 3)).thenRow('protocol', measure.protocol, {
+      until: null,
+      announcedAt: null,
+    });
+  });
+});
+
+describe('a renewal', () => {
+  const renew = (self: readonly CharterEvent[], before: Proposal = folded(proposal, ...passed), membership = member) =>
+    given(renewing, {
+      charter: folded(charter, ...self),
+      membership,
+      before,
+      unregistered: [],
+      uncatalogued: [],
+      concerned: { persons: {}, parties: {} },
+    }).when('RenewProtocol', { protocol: measure.protocol, until: after(NOON, { days: 400 }) }, { actor: ILMARI });
+
+  test('is a draft with the words and clauses that are in force, for another time, and says what it renews', () => {
+    renew([...inForce, forATime()]).then({
+      type: 'ProposalDrafted',
+      data: {
+        proposal: derivedId(COMMAND),
+        proposer: ILMARI,
+        writtenAgainst: 2,
+        renews: P,
+        ...text,
+        measure: { ...measure, until: after(NOON, { days: 400 }) },
+      },
+    });
+  });
+
+  test('says as well where the text was before, if another community had it', () => {
+    const origin = { community: 'Mossgate', protocol: 'moss', textHash: 'a'.repeat(64) };
+    const before = folded(
+      proposal,
+      drafted(ILMARI, 1, { ...text, measure: { ...measure, origin } }),
+      ...passed.slice(1),
+    );
+    expect(renew([...inForce, forATime()], before).decision).toMatchObject({
+      accepted: true,
+      events: [{ data: { measure: { origin } } }],
+    });
+  });
+
+  test('is any member’s to propose, of what is in force', () => {
+    renew(inForce).thenRefused('ProtocolNotInForce');
+    renew([...inForce, forATime()], undefined, outsider).thenRefused('MembersOnly');
+    expect(renew([...inForce, enacted(P, 2)]).decision.accepted).toBe(true);
+  });
+});

@@ -1,0 +1,332 @@
+// What one proposal has to do with others: it waits for them, is superseded by them, needs a new text after them, or ends because nobody pursues it.
+import { describe, expect, test } from '@jest/globals';
+import { charter, type CharterEvent } from '#community';
+import {
+  conclusion,
+  concluding,
+  deliberation,
+  enacting,
+  enactment,
+  foundIn,
+  proposal,
+  protocolStatus,
+  pursuing,
+  pursuit,
+  requiredBy,
+  requiredInTurn,
+  requirementsOf,
+  revising,
+  textOf,
+  voting,
+  type Measure,
+  type Proposal,
+  type ProposalEvent,
+  type Required,
+} from '#governance';
+import { after, msOf, SYSTEM_ACTOR } from '#kernel';
+import type { Load } from '#runtime';
+import { at, folded, given, NOON, type Past } from '../../support/given.ts';
+import {
+  admittedBy,
+  certified,
+  clause,
+  drafted,
+  enacted,
+  frozen,
+  ILMARI,
+  inDeliberation,
+  inForce,
+  inVoting,
+  living,
+  measure,
+  member,
+  needsRebase,
+  OPENS,
+  opened,
+  P,
+  passed,
+  pollsClosed,
+  sealed,
+  steward,
+  submitted,
+  text,
+  votingClosed,
+  ZARA,
+} from '../village.ts';
+
+const A = '0000000a-0000-5000-8000-000000000000';
+const B = '0000000b-0000-5000-8000-000000000000';
+const requiring = (...requires: string[]) => ({ ...text, requires });
+const done: ProposalEvent = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } };
+const failed = folded(proposal, ...inVoting, pollsClosed, votingClosed(7), certified(1, 5, 'NotApproved'));
+const isPassed = folded(proposal, ...passed);
+const isEnacted = folded(proposal, ...passed, done);
+const loading = (streams: Readonly<Record<string, Proposal>>): Load =>
+  ((_: unknown, stream: string) => streams[stream]) as unknown as Load;
+
+describe('a requirement', () => {
+  const context = (required: Required) => ({
+    charter: living,
+    membership: member,
+    unregistered: [],
+    uncatalogued: [],
+    concerned: { persons: {}, parties: {} },
+    required,
+  });
+  const draft = (required: Required, ...requires: string[]) =>
+    given(deliberation, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
+
+  test('is something that is enacted, or still can be', () => {
+    for (const one of [isPassed, isEnacted, folded(proposal, drafted())])
+      expect(draft({ [A]: one }, A).decision).toMatchObject({ accepted: true, events: [{ data: { requires: [A] } }] });
+    for (const one of [proposal.initial, failed])
+      draft({ [A]: one }, A).thenRefused('CannotBeRequired', { proposals: [A] });
+  });
+
+  test('never comes round to what requires it, however long the way', () => {
+    const own = folded(proposal, ...inDeliberation);
+    const revise = (required: Required) =>
+      given(revising, inDeliberation, context(required)).when(
+        'ReviseProposal',
+        { ...requiring(A), proposal: P },
+        { actor: ILMARI },
+      );
+    revise({ [A]: folded(proposal, drafted()) }).then({
+      type: 'ProposalRevised',
+      data: { proposal: P, textRevision: 2, writtenAgainst: 1, admitted: true, ...requiring(A) },
+    });
+    const streams: Record<string, Proposal> = {
+      [`proposal-${A}`]: folded(proposal, drafted(ILMARI, 1, requiring(B))),
+      [`proposal-${B}`]: folded(proposal, drafted(ILMARI, 1, requiring(P))),
+      [`proposal-${P}`]: own,
+    };
+    const required = requiredInTurn(requiring(A), loading(streams));
+    expect(Object.keys(required).toSorted()).toEqual([P, A, B].toSorted());
+    revise(required).thenRefused('RequiredInACircle');
+  });
+
+  test('is judged by how it stands itself, however much its proposer has it require', () => {
+    const fillers = Array.from({ length: 210 }, (_, n) => `filler ${n}`);
+    const streams = {
+      ...Object.fromEntries(fillers.map((one) => [`proposal-${one}`, folded(proposal, drafted())])),
+      [`proposal-${A}`]: isEnacted,
+      [`proposal-${B}`]: folded(proposal, drafted(ILMARI, 1, requiring(...fillers))),
+    };
+    expect(draft(requiredInTurn(requiring(A, B), loading(streams)), A, B).decision.accepted).toBe(true);
+    expect(requirementsOf(requiring(A, B), requiredBy(requiring(A, B), loading(streams)), NOON)).toBe('pending');
+  });
+
+  test('is not followed any further where it is done: what that required is done, too', () => {
+    const enactedOne = folded(proposal, drafted(ILMARI, 1, requiring(B)), ...passed.slice(1), done);
+    expect(Object.keys(requiredInTurn(requiring(A), loading({ [`proposal-${A}`]: enactedOne })))).toEqual([A]);
+  });
+
+  test('that has failed meanwhile keeps a text from being frozen: it would be voted on in vain', () => {
+    const waiting = [drafted(ILMARI, 1, requiring(A)), submitted, admittedBy()];
+    const freeze = (one: Proposal) =>
+      given(deliberation, waiting, { ...context({ [A]: one }), membership: steward }).when(
+        'FreezeProposal',
+        { proposal: P, textRevision: 1 },
+        { actor: ZARA },
+      );
+    freeze(failed).thenRefused('CannotBeRequired', { proposals: [A] });
+    expect(freeze(isPassed).decision.accepted).toBe(true);
+  });
+
+  test('is part of the text, in one order however it is said', () => {
+    expect(textOf({ ...requiring(B, A) } as never)).toEqual({ ...text, requires: [A, B] });
+    expect(textOf({ ...requiring() } as never)).toEqual(text);
+  });
+});
+
+describe('the enactment of what requires another', () => {
+  const waits = folded(proposal, drafted(ILMARI, 1, requiring(A)), ...passed.slice(1)) as Exclude<
+    Proposal,
+    { status: 'absent' }
+  >;
+  const enact = (required: Proposal, now = NOON) =>
+    given(enactment, inForce, { proposal: waits, required: { [A]: required } }).when(
+      'EnactMeasure',
+      { proposal: P },
+      { now },
+    );
+  const abandoned = (cause: string): CharterEvent => ({ type: 'MeasureRefused', data: { proposal: P, cause } });
+
+  test('comes after it', () => {
+    enact(isPassed).thenRefused('AwaitsAnother', { requires: [A] });
+    enact(isEnacted).then(enacted(P, 2));
+  });
+
+  test('does not come when that will not be enacted, or has not been for a year', () => {
+    enact(failed).then(abandoned('CannotBeRequired'));
+    enact(isPassed, after(NOON, { days: 365 })).then(abandoned('NotEnactedInTime'));
+    const conclude = (cause: string) =>
+      given(conclusion, passed, {
+        found: foundIn(folded(charter, ...inForce, abandoned(cause)), P, () => 'pending'),
+      }).when('ConcludeEnactment', { proposal: P });
+    conclude('CannotBeRequired').then({ type: 'EnactmentFailed', data: { proposal: P, cause: 'CannotBeRequired' } });
+    const expired: ProposalEvent = {
+      type: 'ProposalExpired',
+      data: { proposal: P, reason: 'NotEnactedInTime', admitted: true },
+    };
+    conclude('NotEnactedInTime').then(expired);
+    given(enacting, passed, abandoned('x')).thenOwed();
+    given(concluding, abandoned('x')).thenOwed(P);
+    given(concluding, abandoned('x'), expired).thenOwed();
+  });
+
+  test('waits for a vote that can still be disputed', () => {
+    const contested = { ...failed, contestableUntil: after(NOON, { days: 1 }) } as Proposal;
+    expect(requirementsOf(requiring(A), { [A]: contested }, NOON)).toBe('pending');
+    expect(requirementsOf(requiring(A), { [A]: contested }, after(NOON, { days: 1 }))).toBe('failed');
+    // One that was disputed in time is ruled on later: a veto that was upheld may yet be voted on anew.
+    const disputed = {
+      ...contested,
+      status: 'veto-upheld',
+      frozen: {
+        ...(failed as Exclude<Proposal, { status: 'absent' }>).frozen,
+        aftermath: { contest: { days: 1 }, disputes: { arbiters: 1, ruling: { days: 5 } } },
+      },
+    } as Proposal;
+    expect([1, 5, 6].map((days) => requirementsOf(requiring(A), { [A]: disputed }, after(NOON, { days })))).toEqual([
+      'pending',
+      'pending',
+      'failed',
+    ]);
+    // However long that takes, with all the time that arbiters had anew.
+    const dispute = { dispute: 'd', round: 1, status: 'open' };
+    const standsAt = (status: string) =>
+      requirementsOf(
+        requiring(A),
+        requiredBy(
+          requiring(A),
+          loading({ [`proposal-${A}`]: disputed, [`disputes-${A}`]: [{ ...dispute, status }] as never }),
+        ),
+        after(NOON, { days: 30 }),
+      );
+    expect([standsAt('open'), standsAt('settled')]).toEqual(['pending', 'failed']);
+  });
+});
+
+describe('of rivals about the same part of the charter', () => {
+  const enact = (of: Measure, ...before: readonly Past<CharterEvent>[]) =>
+    given(enactment, inForce, before, {
+      proposal: folded(proposal, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
+    }).when('EnactMeasure', { proposal: P });
+  const superseded = (touched: 'rules' | `protocol ${string}`, movedTo: number): CharterEvent => ({
+    type: 'EnactmentRefused',
+    data: { proposal: P, touched, movedTo, frozenAt: 1, reason: 'Superseded', by: 'rival' },
+  });
+  const repealed: CharterEvent = {
+    type: 'ProtocolRepealed',
+    data: { proposal: 'rival', protocol: 'other', charterRevision: 3 },
+  };
+
+  test('the second is superseded where nothing is left of it to be done', () => {
+    enact(measure, enacted('rival', 2)).then(superseded('protocol moss-stays', 2));
+    enact({ kind: 'repeal-protocol', protocol: 'other' }, enacted('x', 2, 'other'), repealed).then(
+      superseded('protocol other', 3),
+    );
+    const found = foundIn(
+      folded(charter, ...inForce, enacted('rival', 2), superseded('protocol moss-stays', 2)),
+      P,
+      () => 'pending',
+    );
+    const event: ProposalEvent = {
+      type: 'ProposalSuperseded',
+      data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2, by: 'rival' },
+    };
+    given(conclusion, passed, { found }).when('ConcludeEnactment', { proposal: P }).then(event);
+    given(protocolStatus, passed, event).thenRow('proposal', P, {
+      state: 'superseded',
+      supersededBy: 'rival',
+      touched: 'protocol moss-stays',
+    });
+  });
+
+  test('it needs a new text where it says something else, and is told which clauses have moved', () => {
+    const other = { ...measure, clauses: [{ ...clause, materials: ['peat'] }] };
+    const late = at(enacted('rival', 2), { time: msOf(NOON) + 1 });
+    enact(other, late).then({
+      type: 'EnactmentRefused',
+      data: {
+        proposal: P,
+        touched: 'protocol moss-stays',
+        movedTo: 2,
+        frozenAt: 1,
+        reason: 'NeedsRebase',
+        clauses: ['c1'],
+      },
+    });
+    const event: ProposalEvent = {
+      type: 'ProposalNeedsRebase',
+      data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2, clauses: ['c1'] },
+    };
+    given(protocolStatus, passed, event).thenRow('proposal', P, { state: 'needs-rebase', movedClauses: ['c1'] });
+  });
+
+  test('one that is frozen is not voted on any more, unless it lets choose between several', () => {
+    const open = (...before: readonly Past<CharterEvent>[]) =>
+      given(voting, [...inDeliberation, at(frozen(), { position: 4 }), sealed()], {
+        roll: undefined,
+        tally: undefined,
+        swing: undefined,
+        charter: folded(charter, ...inForce, ...before),
+      }).when('OpenVoting', { proposal: P }, { now: OPENS });
+    open(enacted('rival', 2)).then({
+      type: 'ProposalSuperseded',
+      data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2, by: 'rival' },
+    });
+    open({ ...enacted('rival', 2), data: { ...enacted('rival', 2).data, prose: 'Or not.' } } as CharterEvent).then({
+      type: 'ProposalNeedsRebase',
+      data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2 },
+    });
+    open(enacted('x', 2, 'other')).then(opened);
+  });
+
+  test('nothing stands against a text whose protocol has ended by itself meanwhile', () => {
+    const ended: CharterEvent = {
+      type: 'ProtocolEnded',
+      data: { proposal: 'x', protocol: measure.protocol, charterRevision: 3 },
+    };
+    enact(measure, enacted('x', 2), ended).then(enacted(P, 4));
+  });
+});
+
+describe('what nobody pursues', () => {
+  const ending = (now: string, ...past: readonly Past<ProposalEvent>[]) =>
+    given(pursuit, past).when('EndUnpursued', { proposal: P }, { actor: SYSTEM_ACTOR, now });
+  const end = (...past: readonly ProposalEvent[]) => ending(after(NOON, { days: 365 }), ...past);
+  const expired: ProposalEvent = {
+    type: 'ProposalExpired',
+    data: { proposal: P, reason: 'NotPursued', admitted: false },
+  };
+
+  test('expires before its admission, and lapses where a new text is missing; what is deliberated on stays', () => {
+    end(drafted()).then(expired);
+    end(drafted(), submitted).then(expired);
+    end(...(passed as readonly ProposalEvent[]), needsRebase(2)).then({
+      type: 'ProposalLapsed',
+      data: { proposal: P, reason: 'NotRebasedInTime' },
+    });
+    end(...inDeliberation).thenRefused('WrongPhase');
+    given(pursuit, drafted()).when('EndUnpursued', { proposal: P }, { actor: ILMARI }).thenRefused('NoSuchProposal');
+  });
+
+  test('is not ended by who has not heard yet that somebody took it further', () => {
+    const [later, due] = [after(NOON, { days: 364 }), after(NOON, { days: 729 })];
+    ending(after(NOON, { days: 365 }), drafted(), at(submitted, { time: msOf(later) })).thenRefused('NotYetDue', {
+      due,
+    });
+    ending(due, drafted(), at(submitted, { time: msOf(later) })).then(expired);
+  });
+
+  test('does so a year after the last step, or ninety days after it was told to need a new text', () => {
+    const run = { command: 'EndUnpursued', body: { proposal: P } };
+    const later = msOf(NOON) + 86_400_000;
+    given(pursuing, drafted(), at(submitted, { time: later })).thenRuns(P, run, after(NOON, { days: 366 }));
+    given(pursuing, needsRebase(2)).thenRuns(P, run, after(NOON, { days: 90 }));
+    given(pursuing, inDeliberation).thenOwed();
+    given(pursuing, drafted(), expired).thenOwed();
+  });
+});

@@ -1,0 +1,258 @@
+// Sessions by browsers without script: a steward calls one, members come, and everybody reads what came of it.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { communityView } from '#community';
+import { FilledSession, sessionOf } from '#governance/sessions/pages/calling.form.ts';
+import { Commons, type Person } from '../../../journeys/people.ts';
+import { browserOf, Browser } from '../../../support/plain-browser.ts';
+
+const EMERGENCY = {
+  conveners: ['steward'],
+  notice: { minutes: 30 },
+  voting: { minutes: 15 },
+  decision: { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } },
+  presence: { n: 1, d: 2 },
+  effect: { days: 14 },
+  every: { days: 2 },
+};
+
+let commons: Commons;
+let [steward, member, passer]: Browser[] = [];
+let bridge: string;
+
+/** Admitted, and talked about. */
+async function proposed(title: string, measure: object): Promise<string> {
+  const { id } = (await commons.oren.posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 }))
+    .body as { id: string };
+  await commons.oren.posts(`/proposals/${id}/submission`);
+  const { position } = (await commons.zara.posts(`/proposals/${id}/admission`)).body as { position: number };
+  await commons.place.service.service.stores.views.read(communityView, { waitFor: position });
+  return id;
+}
+/** A time as its field has it; the town's clocks show UTC. */
+const local = (instant: string): string => instant.slice(0, 16);
+
+beforeAll(async () => {
+  commons = await Commons.found({ rules: { emergency: EMERGENCY, token: { days: 365 } } });
+  const mara: Person = await commons.member('Mara');
+  const { service } = commons.place;
+  [steward, member, passer] = [
+    await browserOf(service, commons.zara.id),
+    await browserOf(service, mara.id),
+    new Browser(service.url),
+  ];
+  bridge = await proposed('A footbridge', { kind: 'resolution' });
+});
+afterAll(() => commons.close());
+
+describe('an ordinary session', () => {
+  let at = '';
+
+  test('is called by stewards, as everybody reads where there is none', async () => {
+    expect((await (member as Browser).open('/sessions')).text).toMatch(
+      /No session is scheduled\. .*Zara.* can call one\./,
+    );
+    expect((await (passer as Browser).open('/sessions')).text).toContain('Stewards call sessions.');
+    expect((await (member as Browser).open('/sessions/new')).text).toContain('Stewards call sessions.');
+    expect((await (steward as Browser).open('/sessions/new')).text).toContain(
+      'You can call it for any time within a year',
+    );
+  });
+
+  test('is called by a form, which comes back with what was typed when something is missing', async () => {
+    const filled = {
+      kind: 'ordinary',
+      title: 'Spring council',
+      place: 'Main hall',
+      [`proposals.${bridge}:boolean`]: 'true',
+      items: '- 5 % on the waste fee\r\n\r\n# 12 of last year',
+    };
+    const missing = await (steward as Browser).send('/sessions', filled);
+    expect([missing.status, missing.html]).toEqual([400, expect.stringContaining('href="#beginsAt"')]);
+    expect(missing.html).toContain('value="Spring council"');
+    expect(missing.html).toMatch(new RegExp(`name="proposals.${bridge}:boolean"[^>]* checked`));
+    const past = await (steward as Browser).send('/sessions', {
+      ...filled,
+      beginsAt: local(commons.place.in({ days: -1 })),
+    });
+    expect([past.status, past.text]).toEqual([
+      422,
+      expect.stringContaining('This start time has passed or gives members too little notice.'),
+    ]);
+    const called = await (steward as Browser).send('/sessions', {
+      ...filled,
+      beginsAt: local(commons.place.in({ days: 3 })),
+    });
+    expect(called).toMatchObject({ status: 303, location: expect.stringMatching(/^\/sessions\/[\da-f-]{36}$/) });
+    at = called.location as string;
+  });
+
+  test('has a page, to which letters, lists and calendars lead, with every sign that was typed', async () => {
+    const { text } = await (member as Browser).open(`${at}/agenda`);
+    for (const shown of [
+      'Spring council',
+      'Main hall',
+      'Called by Zara',
+      'A footbridge Being discussed',
+      '- 5 % on the waste fee',
+      '# 12 of last year',
+      'Add it to your calendar',
+    ])
+      expect(text).toContain(shown);
+    for (const hidden of ['I am here', 'Open the session', 'Call it off', 'Change the agenda'])
+      expect(text).not.toContain(hidden);
+    expect((await (passer as Browser).open('/proposals')).text).toContain('Next session: Spring council');
+    const calendar = (await (passer as Browser).open(`${at}/calendar`)).html.replaceAll('\r\n ', '');
+    expect(calendar.match(/^(SUMMARY|URL).*/gm)).toEqual([
+      'SUMMARY:Session: Spring council',
+      expect.stringContaining(at),
+    ]);
+  });
+
+  test('gets another agenda while there is time', async () => {
+    const { html } = await (steward as Browser).open(`${at}/agenda/revision`);
+    expect(html).toContain('- 5 % on the waste fee\n# 12 of last year</textarea>');
+    expect((await (member as Browser).open(`${at}/agenda/revision`)).text).toContain(
+      'Only stewards can change the agenda',
+    );
+    const items = '- 5 % on the waste fee\n# 12 of last year\nSoup';
+    expect(
+      await (steward as Browser).send(`${at}/agenda`, { [`proposals.${bridge}:boolean`]: 'true', items }),
+    ).toMatchObject({ status: 303, location: at });
+    expect(
+      (await (steward as Browser).send(`${at}/agenda`, { [`proposals.${bridge}:boolean`]: 'true', items })).text,
+    ).toContain('The agenda is the same as before.');
+    expect((await (member as Browser).open(at)).text).toContain('Soup');
+  });
+
+  test('is opened when it is time; members check in, and what came of each item is written down', async () => {
+    await commons.place.passes({ days: 3, minutes: 1 });
+    expect((await (member as Browser).open('/')).text).toContain('Spring council, Main hall It has begun');
+    expect((await (member as Browser).open(at)).text).toContain('I am here');
+    expect((await (member as Browser).send(`${at}/presence`)).location).toBe(at);
+    expect((await (member as Browser).open(at)).text).toContain('You are checked in.');
+    expect((await (steward as Browser).send(`${at}/opening`)).location).toBe(at);
+    expect(
+      (await (steward as Browser).send(`${at}/notes`, { 'item:number': '4', note: 'Oren brings it.' })).location,
+    ).toBe(`${at}#item-4`);
+    const { text } = await (passer as Browser).open(at);
+    expect(text).toContain('1 person has checked in.');
+    expect(text).toContain('Soup Oren brings it.');
+    expect(text).not.toContain('Write down what came of it');
+  });
+
+  test('has its minutes once it is closed, with names for members alone', async () => {
+    expect((await (member as Browser).open(`${at}/minutes`)).text).toContain('These are the minutes so far.');
+    expect((await (steward as Browser).open(at)).text).toMatch(/Oren brings it\..* Close the session/);
+    expect((await (steward as Browser).open(`${at}/close`)).text).toContain('Yes, close the session');
+    expect((await (steward as Browser).send(`${at}/close`)).location).toBe(`${at}/minutes`);
+    const [own, others] = [
+      await (member as Browser).open(`${at}/minutes`),
+      await (passer as Browser).open(`${at}/minutes`),
+    ];
+    expect(own.text).toContain('One member was there. Mara');
+    expect(others.text).toContain('One member was there.');
+    expect(others.text).not.toContain('Mara');
+    expect(others.text).toMatch(/public key biolithic\/\S+ Checkpoint at entry (\d+) biolithic\/\S+ \1 /);
+    expect(others.text).toMatch(/Minutes taken by .*\/minutes, as of entry \d+ of the log/);
+    expect((await (passer as Browser).open('/sessions')).text).toMatch(/Before Spring council .* Minutes/);
+    expect((await (steward as Browser).open(at)).html).not.toContain('<form method="post"');
+  });
+});
+
+describe('an emergency session', () => {
+  test('says what the rules are before it is called, and offers what it can decide', async () => {
+    expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
+      'There is no proposal that an emergency session could decide',
+    );
+    const barrier = await proposed('Nothing leaves the gate', {
+      kind: 'raise-barrier',
+      scope: { materials: 'all', parties: 'all-external' },
+      reasons: 'Lorries.',
+      until: commons.place.in({ days: 60 }),
+    });
+    const { text, html } = await (steward as Browser).open('/sessions/new?kind=emergency');
+    for (const rule of [
+      'there must be 30 minutes',
+      'at least 1/2 of all members have to be there',
+      'ends after 14 days unless an ordinary vote ratifies it',
+    ])
+      expect(text).toContain(rule);
+    expect([html.includes(`proposals.${barrier}`), html.includes(`proposals.${bridge}`)]).toEqual([true, false]);
+    const called = await (steward as Browser).send('/sessions', {
+      kind: 'emergency',
+      title: 'The gate',
+      place: 'The gate',
+      [`proposals.${barrier}:boolean`]: 'true',
+    });
+    const at = called.location as string;
+    expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
+      'Another emergency session is called or under way.',
+    );
+    await commons.place.passes({ minutes: 30 });
+    await (steward as Browser).send(`${at}/opening`);
+    expect((await (steward as Browser).open(at)).text).toContain('The vote opens only with at least 2.');
+    for (const one of [steward, member]) await (one as Browser).send(`${at}/presence`);
+    await commons.oren.puts(`${at}/presence`, {});
+    expect((await (steward as Browser).open(at)).text).toContain('Put it to the vote');
+    expect((await (steward as Browser).send(`${at}/votes`, { proposal: barrier })).location).toBe(at);
+    await commons.place.passes({ seconds: 1 });
+    expect((await (member as Browser).open(at)).text).toContain('Waiting for your vote');
+    for (const who of [commons.zara, commons.oren]) await who.puts(`/proposals/${barrier}/ballot`, { choice: 'yes' });
+    await commons.place.passes({ minutes: 15 });
+    await (steward as Browser).send(`${at}/close`);
+    expect((await (passer as Browser).open(`${at}/minutes`)).text).toContain(
+      'Result: passed (2 yes, 0 no, 0 abstentions; 3 on the roll)',
+    );
+    expect((await (member as Browser).open(at)).html).toContain(`kind=ratify-emergency&amp;decision=${barrier}`);
+    expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).not.toContain(
+      'Another emergency session',
+    );
+  });
+
+  test('does not offer a second vote on what it has turned down', async () => {
+    const chair = steward as Browser;
+    await commons.place.passes({ days: 2 });
+    const rally = await proposed('All hands to the dyke', {
+      kind: 'mandate-rally',
+      purpose: 'Sandbags',
+      place: 'The dyke',
+      until: commons.place.in({ days: 5 }),
+    });
+    const call = { kind: 'emergency', title: 'The dyke', place: 'The dyke', [`proposals.${rally}:boolean`]: 'true' };
+    const at = (await chair.send('/sessions', call)).location as string;
+    await commons.place.passes({ minutes: 30 });
+    for (const one of [steward, member]) await (one as Browser).send(`${at}/presence`);
+    await chair.send(`${at}/opening`);
+    await chair.send(`${at}/votes`, { proposal: rally });
+    await commons.place.passes({ minutes: 16 });
+    const { text } = await chair.open(at);
+    expect(text).toContain('It did not pass at this session.');
+    expect(text).not.toContain('Put it to the vote');
+  });
+});
+
+describe('the time of a session', () => {
+  const NOW = Date.parse('2147-03-01T12:00:30Z');
+  const begins = (beginsAt?: string) =>
+    sessionOf(
+      Object.assign(new FilledSession(), { kind: 'ordinary', title: 'Spring', place: 'Hall', beginsAt }),
+      'Europe/Lisbon',
+      NOW,
+    ).beginsAt;
+
+  test('is the community’s, summer and winter', () => {
+    expect([begins('2147-03-02T18:00'), begins('2147-07-02T18:00')]).toEqual([
+      '2147-03-02T18:00:00.000Z',
+      '2147-07-02T17:00:00.000Z',
+    ]);
+  });
+
+  test('is at once where it has just passed, as it takes time to fill in a form', () => {
+    expect([begins('2147-03-01T12:00'), begins('2147-03-01T11:10'), begins()]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
+    expect(begins('2147-03-01T10:00')).toBe('2147-03-01T10:00:00.000Z');
+  });
+});

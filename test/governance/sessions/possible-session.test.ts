@@ -1,0 +1,183 @@
+// What pages offer people to do with a session: no more than the decisions allow.
+import { describe, expect, test } from '@jest/globals';
+import { FOUNDING_RULES, type Admission, type Rules } from '#community';
+import {
+  callableBy,
+  isForEmergency,
+  keptAway,
+  possibleWithSession,
+  protocolStatus,
+  sessionsAhead,
+  sessionsOver,
+  sessionsView,
+  type Measure,
+  type PossibleWithSession,
+  type PresenceEvent,
+  type SessionEvent,
+  type SessionKind,
+  type SessionRow,
+} from '#governance';
+import { after, type Event, type Instant, type Role } from '#kernel';
+import { NOON, recorded, type Past } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
+import { ILMARI, inDeliberation, measure, NOOR, P, ZARA } from '../village.ts';
+
+const emergency = {
+  conveners: ['guardian'],
+  notice: { minutes: 30 },
+  voting: { minutes: 15 },
+  decision: FOUNDING_RULES.decision.ordinary,
+  presence: { n: 1, d: 3 },
+  effect: { days: 14 },
+  every: { days: 30 },
+} as const;
+const rules: Rules = { ...FOUNDING_RULES, emergency };
+const ENDS = after(NOON, { hours: 12 });
+
+const called = (
+  session: string,
+  kind: SessionKind = 'ordinary',
+  by = NOOR,
+  beginsAt: Instant = NOON,
+): SessionEvent => ({
+  type: 'SessionConvened',
+  data: {
+    session,
+    kind,
+    by,
+    title: 'Spring',
+    place: 'Main hall',
+    beginsAt,
+    endsAt: after(beginsAt, { hours: 12 }),
+    agenda: kind === 'ordinary' ? [] : [{ proposal: P, textRevision: 1 }],
+  },
+});
+const opened = (session: string): SessionEvent => ({ type: 'SessionOpened', data: { session, by: NOOR } });
+const closed = (session: string, more: object = {}): SessionEvent => ({
+  type: 'SessionClosed',
+  data: { session, reason: 'Closed', by: NOOR, ...more },
+});
+const came: PresenceEvent = { type: 'CheckedIn', data: { session: 's', person: NOOR } };
+const tablesOf = (past: readonly Event[]) => tablesAfter(sessionsView, recorded(past as Past[]) as never);
+
+interface Looking {
+  readonly roles?: readonly Role[];
+  readonly person?: string;
+  readonly now?: Instant;
+  readonly admissions?: readonly Admission[];
+}
+
+/** The names of what is possible. */
+function possible(
+  past: readonly Event[],
+  { roles = [], person = NOOR, now = NOON, admissions = [{ from: 1 }] as never }: Looking = {},
+): string[] {
+  const sessions = tablesOf(past);
+  const governance = tablesAfter(protocolStatus, recorded([...inDeliberation, ...past] as Past[]) as never);
+  const found = possibleWithSession(
+    { sessions, governance, rules },
+    { person, linked: true, member: true, roles, parties: [] },
+    sessions.session.get('s') as SessionRow,
+    admissions,
+    now,
+  );
+  return (Object.keys(found) as (keyof PossibleWithSession)[]).filter((one) =>
+    one === 'vote' ? found.vote.length > 0 : found[one],
+  );
+}
+
+describe('with a session', () => {
+  test('members can check in while it runs, and out once they are in', () => {
+    expect(possible([called('s')], { now: after(NOON, { minutes: -1 }) })).toEqual([]);
+    expect(possible([called('s')])).toEqual(['checkIn']);
+    expect(possible([called('s'), came])).toEqual(['checkOut']);
+    expect(possible([called('s')], { now: ENDS })).toEqual([]);
+    expect(possible([called('s')], { admissions: [] })).toEqual([]);
+    expect(possible([called('s'), opened('s'), came, closed('s')], { roles: ['steward'] })).toEqual([]);
+  });
+
+  test('stewards can open it when it begins, then minute and close it; before that they can call it off', () => {
+    const roles = ['steward'] as const;
+    expect(possible([called('s')], { roles, now: after(NOON, { days: -1 }) })).toEqual(['revise', 'callOff']);
+    expect(possible([called('s')], { roles })).toEqual(['checkIn', 'attendance', 'open', 'revise', 'callOff']);
+    expect(possible([called('s'), opened('s')], { roles })).toEqual([
+      'checkIn',
+      'attendance',
+      'note',
+      'revise',
+      'close',
+    ]);
+  });
+
+  test('in an emergency those whom the charter names lead it, have its proposals voted on, and end only their own', () => {
+    const roles = ['guardian'] as const;
+    const held = [called('s', 'emergency'), opened('s')];
+    expect(possible(held, { roles: ['steward'] })).toEqual(['checkIn']);
+    expect(possible(held, { roles })).toEqual(['checkIn', 'note', 'vote', 'close']);
+    expect(possible(held, { roles, person: ZARA })).toEqual(['checkIn', 'note', 'vote']);
+    expect(possible([...held, { type: 'ProposalWithdrawn', data: { proposal: P } }], { roles })).toEqual([
+      'checkIn',
+      'note',
+      'close',
+    ]);
+    expect(
+      possible([called('s', 'emergency'), called('other', 'emergency', ZARA), opened('other')], { roles }),
+    ).toEqual(['checkIn', 'callOff']);
+  });
+});
+
+describe('to call a session', () => {
+  test('takes a role that the charter names', () => {
+    const kinds = (...roles: Role[]) =>
+      callableBy({ person: NOOR, linked: true, member: true, roles, parties: [] }, rules);
+    expect([kinds(), kinds('steward'), kinds('guardian'), kinds('steward', 'guardian')]).toEqual([
+      [],
+      ['ordinary'],
+      ['emergency'],
+      ['ordinary', 'emergency'],
+    ]);
+    expect(
+      callableBy({ person: NOOR, linked: true, member: true, roles: ['guardian'], parties: [] }, FOUNDING_RULES),
+    ).toEqual([]);
+  });
+
+  test('in an emergency waits for another one, and for some time after the last', () => {
+    const away = (by: string, ...past: readonly SessionEvent[]) => keptAway(tablesOf(past), by, emergency);
+    const other = called('other', 'emergency', ZARA);
+    expect(away(NOOR, other)).toEqual({});
+    expect(away(ZARA, other)).toEqual({ by: 'other' });
+    expect(away(NOOR, other, opened('other'))).toEqual({ by: 'other' });
+    expect(away(NOOR, other, opened('other'), closed('other'))).toEqual({ until: after(NOON, emergency.every) });
+    // Where no vote was opened, it counts for its convener alone.
+    expect(away(NOOR, other, opened('other'), closed('other', { idle: true }))).toEqual({});
+    expect(away(ZARA, other, opened('other'), closed('other', { idle: true }))).toEqual({
+      until: after(NOON, emergency.every),
+    });
+  });
+
+  test('in an emergency is for barriers, rallies, and clauses with an end', () => {
+    const barrier: Measure = {
+      kind: 'raise-barrier',
+      scope: { materials: 'all', parties: 'all-external', exceptions: [] },
+      transit: 'return',
+      reasons: 'So.',
+      until: ENDS,
+    };
+    expect(
+      [barrier, measure, { ...measure, until: ENDS }, { kind: 'resolution' } as const].map((one) =>
+        isForEmergency(one),
+      ),
+    ).toEqual([true, false, true, false]);
+  });
+});
+
+test('sessions to come are listed by when they begin, those that are over by their calls', () => {
+  const [late, soon, over] = [
+    called('late', 'ordinary', ILMARI, after(NOON, { days: 9 })),
+    called('soon'),
+    called('over'),
+  ];
+  const tables = tablesOf([over, late, soon, opened('over'), closed('over')]);
+  expect(sessionsAhead(tables).map(({ key }) => key)).toEqual(['soon', 'late']);
+  expect(sessionsOver(tables).rows.map(({ key }) => key)).toEqual(['over']);
+});

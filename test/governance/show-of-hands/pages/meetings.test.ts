@@ -1,0 +1,213 @@
+// A small group decides without waiting: by closing a vote early, and by a show of hands.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { Commons, told, type Person } from '../../../journeys/people.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+
+const SMALL_GROUP = {
+  reading: { seconds: 0 },
+  voting: { days: 3 },
+  contest: { close: { days: 2 } },
+  token: { days: 365 },
+  earlyClose: true,
+  showOfHands: true,
+};
+
+let commons: Commons;
+let zara: Browser;
+
+beforeAll(async () => {
+  commons = await Commons.found({ rules: SMALL_GROUP });
+  zara = await browserOf(commons.place.service, commons.zara.id);
+});
+afterAll(() => commons.close());
+
+/** Oren proposes it and Zara admits it. Returns its path. */
+async function admitted(title: string): Promise<string> {
+  const { body } = await commons.oren.posts('/proposals', {
+    title,
+    prose: 'As told.',
+    measure: { kind: 'resolution' },
+  });
+  const at = `/proposals/${body.id}`;
+  await commons.oren.posts(`${at}/submission`);
+  await commons.zara.posts(`${at}/admission`);
+  return at;
+}
+
+/** Reads a path once the service has done what it owes. */
+const settled = async (path: string) =>
+  (await commons.zara.reads(path, await commons.place.passes({ seconds: 1 }))).body;
+
+describe('closing early', () => {
+  async function opened(title: string): Promise<string> {
+    const at = await admitted(title);
+    await commons.zara.posts(`${at}/freeze`);
+    await settled(at);
+    return at;
+  }
+  const votes = (who: Person, at: string, choice: string) => who.puts(`${at}/ballot`, { choice });
+
+  test('three founders vote 3 to 0, and one button puts the decision in force', async () => {
+    const at = await opened('Soup on Fridays');
+    for (const who of [commons.zara, commons.oren]) await votes(who, at, 'yes');
+    expect((await zara.open(at)).text).toContain('1 person has not voted yet.');
+    expect(told(await commons.zara.posts(`${at}/early-close`))).toBe('409 BallotsMissing');
+
+    await votes(commons.iva, at, 'yes');
+    expect((await zara.open('/')).text).toContain('Everybody has voted on “Soup on Fridays”');
+    expect((await zara.open(at)).text).toContain('Close the vote now');
+    expect((await new Browser(commons.place.service.url).open(at)).text).not.toContain('Everybody has voted');
+    expect((await zara.send(`${at}/early-close`)).location).toBe(at);
+
+    const proposal = await settled(at);
+    expect(proposal).toMatchObject({ state: 'enacted', certificate: { yes: 3, no: 0, closedEarly: true } });
+    expect(proposal.closesAt < commons.place.in({})).toBe(true);
+    expect((await settled(`${at}/recount`)).agrees).toBe(true);
+  });
+
+  test('a split vote waits until no ballot has changed for a while, and its result can be disputed', async () => {
+    const at = await opened('Bread on Mondays');
+    for (const who of [commons.zara, commons.oren]) await votes(who, at, 'no');
+    await votes(commons.iva, at, 'yes');
+    expect((await zara.open(at)).text).toContain('If no ballot changes, a steward can close the vote from');
+
+    await commons.place.passes({ hours: 7 });
+    await votes(commons.oren, at, 'yes');
+    await commons.place.passes({ hours: 7 });
+    expect((await zara.send(`${at}/early-close`)).text).toContain('A ballot was cast or changed too recently.');
+    expect((await zara.open('/')).text).not.toContain('Everybody has voted');
+
+    await commons.place.passes({ minutes: 12 });
+    expect((await zara.send(`${at}/early-close`)).location).toBe(at);
+    expect(await settled(at)).toMatchObject({ state: 'contestable', extended: null, certificate: { yes: 2, no: 1 } });
+  });
+
+  test('a withdrawn ballot is missing again', async () => {
+    const at = await opened('Tea on Sundays');
+    for (const who of [commons.zara, commons.oren, commons.iva]) await votes(who, at, 'yes');
+    await commons.iva.deletes(`${at}/ballot`);
+    expect(told(await commons.zara.posts(`${at}/early-close`))).toBe('409 BallotsMissing');
+  });
+});
+
+describe('a show of hands', () => {
+  let [oren, iva] = [] as unknown as [Browser, Browser];
+  let [at, session] = ['', ''];
+  const idOf = (path: string): string => path.split('/')[2] as string;
+  const ticks = (name: string, people: readonly Person[], type = '') =>
+    Object.fromEntries(people.map(({ id }) => [`${name}.${id}${type}`, 'true']));
+  const founders = () => [commons.zara, commons.oren, commons.iva];
+  const count = (yes: number, no: number, present = founders()) => ({
+    ...ticks('present', present),
+    yes: `${yes}`,
+    no: `${no}`,
+    abstain: '0',
+  });
+
+  async function convened(proposal: string, days: number): Promise<string> {
+    const called = await zara.send('/sessions', {
+      kind: 'ordinary',
+      title: 'Spring meeting',
+      place: 'The shed',
+      beginsAt: commons.place.in({ days, hours: 1 }).slice(0, 16),
+      [`proposals.${idOf(proposal)}:boolean`]: 'true',
+      items: 'Soup',
+    });
+    return called.location as string;
+  }
+  const calls = (proposal: string, of: string) =>
+    zara.send(`${proposal}/show-of-hands`, { session: idOf(of), 'hidden.textRevision:number': '1' });
+
+  beforeAll(async () => {
+    [oren, iva] = [
+      await browserOf(commons.place.service, commons.oren.id),
+      await browserOf(commons.place.service, commons.iva.id),
+    ];
+    at = await admitted('A footbridge');
+  });
+
+  test('needs a session with three days’ notice', async () => {
+    expect((await zara.open(at)).html).toContain(`/sessions/new?kind=ordinary&amp;proposal=${idOf(at)}`);
+    const soon = await convened(at, 2);
+    expect((await zara.open(soon)).text).toContain('It is too late to call a show of hands for this session.');
+    expect((await calls(at, soon)).text).toContain('The session begins too soon to decide this.');
+    await zara.send(`${soon}/cancellation`, { reason: 'Too soon.' });
+  });
+
+  test('is called from the agenda, where it then stays, and takes no ballots', async () => {
+    session = await convened(at, 3);
+    expect((await zara.open(session)).text).toContain('Decide it by a show of hands');
+    expect((await zara.open(`${at}/show-of-hands`)).text).toContain('Spring meeting');
+    expect((await calls(at, session)).location).toBe(at);
+    expect((await zara.send(`${session}/agenda`, { items: 'Soup' })).text).toContain('must stay on the agenda');
+
+    await commons.place.passes({ days: 3, hours: 1 });
+    expect(told(await commons.iva.puts(`${at}/ballot`, { choice: 'yes' }))).toBe('409 VotingNotOpen');
+    expect((await iva.open(at)).text).toContain('There is no online vote');
+  });
+
+  test('among three founders, has the proposer name the other two as tellers', async () => {
+    expect((await zara.open(at)).text).toContain('It needs two tellers to count the hands. Oren can do this.');
+    expect((await oren.open('/')).text).toContain('“A footbridge” needs two tellers');
+    expect((await oren.open(`${at}/tellers`)).text).toContain('Name these two');
+    expect((await oren.send(`${at}/tellers`, ticks('tellers', [commons.zara, commons.iva]))).location).toBe(at);
+    expect((await iva.open(session)).text).toContain('Tellers: Zara and Iva.');
+    expect((await new Browser(commons.place.service.url).open(session)).text).not.toContain('Iva');
+  });
+
+  test('has a steward tick off who is there, without removing anybody who checked in meanwhile', async () => {
+    await zara.send(`${session}/opening`);
+    const mara = await commons.member('Mara');
+    await iva.send(`${session}/presence`);
+    expect(
+      (await zara.send(`${session}/attendance`, ticks('present', [commons.zara, commons.oren, mara], ':boolean')))
+        .location,
+    ).toBe(session);
+    expect((await zara.open(session)).text).toContain('4 people have checked in.');
+    // Mara joined after the freeze.
+    expect((await iva.open(`${at}/hands`)).text).toMatch(/Iva Oren Zara Hands for/);
+    expect((await iva.send(`${at}/hands`, count(3, 1, [...founders(), mara]))).text).toContain('is not on the roll');
+
+    await zara.send(`${session}/attendance`, ticks('before', [mara], ':boolean'));
+    expect((await zara.open(`${session}/minutes`)).text).toContain('Three members were there. Iva, Oren');
+    expect((await zara.send(`${session}/attendance`, { 'present.nobody:boolean': 'true' })).status).toBe(400);
+  });
+
+  test('is mentioned before the session is closed without it', async () => {
+    const { text } = await zara.open(`${session}/close`);
+    expect(text).toContain('“A footbridge” has not been decided.');
+    expect(text).toContain('Nothing has been written down about “Soup”.');
+  });
+
+  test('decides once both tellers enter the same count, and can be disputed even if it is unanimous', async () => {
+    expect((await iva.open('/')).text).toContain('Count the hands on “A footbridge”');
+    expect((await oren.open(`${at}/hands`)).text).toContain('You are not a teller for this proposal.');
+    expect((await iva.send(`${at}/hands`, count(3, 0))).location).toBe(session);
+    await zara.send(`${at}/hands`, count(2, 1));
+    expect((await iva.open(session)).text).toContain('The tellers’ figures or lists of people differ.');
+
+    await zara.send(`${at}/hands`, count(3, 0));
+    await zara.send(`${session}/close`);
+    const hands = { session: idOf(session), present: 3, tellers: [commons.iva.id, commons.zara.id] };
+    expect(await settled(at)).toMatchObject({ state: 'contestable', certificate: { yes: 3, no: 0, roll: 3, hands } });
+    expect(await settled(`${at}/recount`)).toMatchObject({ agrees: true, recounted: { yes: 3, hands } });
+
+    await commons.place.passes({ days: 2 });
+    expect((await oren.open(`${session}/minutes`)).text).toMatch(
+      /Result: passed \(by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present; 3 on the roll\) Tellers: Iva and Zara\..* Enacted/,
+    );
+  });
+
+  test('goes back to discussion if its session is called off or never held', async () => {
+    const proposal = await admitted('A bench');
+    const off = await convened(proposal, 3);
+    await calls(proposal, off);
+    await zara.send(`${off}/cancellation`, { reason: 'Snow.' });
+    expect(await settled(proposal)).toMatchObject({ state: 'deliberation', meeting: null });
+
+    await calls(proposal, await convened(proposal, 3));
+    expect((await settled(proposal)).state).toBe('frozen');
+    await commons.place.passes({ days: 4 });
+    expect((await settled(proposal)).state).toBe('deliberation');
+  });
+});

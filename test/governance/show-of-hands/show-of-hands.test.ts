@@ -1,0 +1,214 @@
+// A session decides by a show of hands.
+import { describe, expect, test } from '@jest/globals';
+import { charter, communityView, membership, type Rules } from '#community';
+import {
+  countingHands,
+  isClose,
+  namingTellers,
+  proposal,
+  protocolStatus,
+  showOfHands,
+  takingAttendance,
+  TELLERS,
+  type PollingEvent,
+  type ProposalEvent,
+  type ProposedText,
+  type Session,
+} from '#governance';
+import { after } from '#kernel';
+import { addressed, telling, worded, type NoticeTables } from '#personal/notices';
+import { folded, given, NOON, recorded } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
+import {
+  admitted,
+  admittedBy,
+  AT_ONCE,
+  drafted,
+  frozen,
+  ILMARI,
+  inDeliberation,
+  inForce,
+  member,
+  NOOR,
+  OPENS,
+  ORDINARY,
+  P,
+  sealed,
+  steward,
+  STRANGER,
+  submitted,
+  text,
+  ZARA,
+} from '../village.ts';
+
+const SESSION: Session = {
+  session: 's',
+  kind: 'ordinary',
+  by: ZARA,
+  title: 'Spring',
+  beginsAt: OPENS,
+  endsAt: after(OPENS, { hours: 12 }),
+  agenda: [{ proposal: P, textRevision: 1 }],
+  open: true,
+};
+const sessions = (change: Partial<Session> = {}) => ({ sessions: { present: [{ ...SESSION, ...change }] } });
+const ruled = (rules: Partial<Rules>) => ({
+  charter: folded(charter, ...inForce, {
+    type: 'RulesChanged',
+    data: { proposal: 'r', rules: { ...AT_ONCE, ...rules }, charterRevision: 1 },
+  }),
+});
+const forHands = { type: 'ProposalFrozen', data: { ...frozen().data, meeting: 's' } } as ProposalEvent;
+const awaited = { proposal: folded(proposal, ...inDeliberation, forHands, sealed()) };
+
+describe('calling a show of hands', () => {
+  const call = (context: object, written: ProposedText = text) =>
+    given(
+      showOfHands,
+      drafted(ILMARI, 1, written),
+      submitted,
+      admittedBy(),
+      { membership: steward },
+      ruled({ showOfHands: true }),
+      sessions(),
+      context,
+    ).when('CallShowOfHands', { proposal: P, session: 's', textRevision: 1 }, { actor: ZARA });
+
+  test('freezes the text for the session, under the usual rule and with nothing that could extend it', () => {
+    const { state } = call({});
+    expect(state).toMatchObject({ status: 'frozen', frozen: { meeting: 's', rule: ORDINARY, opensAt: OPENS } });
+    for (const term of ['lateSwing', 'outage', 'canvass']) expect(state).not.toHaveProperty(`frozen.${term}`);
+  });
+
+  test('needs the charter’s leave, a place on an ordinary agenda, three days and the reading time', () => {
+    call(ruled({})).thenRefused('NoShowOfHands');
+    call(sessions({ agenda: [] })).thenRefused('NotOnSessionAgenda');
+    call(sessions({ kind: 'emergency' })).thenRefused('NotOnSessionAgenda');
+    call({
+      ...ruled({ showOfHands: true, reading: {} }),
+      ...sessions({ beginsAt: after(NOON, { hours: 71 }) }),
+    }).thenRefused('SessionTooSoon');
+    call(ruled({ showOfHands: true, reading: { days: 4 } })).thenRefused('SessionTooSoon');
+  });
+
+  test('is not for changing the rules, nor for a secret vote', () => {
+    call({}, { ...text, measure: { kind: 'change-rules', rules: { sponsors: 3 } } }).thenRefused('NotForShowOfHands');
+    const privacy = { usual: 'secret', persons: 'secret', allowed: [], trustees: 2, release: { days: 2 } } as const;
+    call(ruled({ showOfHands: true, privacy })).thenRefused('NotForShowOfHands');
+  });
+});
+
+test('members are told of a show of hands when it is called', () => {
+  given(telling, forHands).thenOwed(`vote-opens.${P}`);
+  const tables = {
+    governance: tablesAfter(protocolStatus, recorded([...inDeliberation, forHands])),
+    community: tablesAfter(communityView, []),
+  } as NoticeTables;
+  const { facts } = addressed({ kind: 'vote-opens', subject: P, since: NOON }, tables, NOON) ?? {};
+  expect(facts && worded('vote-opens', facts, 'en', { timeZone: 'UTC', url: '' }).text).toMatch(
+    /will be decided by a show of hands at the session on Wednesday, June 24/,
+  );
+});
+
+const named = { proposal: P, round: 1, station: TELLERS.station, name: 'Show of hands', officers: [NOOR, STRANGER] };
+const staffed: PollingEvent = { type: 'StationOpened', data: named };
+
+describe('tellers', () => {
+  const town = {
+    ...awaited,
+    membership: steward,
+    representatives: [],
+    stewards: 3,
+    officers: { [NOOR]: member, [STRANGER]: member },
+  };
+  const names = (tellers: readonly string[], actor = ZARA) =>
+    ['NameTellers', { proposal: P, tellers }, { actor }] as const;
+
+  test('are named by two stewards', () => {
+    const proposed: PollingEvent = { type: 'StationProposed', data: { ...named, steward: ZARA } };
+    given(namingTellers, town)
+      .when(...names(named.officers))
+      .then(proposed);
+    given(namingTellers, town, proposed)
+      .when(...names(named.officers))
+      .thenRefused('AnotherSteward');
+    given(namingTellers, town, proposed)
+      .when(...names(named.officers, ILMARI))
+      .then(staffed);
+  });
+
+  test('are named by one, if they are the only other stewards', () => {
+    given(namingTellers, town, { officers: { [NOOR]: steward, [STRANGER]: steward } })
+      .when(...names(named.officers))
+      .then(staffed);
+  });
+
+  test('are neither the steward who names them, nor the proposer, nor an arbiter', () => {
+    const arbiter = folded(membership, admitted(NOOR, ['member', 'arbiter']));
+    given(namingTellers, town)
+      .when(...names([ZARA, ILMARI]))
+      .thenRefused('TellerIsParty', { tellers: [ZARA, ILMARI] });
+    given(namingTellers, town, { officers: { [NOOR]: arbiter, [STRANGER]: member } })
+      .when(...names(named.officers))
+      .thenRefused('TellerIsParty', { tellers: [NOOR] });
+  });
+});
+
+describe('the count', () => {
+  const room = { ...awaited, ...sessions(), membership: member, arrivals: [11, 12, 13] };
+  const counts = (actor: string, yes = 2, rehearsed = false) =>
+    [
+      'CountHands',
+      { proposal: P, present: [], yes, no: 1, abstain: 0 },
+      { actor, now: OPENS, ...(rehearsed ? { rehearsed } : {}) },
+    ] as const;
+  const eventsOf = ({
+    decision,
+  }: {
+    readonly decision: { readonly accepted: boolean; readonly events?: readonly PollingEvent[] };
+  }) => decision.events ?? [];
+  const first = eventsOf(given(countingHands, staffed, room).when(...counts(NOOR)));
+  const second = (context: object, ...asked: Parameters<typeof counts>) =>
+    given(countingHands, staffed, first, room, context).when(...counts(...asked));
+
+  test('stands once both tellers enter the same figures and the same people', () => {
+    const agreed = eventsOf(second({}, STRANGER));
+    expect(agreed).toMatchObject([{ type: 'BatchAgreed', data: { officers: [NOOR, STRANGER] } }]);
+    for (const differing of [
+      second({}, STRANGER, 1),
+      second({ arrivals: [11, 12, 14] }, STRANGER),
+      second({}, STRANGER, 2, true),
+    ])
+      expect(eventsOf(differing)).toMatchObject([{ type: 'BatchEntered' }]);
+    second({}, NOOR).thenRefused('SecondOfficerNeeded');
+    given(countingHands, staffed, first, agreed, room)
+      .when(...counts(NOOR, 1))
+      .thenRefused('HandsCounted');
+  });
+
+  test('has no more hands than people, and is entered while the session is open', () => {
+    second({}, STRANGER, 3).thenRefused('HandsDoNotFit', { hands: 4, present: 3 });
+    second(sessions({ open: false }), STRANGER).thenRefused('SessionNotOpen');
+  });
+
+  test('is close by however much it was won, since every hand went through the tellers', () => {
+    const won = { yes: 15, no: 4, abstain: 0, roll: 25, rule: ORDINARY, outcome: 'passed' } as const;
+    expect([isClose(won), isClose({ ...won, hands: { session: 's', present: 19, tellers: [] } })]).toEqual([
+      false,
+      true,
+    ]);
+  });
+});
+
+test('only a steward ticks people off, only members, and only at an ordinary session', () => {
+  const marks = (context: object) =>
+    given(
+      takingAttendance,
+      { session: SESSION, membership: steward, admissions: member.admissions ?? [] },
+      context,
+    ).when('MarkPresent', { session: 's', person: ILMARI }, { actor: ZARA, now: OPENS });
+  marks({}).then({ type: 'MarkedPresent', data: { session: 's', person: ILMARI, by: ZARA } });
+  marks({ membership: member }).thenRefused('StewardRequired');
+  marks({ admissions: [] }).thenRefused('NoVoteHere');
+  marks({ session: { ...SESSION, kind: 'emergency' } }).thenRefused('OwnCheckInOnly');
+});

@@ -1,0 +1,211 @@
+// Signs of life while a vote is open: what of them an outage is, and how it extends the vote.
+import { describe, expect, test } from '@jest/globals';
+import { faultOfRules, FOUNDING_RULES, sameRules } from '#community';
+import {
+  availability,
+  availabilityConfirming,
+  availabilityWatching,
+  confirming,
+  missedIn,
+  outageIn,
+  proposal,
+  pollsClosing,
+  protocolStatus,
+  voting,
+  type Availability,
+  type AvailabilityEvent,
+  type PresentProposal,
+  type ProposalEvent,
+} from '#governance';
+import { after, msOf, type Duration } from '#kernel';
+import { at, folded, given, type Past } from '../../support/given.ts';
+import { CLOSES, EXTENDED_TO, frozen, inDeliberation, OPENS, P, pollsClosed, sealed } from '../village.ts';
+
+const HALF_AN_HOUR = 1_800_000;
+const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+const opened = (late: Duration = {}): Past<ProposalEvent> =>
+  at(
+    { type: 'VotingOpened', data: { proposal: P, closesAt: CLOSES, watched: true } },
+    { time: msOf(after(OPENS, late)) },
+  );
+const open = (late: Duration = {}): readonly Past<ProposalEvent>[] => [
+  ...inDeliberation,
+  { ...freeze, data: { ...freeze.data, outage: { hours: 1 } } },
+  sealed(),
+  opened(late),
+];
+
+const into = (time: Duration) => after(OPENS, time);
+const watched = (place: { time: string; position?: number } = { time: OPENS }): Past<AvailabilityEvent> =>
+  at(
+    {
+      type: 'AvailabilityWatched',
+      data: {
+        proposal: P,
+        since: place.time,
+        until: CLOSES,
+        everyMs: HALF_AN_HOUR,
+        next: after(place.time, { minutes: 30 }),
+      },
+    },
+    { ...place, time: msOf(place.time) },
+  );
+const sign = (time: string, position = 20, last = false): Past<AvailabilityEvent> =>
+  at(
+    { type: 'AvailabilityConfirmed', data: last ? {} : { next: after(time, { minutes: 30 }) } },
+    { time: msOf(time), position },
+  );
+
+describe('signs of life', () => {
+  test('are owed from the opening of a vote that an outage would extend until its close, and by no other vote', () => {
+    const body = { proposal: P, since: OPENS };
+    given(availabilityWatching, opened()).thenRuns(P, { command: 'WatchAvailability', body });
+    given(availabilityWatching, opened(), watched()).thenOwed();
+    given(availabilityWatching, { type: 'VotingOpened', data: { proposal: P, closesAt: CLOSES } }).thenOwed();
+    given(availabilityConfirming, watched()).thenRuns(
+      'self',
+      { command: 'ConfirmAvailability', body: {} },
+      into({ minutes: 30 }),
+    );
+    given(availabilityConfirming, watched(), sign(into({ minutes: 30 }))).thenRuns(
+      'self',
+      { command: 'ConfirmAvailability', body: {} },
+      into({ hours: 1 }),
+    );
+    given(availabilityConfirming, watched(), sign(CLOSES, 20, true)).thenOwed();
+  });
+
+  test('come twice in the time that a vote bears without one, once each, whoever gives them', () => {
+    const watch = { proposal: folded(proposal, ...open()) };
+    given(confirming, watch).when('WatchAvailability', { proposal: P, since: OPENS }, { now: OPENS }).then(watched());
+    given(confirming, watched(), watch)
+      .when('ConfirmAvailability', {}, { now: into({ minutes: 30 }) })
+      .then(sign(into({ minutes: 30 })));
+    given(confirming, watched(), sign(into({ minutes: 30 })), watch)
+      .when('ConfirmAvailability', {}, { now: into({ minutes: 30 }) })
+      .thenRefused('NotYetDue', { due: into({ hours: 1 }) });
+    given(confirming, watched(), watch)
+      .when('ConfirmAvailability', {}, { now: CLOSES })
+      .then(sign(CLOSES, 20, true));
+    given(confirming, watch).when('ConfirmAvailability', {}).thenRefused('NotYetDue');
+  });
+
+  test('of another vote that opens meanwhile do not put off the next one', () => {
+    const { decision } = given(confirming, watched(), { proposal: folded(proposal, ...open()) }).when(
+      'WatchAvailability',
+      { proposal: P, since: OPENS },
+      { now: into({ minutes: 20 }) },
+    );
+    expect(decision).toMatchObject({ accepted: true, events: [{ data: { next: into({ minutes: 30 }) } }] });
+  });
+});
+
+describe('an outage', () => {
+  const vote = (late: Duration = {}) =>
+    folded(proposal, ...open(late), at(pollsClosed, { position: 42 })) as PresentProposal;
+  const missed = (signs: readonly Past<AvailabilityEvent>[], of = vote()) =>
+    missedIn(of, folded(availability, ...signs));
+
+  test('is a time without a sign that is longer than the charter bears, by the log’s clock', () => {
+    const away = { from: into({ days: 1 }), to: into({ days: 1, hours: 9 }) };
+    expect(missed([watched({ time: away.from }), sign(away.to)])).toEqual([away]);
+    expect(missed([watched({ time: away.from }), sign(into({ days: 1, hours: 1 }))])).toEqual([]);
+    // It had not ended yet when the polls closed: nothing that comes later changes how they did.
+    expect(missed([watched({ time: away.from }), sign(away.to, 43)])).toEqual([]);
+  });
+
+  test('counts as far as the vote was to be open: also when it could not be opened in time', () => {
+    expect(missed([watched({ time: after(CLOSES, { minutes: -20 }) }), sign(after(CLOSES, { days: 1 }))])).toEqual([]);
+    expect(missed([], vote({ hours: 5 }))).toEqual([{ from: OPENS, to: into({ hours: 5 }) }]);
+    expect(
+      missed([watched({ time: after(OPENS, { days: -1 }) }), sign(into({ hours: 5 }))], vote({ hours: 5 })),
+    ).toEqual([{ from: OPENS, to: into({ hours: 5 }) }]);
+  });
+
+  const none = { roll: undefined, tally: undefined, swing: undefined };
+  const nineHours: Availability = folded(
+    availability,
+    watched({ time: into({ days: 1 }) }),
+    sign(into({ days: 1, hours: 9 })),
+  );
+  const close = (past: readonly Past<ProposalEvent>[], swing?: object) =>
+    given(voting, past, at(pollsClosed, { position: 42 }), {
+      ...none,
+      missed: missedIn(folded(proposal, ...past, at(pollsClosed, { position: 42 })) as PresentProposal, nineHours),
+      ...(swing ? { swing: swing as never } : {}),
+    }).when('CloseVoting', { proposal: P }, { now: CLOSES });
+  const goesOn: ProposalEvent = {
+    type: 'VotingExtended',
+    data: {
+      proposal: P,
+      reason: 'Outage',
+      pollsClosedAt: 42,
+      closesAt: after(CLOSES, { hours: 9 }),
+      missed: [{ from: into({ days: 1 }), to: into({ days: 1, hours: 9 }) }],
+      watched: true,
+    },
+  };
+
+  test('extends the vote by as long, once; and a swing at its new end extends it once more', () => {
+    close(open()).then(goesOn);
+    const again = [...open(), pollsClosed, goesOn];
+    close(again).then({ type: 'VotingClosed', data: { proposal: P, pollsClosedAt: 42 } });
+    const turned = {
+      before: { yes: 0, no: 3, abstain: 0, stampedLater: [] },
+      now: { yes: 9, no: 3, abstain: 0, stampedLater: [] },
+    };
+    expect(close(again, turned).decision).toMatchObject({
+      accepted: true,
+      events: [{ data: { reason: 'LateSwing' } }],
+    });
+    expect(folded(proposal, ...again)).toMatchObject({
+      status: 'voting',
+      extended: 'Outage',
+      frozen: { lateSwing: { until: after(EXTENDED_TO, { hours: 9 }) } },
+    });
+    given(pollsClosing, again).thenRuns(
+      P,
+      { command: 'ClosePolls', body: { proposal: P } },
+      after(CLOSES, { hours: 9 }),
+    );
+    given(protocolStatus, again).thenRow('proposal', P, {
+      state: 'voting',
+      extended: 'Outage',
+      closesAt: after(CLOSES, { hours: 9 }),
+    });
+  });
+
+  test('extends nothing where the charter does not ask for it', () => {
+    const {
+      data: { watched: _, ...plain },
+    } = opened() as Extract<ProposalEvent, { type: 'VotingOpened' }>;
+    const {
+      data: { outage: __, ...asked },
+    } = freeze;
+    close([...inDeliberation, { ...freeze, data: asked }, sealed(), { type: 'VotingOpened', data: plain }]).then({
+      type: 'VotingClosed',
+      data: { proposal: P, pollsClosedAt: 42 },
+    });
+  });
+});
+
+test('a short vote bears an outage of half its time, and one of minutes has no signs', () => {
+  const fixed = (closesAt: string, outage: Duration = { hours: 12 }) =>
+    outageIn({ ...FOUNDING_RULES, outage }, OPENS, closesAt).outage;
+  expect([
+    fixed(CLOSES),
+    fixed(into({ hours: 6 })),
+    fixed(into({ minutes: 15 })),
+    fixed(into({ minutes: 10 })),
+  ]).toEqual([{ hours: 12 }, { seconds: 10_800 }, { seconds: 600 }, undefined]);
+  expect([fixed(CLOSES, {}), fixed(into({ hours: 6 }), { minutes: 20 })]).toEqual([undefined, { minutes: 20 }]);
+});
+
+test('a rule on outages is switched off by no time, and never fills the log with signs', () => {
+  expect(faultOfRules({ ...FOUNDING_RULES, outage: { minutes: 9 } })).toBe(
+    'an outage lasts between 10 minutes and 90 days',
+  );
+  for (const outage of [{}, { minutes: 10 }]) expect(faultOfRules({ ...FOUNDING_RULES, outage })).toBeUndefined();
+  const { outage: _, ...silent } = FOUNDING_RULES;
+  expect(sameRules(silent, { ...FOUNDING_RULES, outage: { hours: 0 } })).toBe(true);
+});

@@ -1,0 +1,321 @@
+// Recusal: who acts for a party has a part in whatever is decided about it, and judges nothing of that.
+import { expect, test } from '@jest/globals';
+import { FEATURE_MODULES } from '#app/app.module.ts';
+import { CHARTER_STREAM, memberStream, partyStream, personStream, type Clause } from '#community';
+import {
+  claimsAwaiting,
+  claimsStream,
+  commentStream,
+  disputesStream,
+  objectionsStream,
+  pollingStream,
+  pollingView,
+  proposalStream,
+  protocolStatus,
+  type ProposalEvent,
+} from '#governance';
+import { featuresOf } from '#http';
+import { after, commandIdOfRequest, SimulatedClock, type Event, type Recorded } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { CommandExecutor, recordedOf, type Views } from '#runtime';
+import { secrets } from '../../engine/runtime/service.ts';
+import { NOON, recorded } from '../../support/given.ts';
+import { inquireIn } from '../../support/inquire.ts';
+import { append } from '../../support/log-of.ts';
+import { MemoryLog } from '../../support/memory-log.ts';
+import { RememberedView, tablesAfter } from '../../support/memory-tables.ts';
+import {
+  admitted,
+  admittedBy,
+  certified,
+  drafted,
+  enacted,
+  frozen,
+  ILMARI,
+  inForce,
+  NOOR,
+  opened,
+  ORDINARY,
+  P,
+  pollsClosed,
+  sealed,
+  STRANGER,
+  submitted,
+  text,
+  votingClosed,
+  ZARA,
+} from '../village.ts';
+
+const [FERRY, CARTS] = ['0000000f-0000-5000-8000-000000000000', '0000000e-0000-5000-8000-000000000000'];
+const [AGENT, BELA, ID] = [
+  '0000000a-0000-5000-8000-000000000000',
+  '0000000b-0000-5000-8000-000000000000',
+  '0000000d-0000-5000-8000-000000000000',
+];
+const LATER = after(NOON, { days: 90 });
+const bindings = featuresOf(FEATURE_MODULES).flatMap((feature) => feature.bindings);
+
+const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+const veto = {
+  guardians: 2,
+  grounds: ['unlawful'],
+  window: { days: 3 },
+  override: ORDINARY,
+  voting: { days: 7 },
+} as const;
+const upToSubmission = [drafted(ILMARI, 1, { ...text, measure: { kind: 'expel-party', party: FERRY } }), submitted];
+const upToAdmission = [...upToSubmission, admittedBy()];
+const upToFreeze: ProposalEvent[] = [
+  ...upToAdmission,
+  {
+    ...freeze,
+    data: {
+      ...freeze.data,
+      canvass: { days: 2 },
+      aftermath: { contest: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 5 } }, veto },
+    },
+  },
+  sealed(),
+];
+const upToCanvass: ProposalEvent[] = [
+  ...upToFreeze,
+  opened,
+  pollsClosed,
+  { type: 'VotingClosed', data: { proposal: P, pollsClosedAt: 7, canvassUntil: LATER } },
+];
+const upToCertificate: ProposalEvent[] = [
+  ...upToFreeze,
+  opened,
+  pollsClosed,
+  votingClosed(7),
+  certified(5, 1, 'passed'),
+];
+const upToContest: ProposalEvent[] = [
+  ...upToCertificate,
+  { type: 'ProposalContestable', data: { proposal: P, until: LATER, outcome: 'passed' } },
+];
+const upToTimelock: ProposalEvent[] = [
+  ...upToCertificate,
+  { type: 'ProposalTimelocked', data: { proposal: P, reason: 'Certified', until: LATER, vetoUntil: LATER } },
+];
+
+/** NOOR and ZARA hold every office. NOOR acts for the ferry, as AGENT does, who is no member; ZARA did so until noon. */
+async function village(...past: readonly (readonly [stream: string, ...events: Event[]])[]) {
+  const clock = new SimulatedClock(NOON);
+  const log = new MemoryLog({ clock });
+  const history = (): Recorded[] => log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  const views: Views = {
+    read: (view, { asOf = log.head().position } = {}) =>
+      Promise.resolve({ position: asOf, tables: new RememberedView(view, history()).at(asOf) }) as never,
+  };
+  const executor = new CommandExecutor({
+    log,
+    catalogue,
+    bindings,
+    views,
+    secrets,
+    inquire: inquireIn(log, catalogue),
+    clock,
+  });
+  await append(log, CHARTER_STREAM, ...inForce);
+  for (const person of [NOOR, ZARA, ILMARI, BELA])
+    await append(log, memberStream(person), admitted(person, ['member', 'steward', 'guardian', 'arbiter']));
+  for (const party of [FERRY, CARTS])
+    await append(log, partyStream(party), {
+      type: 'PartyRegistered',
+      data: { party, kind: 'external', name: 'someone' },
+    });
+  for (const [person, until] of [
+    [NOOR, LATER],
+    [ZARA, NOON],
+    [AGENT, LATER],
+  ] as const) {
+    await append(log, personStream(person), {
+      type: 'PersonLinked',
+      data: { person, purpose: 'representative', party: FERRY, name: 'sealed', again: false },
+    });
+    await append(log, partyStream(FERRY), {
+      type: 'RepresentativeAppointed',
+      data: { party: FERRY, person, scope: ['transfers'], until, invitation: ID },
+    });
+  }
+  for (const [stream, ...events] of past) await append(log, stream, ...events);
+  let commands = 0;
+  /** @returns 'done', or the name under which it was refused */
+  const does = async (actor: string, command: string, body: object): Promise<string> => {
+    try {
+      await executor.execute({
+        command: executor.commandNamed(command, { proposal: P, ...body }),
+        actor,
+        commandId: commandIdOfRequest(actor, `${(commands += 1)}`),
+      });
+      return 'done';
+    } catch (error) {
+      if ('status' in (error as object)) return (error as Error).name;
+      throw error;
+    }
+  };
+  return { does, history };
+}
+
+const proposalOn = (events: readonly Event[]) => [proposalStream(P), ...events] as const;
+const objected = {
+  type: 'ObjectionMade',
+  data: { proposal: P, objection: ID, by: STRANGER, person: STRANGER, says: 'missing', grounds: 'sealed' },
+};
+const comment = {
+  type: 'CommentMade',
+  data: { comment: ID, proposal: P, author: STRANGER, shown: 'public', text: 'sealed' },
+};
+const claimed = {
+  type: 'ProvisionalBallotCast',
+  data: { proposal: P, round: 1, voter: STRANGER, choice: 'hidden', grounds: 'sealed' },
+};
+
+test.each([
+  ['admits a proposal about it', 'AdmitProposal', { textRevision: 1 }, [proposalOn(upToSubmission)]],
+  ['finds one inadmissible', 'FindInadmissible', { textRevision: 1, reason: 'r' }, [proposalOn(upToSubmission)]],
+  ['freezes one', 'FreezeProposal', { textRevision: 1 }, [proposalOn(upToAdmission)]],
+  [
+    'takes one over',
+    'TakeOverProposal',
+    {},
+    [
+      proposalOn(upToAdmission),
+      [memberStream(ILMARI), { type: 'MemberLeft', data: { person: ILMARI, roles: ['member'] } }],
+    ],
+  ],
+  [
+    'decides on its roll',
+    'FindOnObjection',
+    { objection: ID, finding: 'upheld', reason: 'r' },
+    [proposalOn(upToAdmission), [objectionsStream(P), objected]],
+  ],
+  [
+    'decides who had a vote on it',
+    'FindOnClaim',
+    { voter: STRANGER, finding: 'rejected', reason: 'r' },
+    [proposalOn(upToCanvass), [`ballot-${P}-${STRANGER}`, claimed]],
+  ],
+  ['ends the count of one', 'CloseCanvass', {}, [proposalOn(upToCanvass)]],
+  ['vetoes one', 'VetoProposal', { ground: 'unlawful', reasons: 'r' }, [proposalOn(upToTimelock)]],
+  [
+    'hides what is said of one',
+    'HideComment',
+    { comment: ID, reason: 'r' },
+    [proposalOn(upToAdmission), [commentStream(ID), comment]],
+    'NotImpartial',
+  ],
+] as const)('nobody who acts for a party %s', async (_, command, body, past, refused: string = 'OwnCase') => {
+  const { does } = await village(...(past as readonly (readonly [string, ...Event[]])[]));
+  expect([await does(NOOR, command, body), await does(ZARA, command, body)]).toEqual([refused, 'done']);
+});
+
+test('nobody who acts for a party counts papers on it', async () => {
+  const laidDown = (person: string) =>
+    [memberStream(person), { type: 'RoleLaidDown', data: { person, role: 'arbiter' } }] as const;
+  const { does } = await village(proposalOn(upToFreeze), ...[NOOR, ZARA, ILMARI].map(laidDown));
+  const opens = (...officers: readonly string[]) =>
+    does(BELA, 'OpenStation', { station: 'hall', name: 'Town hall', officers });
+  expect([await opens(NOOR, ZARA), await opens(ILMARI, ZARA), await opens(ZARA, STRANGER)]).toEqual([
+    'OfficerIsParty',
+    'OfficerIsParty',
+    'OfficerIsParty',
+  ]);
+});
+
+const dispute = {
+  type: 'DisputeOpened',
+  data: {
+    proposal: P,
+    dispute: ID,
+    round: 1,
+    by: STRANGER,
+    irregularity: 'miscount',
+    affected: 1,
+    remedy: 'recount',
+    reasons: 'sealed',
+    arbiters: 3,
+    until: LATER,
+  },
+};
+
+test('who acts for a party disputes a vote on it, and is not drawn to judge that', async () => {
+  const { does, history } = await village(proposalOn(upToContest), [disputesStream(P), dispute]);
+  expect(await does('system', 'DrawArbiters', { dispute: ID })).toBe('done');
+  expect(history().at(-1)).toMatchObject({ type: 'ArbitersDrawn', data: { candidates: [ZARA, BELA] } });
+  const disputes = (actor: string) =>
+    does(actor, 'OpenDispute', { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'r' });
+  expect([await disputes(AGENT), await disputes(STRANGER)]).toEqual(['done', 'NoStanding']);
+});
+
+const hall = (...officers: readonly string[]) => ({
+  proposal: P,
+  round: 1,
+  station: 'hall',
+  name: 'Town hall',
+  officers,
+});
+test.each([
+  ['has counted papers', pollingStream(P), [{ type: 'StationOpened', data: hall(ZARA, STRANGER) }]],
+  [
+    'has named who counts them',
+    pollingStream(P),
+    [
+      { type: 'StationProposed', data: { ...hall(STRANGER, AGENT), steward: ZARA } },
+      { type: 'StationOpened', data: hall(STRANGER, AGENT) },
+    ],
+  ],
+  [
+    'has found on a claim',
+    claimsStream(P),
+    [
+      {
+        type: 'ClaimJudged',
+        data: { proposal: P, round: 1, voter: STRANGER, finding: 'rejected', steward: ZARA, reason: 'sealed' },
+      },
+    ],
+  ],
+  [
+    'has found on an objection',
+    objectionsStream(P),
+    [
+      objected,
+      {
+        type: 'ObjectionJudged',
+        data: { proposal: P, objection: ID, steward: ZARA, finding: 'rejected', reasons: 'sealed' },
+      },
+    ],
+  ],
+] as const)('who %s is not drawn to judge that', async (_, stream, events) => {
+  const { does, history } = await village(proposalOn(upToContest), [stream, ...events], [disputesStream(P), dispute]);
+  expect(await does('system', 'DrawArbiters', { dispute: ID })).toBe('done');
+  expect(history().at(-1)).toMatchObject({ type: 'ArbitersDrawn', data: { candidates: [BELA] } });
+});
+
+test('a guardian suspends no clause that is about a party that it acts for; one that binds everybody is nobody’s own case', async () => {
+  const clauses: readonly Clause[] = [
+    { kind: 'untouchable', id: 'outside', materials: ['moss'], parties: 'all-external', exceptions: [] },
+    { kind: 'untouchable', id: 'carts', materials: ['moss'], parties: [CARTS], exceptions: [] },
+    { kind: 'dwell', id: 'stay', materials: ['moss'], longest: { days: 9 }, exceptions: [FERRY] },
+    { kind: 'two-person', id: 'pairs', materials: ['moss'], second: 'keeper' },
+  ];
+  const protocol = enacted(P, 2);
+  const { does } = await village([CHARTER_STREAM, { ...protocol, data: { ...protocol.data, clauses } } as Event]);
+  const suspends = async (actor: string) => {
+    const all: string[] = [];
+    for (const { id } of clauses)
+      all.push(await does(actor, 'SuspendClause', { protocol: 'moss-stays', clause: id, ground: 'endangers-people' }));
+    return all;
+  };
+  expect(await suspends(NOOR)).toEqual(['OwnCase', 'done', 'OwnCase', 'done']);
+  expect(await suspends(ZARA)).toEqual(['done', 'SuspendedBefore', 'done', 'SuspendedBefore']);
+});
+
+test('nothing of it waits on the page of who acts for the party', () => {
+  const votes = tablesAfter(protocolStatus, recorded(upToCanvass));
+  const polling = tablesAfter(pollingView, recorded([...upToCanvass, claimed as Event]));
+  const waits = (...parties: readonly string[]) =>
+    claimsAwaiting(polling, votes, { person: NOOR, linked: true, member: true, roles: ['steward'], parties }, 9).length;
+  expect([waits(), waits(CARTS), waits(FERRY)]).toEqual([1, 1, 0]);
+});

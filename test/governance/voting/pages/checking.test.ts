@@ -1,0 +1,122 @@
+// What anybody can check: how a vote was counted, and whether a receipt is genuine.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { renderToString } from 'preact-render-to-string';
+import { protocolStatus, type Certificate, type ProposalRow, type Recount } from '#governance';
+import { CountPage } from '#governance/voting/pages/count.page.tsx';
+import { isCircle, pairsOf } from '#governance/voting/pages/count.ts';
+import { passed, P } from '../../village.ts';
+import { Commons } from '../../../journeys/people.ts';
+import { recorded, type Past } from '../../../support/given.ts';
+import { tablesAfter } from '../../../support/memory-tables.ts';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { reader } from '../../../web/reader.ts';
+
+describe('a closed vote', () => {
+  let commons: Commons;
+  let path = '';
+
+  beforeAll(async () => {
+    commons = await Commons.found({ rules: { token: { days: 365 } } });
+    const words = (option: string, title: string) => ({
+      option,
+      title,
+      prose: 'As told.',
+      measure: { kind: 'resolution' },
+    });
+    const { page } = await commons.decides(
+      { kind: 'choose-one', method: 'approval', options: [words('bench', 'A bench'), words('tree', 'A tree')] },
+      ['bench', 'bench,tree', 'none'],
+    );
+    path = `/proposals/${page.key as string}/recount`;
+  });
+  afterAll(() => commons.close());
+
+  test('is counted again for members, step by step', async () => {
+    const { text } = await (await browserOf(commons.place.service, commons.zara.id)).open(path);
+    for (const said of [
+      'We have counted again: it is right.',
+      '3 members were on the roll',
+      '3 votes count.',
+      'A bench 2 2',
+      'A tree 1 1',
+      '“A bench” was chosen',
+    ])
+      expect(text).toContain(said);
+  });
+
+  test('is told to everybody else as it was announced', async () => {
+    const { text } = await new Browser(commons.place.service.url).open(path);
+    expect(text).toContain('This is how it was counted.');
+    expect(text).toContain('A bench 2 A tree 1');
+    expect(text).not.toContain('Count it yourself');
+  });
+
+  test('gives receipts that everybody can check, and that say nothing of the ballot', async () => {
+    const { zara, place } = commons;
+    const { body } = await zara.reads(path.replace('recount', 'ballot'), await place.head());
+    const receipt = (await zara.reads(`/receipts/${body.position as number}`)).text;
+    const anybody = new Browser(place.service.url);
+    const genuine = await anybody.send('/receipts', { receipt });
+    expect(genuine.text).toContain(
+      `This receipt is genuine. Signature Our community signed it. Entry Entry ${body.position as number}, made on`,
+    );
+    expect(genuine.text).not.toContain('bench');
+    expect(
+      (await anybody.send('/receipts', { receipt: receipt.replace('"position":', '"position":1') })).text,
+    ).toContain('This is not our receipt.');
+    expect((await anybody.send('/receipts', { receipt: 'yes' })).text).toContain('This is not a receipt.');
+  });
+});
+
+test('a count that is not what was announced is called that, with the figure that differs', () => {
+  const row = tablesAfter(protocolStatus, recorded(passed as Past[]) as never).proposal.get(P) as ProposalRow;
+  const certificate = row.certificate as Certificate & { yes: number };
+  const recount: Recount = {
+    proposal: P,
+    round: 1,
+    certificate,
+    certificateHash: 'c',
+    recounted: { ...certificate, yes: 4, ballotsHash: 'b' },
+    agrees: false,
+  };
+  const html = renderToString(CountPage({ visit: reader(), row, certificate, recount, standing: undefined }));
+  expect(html).toContain('it is not what was announced.');
+  expect(html).toContain('<td class="n">5</td><td class="n"><b class="differs">4</b></td>');
+});
+
+test('options are compared two by two, and a circle is found', () => {
+  const order = [['a'], ['b'], ['c']];
+  const ranked = (pairwise: number[][]) => ({
+    method: 'ranked' as const,
+    options: ['a', 'b', 'c'],
+    eligible: [],
+    pairwise,
+    paths: [],
+    order,
+  });
+  const plain = pairsOf(
+    ranked([
+      [0, 5, 6],
+      [3, 0, 4],
+      [2, 1, 0],
+    ]),
+  );
+  expect(plain).toEqual([
+    { ahead: 'a', behind: 'b', votes: 5, against: 3 },
+    { ahead: 'a', behind: 'c', votes: 6, against: 2 },
+    { ahead: 'b', behind: 'c', votes: 4, against: 1 },
+  ]);
+  expect(isCircle({ order }, plain)).toBe(false);
+  expect(
+    isCircle(
+      { order },
+      pairsOf(
+        ranked([
+          [0, 7, 2],
+          [1, 0, 6],
+          [5, 2, 0],
+        ]),
+      ),
+    ),
+  ).toBe(true);
+});

@@ -1,0 +1,200 @@
+// The seal of a roll.
+import { createHash, createHmac } from 'node:crypto';
+import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import type { MembershipEvent, RegisterEvent } from '#community';
+import { merkleRoot } from '#kernel';
+import {
+  entryOf,
+  proposalStream,
+  RollEntries,
+  rollSeal,
+  rootOf,
+  saltOf,
+  sealOf,
+  treeOf,
+  type ProposalEvent,
+  type RollEntry,
+} from '#governance';
+import { catalogue } from '#registry.ts';
+import { wholeLog } from '#runtime';
+import { inquireIn } from '../../support/inquire.ts';
+import { append } from '../../support/log-of.ts';
+import { MemoryLog } from '../../support/memory-log.ts';
+import { frozen, inDeliberation, P } from '../village.ts';
+
+const sha = (...parts: readonly Uint8Array[]): Buffer => createHash('sha256').update(Buffer.concat(parts)).digest();
+
+/** RFC 6962, section 2.1, word for word: split at the largest power of two smaller than n. */
+function mth(leaves: readonly Buffer[]): Buffer {
+  const n = leaves.length;
+  if (n === 0) return sha();
+  if (n === 1) return leaves[0] as Buffer;
+  let k = 1;
+  while (k * 2 < n) k *= 2;
+  return sha(Buffer.of(1), mth(leaves.slice(0, k)), mth(leaves.slice(k)));
+}
+
+describe('the Merkle root', () => {
+  test('is that of RFC 6962 for any number of leaves', () => {
+    fc.assert(
+      fc.property(fc.array(fc.uint8Array({ minLength: 32, maxLength: 32 }), { maxLength: 70 }), (entries) => {
+        const leaves = entries.map((entry) => Buffer.from(entry));
+        expect(merkleRoot(leaves)).toEqual(mth(leaves));
+      }),
+    );
+  });
+
+  test('meets the known answers of Certificate Transparency', () => {
+    const inputs = [
+      '',
+      '00',
+      '10',
+      '2021',
+      '3031',
+      '40414243',
+      '5051525354555657',
+      '606162636465666768696a6b6c6d6e6f',
+    ].map((hex) => Buffer.from(hex, 'hex'));
+    const leaves = inputs.map((input) => sha(Buffer.of(0), input));
+    const root = (n: number) => merkleRoot(leaves.slice(0, n)).toString('hex');
+    expect(root(0)).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
+    expect(root(1)).toBe('6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d');
+    expect(root(2)).toBe('fac54203e7cc696cf0dfcb42c92a1d9dbaf70ad9e621f4bd8d98662f00e3c125');
+    expect(root(3)).toBe('aeb6bcfe274b70a14fb067a5e5578264db0fa9b51af5e0ba159158f329e06e77');
+    expect(root(8)).toBe('5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328');
+  });
+});
+
+describe('a sealed roll', () => {
+  const key = Buffer.alloc(32, 7);
+  const persons = ['a', 'b', 'c'];
+
+  test('is the same in whatever order its persons are found', () => {
+    fc.assert(
+      fc.property(fc.shuffledSubarray(persons, { minLength: 3 }), (found) =>
+        expect(sealOf(key, 'p', found)).toEqual(sealOf(key, 'p', persons)),
+      ),
+    );
+  });
+
+  test('changes with every person, proposal and key', () => {
+    const roots = [
+      sealOf(key, 'p', persons),
+      sealOf(key, 'p', ['a', 'b', 'd']),
+      sealOf(key, 'p', ['a', 'b']),
+      sealOf(key, 'q', persons),
+      sealOf(Buffer.alloc(32, 8), 'p', persons),
+    ];
+    expect(new Set(roots.map(({ root }) => root)).size).toBe(roots.length);
+    expect(sealOf(key, 'p', [])).toEqual({ size: 0, root: sha().toString('hex') });
+  });
+
+  test('can be recomputed from a voter’s own salt, which nobody without the key can guess', () => {
+    const salt = createHmac('sha256', key).update('p\na').digest();
+    expect(saltOf(key, 'p', 'a')).toEqual(salt);
+    expect(sealOf(key, 'p', ['a']).root).toBe(sha(Buffer.of(0), salt, Buffer.from('a')).toString('hex'));
+  });
+});
+
+describe('an entry on the roll', () => {
+  const key = Buffer.alloc(32, 7);
+  const persons = (count: number) =>
+    Array.from({ length: count }, (_, n) => `person-${String((n * 7) % count).padStart(3, '0')}`);
+
+  test('leads to the sealed root, for everybody on it, however many they are', () => {
+    for (let count = 1; count <= 40; count += 1) {
+      const all = [...new Set(persons(count))];
+      const { root, size } = sealOf(key, 'p', all);
+      const tree = treeOf(key, 'p', all);
+      for (const person of all) {
+        const entry = entryOf(key, tree, person);
+        expect(entry).toMatchObject({ person, size, root });
+        expect(rootOf(entry as RollEntry)).toBe(root);
+      }
+    }
+  });
+
+  test('is nobody’s who is not on it, and proves nothing for another person, place, size or salt', () => {
+    const all = persons(13);
+    for (const stranger of ['person-0055', 'a stranger', 'stranger'])
+      expect(entryOf(key, treeOf(key, 'p', all), stranger)).toBeUndefined();
+    expect(entryOf(key, treeOf(key, 'p', []), 'stranger')).toBeUndefined();
+    const entry = entryOf(key, treeOf(key, 'p', all), 'person-005') as RollEntry;
+    const forged: Partial<RollEntry>[] = [
+      { person: 'person-006' },
+      { index: 6 },
+      { index: 13 },
+      { size: 5 },
+      { size: 29 },
+      { salt: '0'.repeat(64) },
+      { path: entry.path.slice(1) },
+      { path: [...entry.path, '0'.repeat(64)] },
+    ];
+    for (const forgery of forged) expect(rootOf({ ...entry, ...forgery })).not.toBe(entry.root);
+    expect(entryOf(key, treeOf(key, 'another', all), 'person-005')?.salt).not.toBe(entry.salt);
+  });
+});
+
+describe('a roll in the log', () => {
+  const key = Buffer.alloc(32, 7);
+  const entered = Array.from({ length: 5 }, (_, n) => ({ person: `entered-${n}`, name: 'sealed' }));
+  const roll = ['founder-1', 'missing-1', ...entered.slice(1).map(({ person }) => person)];
+  let log: MemoryLog;
+  let frozenAt: number;
+
+  beforeEach(async () => {
+    log = new MemoryLog();
+    const admission: MembershipEvent = {
+      type: 'MemberAdmitted',
+      data: { person: 'founder-1', roles: ['member'], as: 'founder' },
+    };
+    const members: RegisterEvent = {
+      type: 'MembersEntered',
+      data: { import: 'i', part: 0, left: 0, members: entered },
+    };
+    const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
+    await append(log, 'member-founder-1', admission);
+    await append(log, 'register', members);
+    await append(log, proposalStream(P), ...inDeliberation, {
+      ...freeze,
+      data: { ...freeze.data, corrections: { added: ['missing-1'], struck: ['entered-0'] } },
+    });
+    frozenAt = log.head().position;
+    await append(log, 'register', {
+      ...members,
+      data: { ...members.data, members: [{ person: 'late-comer', name: 'sealed' }] },
+    });
+  });
+  afterEach(() => log.shutdown());
+
+  test('is sealed as a small one is from the view: members by themselves and from a register, with what objections have changed', () => {
+    expect(rollSeal.answer(wholeLog(log, catalogue, log.head().position), { proposal: P, key })).toEqual(
+      sealOf(key, P, roll),
+    );
+  });
+
+  test('is read once, however many check their entries, and however far the log has got', async () => {
+    const inquire = inquireIn(log, catalogue);
+    let read = 0;
+    const entries = new RollEntries({
+      answer: (inquiry, asked, { asOf }) => ((read += 1), inquire(inquiry, asked, asOf)),
+    });
+    const { root, size } = sealOf(key, P, roll);
+    const sealed = { proposal: P, frozenAt, root };
+    for (const person of roll) {
+      const entry = await entries.of(person, sealed, key);
+      expect(entry).toMatchObject({ person, size, root });
+      expect(rootOf(entry)).toBe(root);
+    }
+    await expect(entries.of('late-comer', sealed, key)).rejects.toMatchObject({
+      name: 'NotOnRoll',
+      details: { frozenAt },
+    });
+    expect(read).toBe(1);
+    await expect(entries.of('founder-1', { ...sealed, root: '0'.repeat(64) }, key)).rejects.toMatchObject({
+      name: 'RollDiffers',
+      details: { found: root },
+    });
+  });
+});

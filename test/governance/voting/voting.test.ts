@@ -1,0 +1,373 @@
+// From freeze to certificate, and on to enactment.
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { charter, FOUNDING_RULES, outcomeOf, type CharterEvent } from '#community';
+import {
+  conclusion,
+  enactment,
+  foundIn,
+  proposal,
+  protocolStatus,
+  sunset,
+  voting,
+  type Measure,
+  type ProposalEvent,
+} from '#governance';
+import { after } from '#kernel';
+import { at, folded, given, NOON, type Past } from '../../support/given.ts';
+import {
+  AT_ONCE,
+  certified,
+  CLOSES,
+  drafted,
+  enacted,
+  extended,
+  EXTENDED_TO,
+  frozen,
+  ILMARI,
+  inDeliberation,
+  inForce,
+  inVoting,
+  lapsed,
+  measure,
+  needsRebase,
+  OPENS,
+  opened,
+  ORDINARY,
+  P,
+  passed,
+  pollsClosed,
+  rebased,
+  refusal,
+  sealed,
+  SWING_FROM,
+  text,
+  votingClosed,
+  ZARA,
+} from '../village.ts';
+
+const none = { roll: undefined, tally: undefined, swing: undefined };
+const isFrozen = [...inDeliberation, at(frozen(), { position: 4 })];
+
+describe('the roll', () => {
+  test('is sealed once, after the freeze', () => {
+    const roll = { ...none, roll: { size: 9, root: 'root' } };
+    given(voting, isFrozen, roll).when('SealRoll', { proposal: P }).then(sealed());
+    given(voting, isFrozen, sealed(), roll).when('SealRoll', { proposal: P }).thenRefused('WrongPhase');
+    given(voting, inDeliberation, roll).when('SealRoll', { proposal: P }).thenRefused('WrongPhase');
+  });
+});
+
+describe('the vote', () => {
+  test('opens at its time, not before, and only on a sealed roll', () => {
+    given(voting, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(opened);
+    given(voting, isFrozen, sealed(), none)
+      .when('OpenVoting', { proposal: P }, { now: NOON })
+      .thenRefused('NotYetDue', { due: OPENS });
+    given(voting, isFrozen, none).when('OpenVoting', { proposal: P }, { now: OPENS }).thenRefused('RollNotSealed');
+  });
+
+  test('never opens on an empty roll', () => {
+    given(voting, isFrozen, sealed(0), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(lapsed);
+  });
+
+  test('that could not be opened before its close is held anew: nobody could have voted, and no outage ends a proposal', () => {
+    const returned: ProposalEvent = { type: 'ProposalReturned', data: { proposal: P, reason: 'NotOpenedInTime' } };
+    given(voting, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: CLOSES }).then(returned);
+    expect(folded(proposal, ...isFrozen, sealed(), returned)).toMatchObject({ status: 'deliberation', round: 1 });
+  });
+
+  test('closes in two steps: the polls at their time, then the voting as of that position', () => {
+    given(voting, inVoting, none).when('ClosePolls', { proposal: P }, { now: CLOSES }).then(pollsClosed);
+    given(voting, inVoting, none).when('ClosePolls', { proposal: P }, { now: OPENS }).thenRefused('NotYetDue');
+    given(voting, inVoting, at(pollsClosed, { position: 42 }), none)
+      .when('CloseVoting', { proposal: P })
+      .then(votingClosed(42));
+    given(voting, inVoting, none).when('CloseVoting', { proposal: P }).thenRefused('WrongPhase', { phase: 'voting' });
+  });
+
+  const tally = (yes: number, no: number) => ({ yes, no, abstain: 0, stampedLater: [] });
+  const polled = [...inVoting, at(pollsClosed, { position: 42 })];
+  const close = (
+    past: readonly Past<ProposalEvent>[],
+    before: readonly [number, number],
+    after: readonly [number, number],
+    now = CLOSES,
+  ) =>
+    given(voting, past, { ...none, swing: { before: tally(...before), now: tally(...after) } }).when(
+      'CloseVoting',
+      { proposal: P },
+      { now },
+    );
+
+  test('goes on once when its outcome turned at the last moment, whichever way: everybody else can answer', () => {
+    close(polled, [2, 2], [3, 2]).then(extended);
+    close(polled, [3, 2], [3, 3]).then(extended);
+    close(polled, [1, 1], [2, 1]).then(extended);
+    close(polled, [3, 2], [5, 4]).then(votingClosed(42));
+    // Of two ways to fail neither turns anything.
+    close(polled, [0, 1], [2, 3]).then(votingClosed(42));
+    const again = [...polled, extended, at(pollsClosed, { position: 52 })];
+    close(again, [2, 2], [3, 2]).then(votingClosed(52));
+    given(voting, polled, none).when('CloseVoting', { proposal: P }).then(votingClosed(42));
+  });
+
+  test('on whether a veto stands goes on like any other when it turned at the last moment', () => {
+    const [vetoedAt, closesAt] = [after(CLOSES, { days: 1 }), after(CLOSES, { days: 8 })];
+    const vetoed: readonly ProposalEvent[] = [
+      { type: 'ProposalTimelocked', data: { proposal: P, reason: 'Certified', until: vetoedAt, vetoUntil: vetoedAt } },
+      { type: 'ProposalVetoed', data: { proposal: P, guardians: [ZARA] } },
+      { type: 'OverrideVotingOpened', data: { proposal: P, round: 2, rule: ORDINARY, closesAt, watched: true } },
+    ];
+    const overriding = [...passed, ...vetoed];
+    given(protocolStatus, overriding).thenRow('proposal', P, { swingFrom: after(SWING_FROM, { days: 8 }) });
+    const goesOn: ProposalEvent = {
+      type: 'VotingExtended',
+      data: {
+        proposal: P,
+        reason: 'LateSwing',
+        pollsClosedAt: 42,
+        closesAt: after(EXTENDED_TO, { days: 8 }),
+        watched: true,
+      },
+    };
+    close([...overriding, at(pollsClosed, { position: 42 })], [2, 2], [3, 2], closesAt).then(goesOn);
+    const again = [...overriding, at(pollsClosed, { position: 42 }), goesOn];
+    expect(folded(proposal, ...again)).toMatchObject({ status: 'override-voting', extended: 'LateSwing' });
+    given(protocolStatus, again).thenRow('proposal', P, {
+      state: 'override-voting',
+      closesAt: after(EXTENDED_TO, { days: 8 }),
+    });
+    close([...again, at(pollsClosed, { position: 52 })], [2, 2], [3, 2]).then(votingClosed(52));
+  });
+
+  test('goes on for the whole of that time even when the service was away at the close', () => {
+    const late = after(CLOSES, { days: 3 });
+    close(polled, [2, 2], [3, 2], late).then({
+      ...extended,
+      data: { ...extended.data, closesAt: after(EXTENDED_TO, { days: 3 }) },
+    } as ProposalEvent);
+  });
+
+  test('that goes on closes at its second close, and says in its certificate that it did', () => {
+    given(voting, polled, extended, none)
+      .when('ClosePolls', { proposal: P }, { now: CLOSES })
+      .thenRefused('NotYetDue', { due: EXTENDED_TO });
+    given(voting, polled, extended, none).when('ClosePolls', { proposal: P }, { now: EXTENDED_TO }).then(pollsClosed);
+    const { decision } = given(voting, polled, extended, at(pollsClosed, { position: 52 }), votingClosed(52), {
+      ...none,
+      tally: tally(5, 2),
+    }).when('CertifyProposal', { proposal: P });
+    expect(decision).toMatchObject({
+      accepted: true,
+      events: [{ data: { extended: 'LateSwing', pollsClosedAt: 52, outcome: 'passed' } }],
+    });
+  });
+
+  test('is certified with its counts, its rule, its roll, and the positions that it rests on', () => {
+    const tally = { yes: 5, no: 2, abstain: 1, stampedLater: [41] };
+    given(voting, inVoting, at(pollsClosed, { position: 42 }), votingClosed(42), { ...none, tally })
+      .when('CertifyProposal', { proposal: P })
+      .then({
+        type: 'ProposalCertified',
+        data: {
+          proposal: P,
+          yes: 5,
+          no: 2,
+          abstain: 1,
+          roll: 9,
+          rollRoot: 'root',
+          rule: ORDINARY,
+          frozenAt: 4,
+          pollsClosedAt: 42,
+          stampedLater: [41],
+          outcome: 'passed',
+        },
+      });
+  });
+
+  test('has the outcome that the frozen rule gives', () => {
+    const outcomes = { NoQuorum: [1, 1, 7], NotApproved: [2, 2, 0], passed: [2, 1, 6] } as const;
+    for (const [outcome, [yes, no, abstain]] of Object.entries(outcomes)) {
+      const { decision } = given(voting, inVoting, pollsClosed, votingClosed(7), {
+        ...none,
+        tally: { yes, no, abstain, stampedLater: [] },
+      }).when('CertifyProposal', { proposal: P });
+      expect(decision).toMatchObject({ accepted: true, events: [{ data: { outcome } }] });
+      expect(outcomeOf(ORDINARY, { yes, no, abstain, roll: 9 })).toBe(outcome);
+    }
+  });
+});
+
+describe('enactment', () => {
+  const enact = { proposal: P };
+  const withPassed = { proposal: folded(proposal, ...passed) };
+
+  test('puts the voted text in force at its own position, as the charter’s next revision', () => {
+    given(enactment, inForce, withPassed).when('EnactMeasure', enact).then(enacted(P, 2));
+    const after2 = folded(charter, ...inForce, enacted('another', 2, 'other'), at(enacted(P, 3), { position: 77 }));
+    expect(after2).toMatchObject({
+      revision: 3,
+      protocols: [{ protocol: 'other' }, { protocol: measure.protocol, proposal: P, since: 77 }],
+    });
+  });
+
+  test('needs a certificate that says passed', () => {
+    const failed = folded(proposal, ...inVoting, pollsClosed, votingClosed(7), certified(1, 5, 'NotApproved'));
+    for (const not of [folded(proposal, ...inVoting), failed, proposal.initial])
+      given(enactment, inForce, { proposal: not }).when('EnactMeasure', enact).thenRefused('NotPassed');
+  });
+
+  test('happens once', () => {
+    given(enactment, inForce, enacted(P, 2), withPassed).when('EnactMeasure', enact).thenRefused('AlreadyConcluded');
+  });
+
+  const passedAs = (of: Measure) => ({
+    proposal: folded(proposal, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
+  });
+
+  test('does what each kind of measure says, and nothing else', () => {
+    const repeal = passedAs({ kind: 'repeal-protocol', protocol: 'other' });
+    given(enactment, inForce, enacted('x', 1, 'other'), repeal)
+      .when('EnactMeasure', enact)
+      .then({ type: 'ProtocolRepealed', data: { proposal: P, protocol: 'other', charterRevision: 2 } });
+    const change = passedAs({ kind: 'change-rules', rules: { reading: { days: 9 } } });
+    const rules = { ...AT_ONCE, reading: { days: 9 } };
+    given(enactment, inForce, change)
+      .when('EnactMeasure', enact)
+      .then({ type: 'RulesChanged', data: { proposal: P, rules, charterRevision: 2 } });
+    given(enactment, inForce, passedAs({ kind: 'resolution' }))
+      .when('EnactMeasure', enact)
+      .then({ type: 'ResolutionAdopted', data: { proposal: P, title: text.title, prose: text.prose } });
+    const past: CharterEvent[] = [
+      ...inForce,
+      enacted('x', 2, 'other'),
+      { type: 'ProtocolRepealed', data: { proposal: 'r', protocol: 'other', charterRevision: 3 } },
+      { type: 'RulesChanged', data: { proposal: 'c', rules, charterRevision: 4 } },
+      { type: 'ResolutionAdopted', data: { proposal: 'w', title: 't', prose: 'p' } },
+    ];
+    expect(folded(charter, ...past)).toMatchObject({
+      revision: 4,
+      protocols: [],
+      rules,
+      moved: { 'protocol other': 3, rules: 4 },
+    });
+  });
+
+  test('for a time ends by itself, at its time, once', () => {
+    const forATime = passedAs({ ...measure, until: EXTENDED_TO });
+    const inForceForATime: CharterEvent = {
+      ...enacted(P, 2),
+      data: { ...enacted(P, 2).data, until: EXTENDED_TO },
+    } as CharterEvent;
+    given(enactment, inForce, forATime).when('EnactMeasure', enact).then(inForceForATime);
+    const ends = { protocol: measure.protocol };
+    const ended: CharterEvent = {
+      type: 'ProtocolEnded',
+      data: { proposal: P, protocol: measure.protocol, charterRevision: 3 },
+    };
+    given(sunset, inForce, inForceForATime)
+      .when('EndProtocol', ends, { now: CLOSES })
+      .thenRefused('NotYetDue', { due: EXTENDED_TO });
+    given(sunset, inForce, inForceForATime).when('EndProtocol', ends, { now: EXTENDED_TO }).then(ended);
+    for (const past of [[inForceForATime, ended], [inForceForATime, enacted('newer', 3)], []]) {
+      given(sunset, inForce, past).when('EndProtocol', ends, { now: EXTENDED_TO }).thenRefused('ProtocolNotInForce');
+    }
+    expect(folded(charter, ...inForce, inForceForATime, ended)).toMatchObject({
+      revision: 3,
+      protocols: [],
+      moved: { 'protocol moss-stays': 3 },
+    });
+  });
+
+  test('of a change of the rules never undoes another one that came first', () => {
+    const first: CharterEvent = {
+      type: 'RulesChanged',
+      data: { proposal: 'c', rules: { ...FOUNDING_RULES, token: { days: 1 } }, charterRevision: 2 },
+    };
+    given(enactment, inForce, first, passedAs({ kind: 'change-rules', rules: { reading: { days: 9 } } }))
+      .when('EnactMeasure', enact)
+      .then({
+        type: 'EnactmentRefused',
+        data: { proposal: P, touched: 'rules', reason: 'NeedsRebase', frozenAt: 1, movedTo: 2 },
+      });
+  });
+
+  const rival = { ...enacted('rival', 2), data: { ...enacted('rival', 2).data, prose: 'Or not.' } } as CharterEvent;
+
+  test('never overwrites what a rival put in force since the freeze', () => {
+    given(enactment, inForce, rival, withPassed).when('EnactMeasure', enact).then(refusal);
+    given(enactment, inForce, rival, refusal, withPassed).when('EnactMeasure', enact).thenRefused('AlreadyConcluded');
+    expect(folded(charter, ...inForce, rival, refusal)).toMatchObject({
+      revision: 2,
+      protocols: [{ proposal: 'rival' }],
+    });
+  });
+
+  test('is judged anew when the proposal was rebased and has passed again', () => {
+    const again = folded(
+      proposal,
+      ...passed,
+      needsRebase(2),
+      rebased(2),
+      frozen(2),
+      sealed(),
+      opened,
+      pollsClosed,
+      votingClosed(17),
+      certified(5, 1, 'passed'),
+    );
+    expect(again).toMatchObject({ status: 'passed', round: 2 });
+    given(enactment, inForce, rival, refusal, { proposal: again }).when('EnactMeasure', enact).then(enacted(P, 3));
+    given(enactment, inForce, rival, refusal, enacted(P, 3), { proposal: again })
+      .when('EnactMeasure', enact)
+      .thenRefused('AlreadyConcluded');
+  });
+
+  test('replaces an older text of the protocol that was in force when it was frozen', () => {
+    const later = folded(
+      proposal,
+      ...inDeliberation,
+      frozen(2),
+      sealed(),
+      opened,
+      pollsClosed,
+      votingClosed(7),
+      certified(5, 1, 'passed'),
+    );
+    given(enactment, inForce, enacted('older', 2), { proposal: later }).when('EnactMeasure', enact).then(enacted(P, 3));
+  });
+
+  test('is told to the proposal, also when a later text has replaced it meanwhile', () => {
+    const conclude = (...events: readonly CharterEvent[]) =>
+      given(conclusion, passed, { found: foundIn(folded(charter, ...inForce, ...events), P, () => 'pending') }).when(
+        'ConcludeEnactment',
+        { proposal: P },
+      );
+    const told: ProposalEvent = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } };
+    conclude(enacted(P, 2)).then(told);
+    conclude(enacted(P, 2), enacted('later', 3)).then(told);
+    conclude(rival, refusal).then(needsRebase(2));
+    conclude(rival).thenRefused('NotYetDue');
+  });
+
+  test('of rivals lets exactly one win, in whatever order', () => {
+    fc.assert(
+      fc.property(fc.shuffledSubarray(['a', 'b', 'c', 'd'], { minLength: 1 }), (order) => {
+        let past: CharterEvent[] = inForce;
+        for (const id of order) {
+          const own = passed.map(
+            (event) => ({ ...event, data: { ...event.data, proposal: id } }) as Past<ProposalEvent>,
+          );
+          const { decision } = given(enactment, past, { proposal: folded(proposal, ...own) }).when('EnactMeasure', {
+            proposal: id,
+          });
+          if (decision.accepted) past = [...past, ...decision.events];
+        }
+        const state = folded(charter, ...past);
+        expect(state).toMatchObject({ protocols: [{ proposal: order[0] }], revision: 2 });
+        expect(past.filter(({ type }) => type === 'EnactmentRefused')).toHaveLength(order.length - 1);
+      }),
+    );
+  });
+});

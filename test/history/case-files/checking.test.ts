@@ -1,0 +1,149 @@
+// What a verifier makes of stored files, and of files that somebody has tampered with.
+import { describe, expect, test } from '@jest/globals';
+import { blockIn, checkFile, LARGEST_FILE, sealedFile, type Block } from '#history/case-files';
+import { leafHash, Rejection } from '#kernel';
+import { reportOf } from '#history/case-files/pages';
+import {
+  eventIn,
+  keyIn,
+  keyText,
+  leafOfEntry,
+  signedCheckpoint,
+  signedNote,
+  signerOf,
+  type Entry,
+} from '#history/proofs';
+import { hiddenSpans, PartialTree } from '#history/proofs/tree.ts';
+import { catalogue } from '#registry.ts';
+import { sample, SAMPLE_KEY } from './samples.ts';
+
+function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
+  try {
+    checkFile(Buffer.from(file), key, catalogue);
+    return 'genuine';
+  } catch (error) {
+    if (error instanceof Rejection) return error.name;
+    throw error;
+  }
+}
+
+const reportOn = (file: Buffer) => reportOf(checkFile(file, SAMPLE_KEY, catalogue).summary, 'en');
+
+describe('a file from an earlier version still verifies', () => {
+  test.each([
+    ['vote', '7 yes, 3 no and 2 abstaining, with 125 on the roll'],
+    ['lot', '12.5 kg of glass cullet, owned by Biolithic Estuary'],
+    ['handover', 'The offer was accepted. Recorded on arrival: 11,400 kg.'],
+    ['refusal', 'Aurelia Commodities was not allowed to have 21.2 kg of biosilk'],
+  ] as const)('for a %s', (kind, outcome) => {
+    expect(reportOn(sample(kind)).outcome.join(' ')).toContain(outcome);
+  });
+
+  test('and its vote and refusal are still worked out again, not taken on trust', () => {
+    expect(reportOn(sample('vote')).checked).toContainEqual(expect.stringContaining('Counted again'));
+    expect(reportOn(sample('refusal')).checked).toContainEqual(expect.stringContaining('do forbid it'));
+  });
+});
+
+describe('a file is refused, with the reason', () => {
+  const file = sample('handover');
+  const signature = file.lastIndexOf('<!--\n');
+
+  function changedAt(index: number): Buffer {
+    const changed = Buffer.from(file);
+    changed[index] = (file[index] as number) ^ 1;
+    return changed;
+  }
+
+  test('if a byte of its text or data is changed', () => {
+    for (let index = 64; index < signature; index += 97) expect(verdictOn(changedAt(index))).toBe('CaseFileChanged');
+  });
+
+  test('if any byte of its first line or its signature is changed', () => {
+    for (const index of file.keys())
+      if (index < 64 || index >= signature)
+        expect([index, verdictOn(changedAt(index))]).not.toEqual([index, 'genuine']);
+  });
+
+  test('if it is cut short, or anything follows its signature', () => {
+    for (const length of [300, signature, file.length - 1])
+      expect(verdictOn(file.subarray(0, length))).toBe('CaseFileCut');
+    expect(verdictOn(`${String(file)}<p>The buyer was right.</p>`)).toBe('CaseFileCut');
+  });
+
+  test('if a second signature line smuggles text onto the page', () => {
+    const smuggled = String(file).replace(/-->\n$/, '— --><h1>Upheld</h1><!-- AAAAAAAA\n-->\n');
+    expect(verdictOn(smuggled)).toBe('CaseFileCut');
+  });
+
+  test('if the key is another one, or no key', () => {
+    expect(verdictOn(file, keyText(signerOf(keyIn(SAMPLE_KEY).name, Buffer.alloc(32, 7))))).toBe('CaseFileOtherKey');
+    expect(verdictOn(file, SAMPLE_KEY.slice(0, -1))).toBe('NotAPublicKey');
+  });
+
+  test('if it is something else, or too large', () => {
+    expect(['', '<!doctype html><p>Minutes', '\0'.repeat(1000)].map((text) => verdictOn(text))).toEqual(
+      Array(3).fill('NotACaseFile'),
+    );
+    expect(verdictOn(Buffer.alloc(LARGEST_FILE + 1))).toBe('CaseFileTooLarge');
+  });
+});
+
+describe('a file that a dishonest service has signed', () => {
+  const signer = signerOf(keyIn(SAMPLE_KEY).name, Buffer.alloc(32, 1));
+  const indexesOf = (entries: readonly Entry[]) => entries.map((entry) => eventIn(entry).position - 1);
+
+  /** Signs a sample anew, with correct hashes for the entries that it keeps, and then with `changes`. */
+  function verdictOnForged(
+    file: Buffer,
+    { without, changes }: { without?: string; changes?: (block: Block) => object },
+  ): string {
+    const block = blockIn(file, keyIn(SAMPLE_KEY));
+    const { size, root } = checkFile(file, SAMPLE_KEY, catalogue).excerpt;
+    const tree = new PartialTree();
+    const indexes = indexesOf(block.entries);
+    indexes.forEach((index, at) => tree.set([index, index + 1], leafHash(leafOfEntry(block.entries[at] as Entry))));
+    [...hiddenSpans(indexes, size)].forEach((span, at) =>
+      tree.set(span, Buffer.from(block.hashes[at] ?? '', 'base64')),
+    );
+
+    const dropped = block.entries.findLast((entry) => eventIn(entry).type === without);
+    const entries = block.entries.filter((entry) => entry !== dropped);
+    const hashes = [...hiddenSpans(indexesOf(entries), size)].map(
+      (span) => tree.rootOf(span)?.toString('base64') ?? '',
+    );
+    const forged = { ...block, entries, hashes, checkpoint: signedCheckpoint({ size, root }, signer) };
+    const sealed = sealedFile('<p>Trust us.', { ...forged, ...changes?.(forged) }, (text) => signedNote(text, signer));
+    return verdictOn(sealed, keyText(signer));
+  }
+
+  test('passes if nothing in it was changed', () => {
+    expect(verdictOnForged(sample('vote'), {})).toBe('genuine');
+  });
+
+  test.each(['governance.ballot-cast.v2', 'community.member-admitted.v1'])(
+    'is refused if a vote lacks a %s',
+    (without) => {
+      expect(verdictOnForged(sample('vote'), { without })).toBe('CaseFileContradicts');
+    },
+  );
+
+  test('is refused if a yes was turned into a no', () => {
+    const changes = ({ entries }: Block) => ({
+      entries: entries.map(([chain, salt, text]) => [chain, salt, text.replace('"choice":"yes"', '"choice":"no"')]),
+    });
+    expect(verdictOnForged(sample('vote'), { changes })).toBe('CaseFileNotInHistory');
+  });
+
+  test('is refused if it names another holder than the lot’s history does', () => {
+    const changes = ({ stated }: Block) => ({ stated: { ...stated, holding: { ...stated.holding, custodian: 'me' } } });
+    expect(verdictOnForged(sample('lot'), { changes })).toBe('CaseFileContradicts');
+  });
+
+  test.each([{ kind: 'planet' }, { entries: 7 }, { stated: { view: 'member', loads: null } }, { position: 1 }])(
+    'is refused, and crashes nothing, if it says %j',
+    (nonsense) => {
+      expect(verdictOnForged(sample('vote'), { changes: () => nonsense })).toBe('NotACaseFile');
+    },
+  );
+});

@@ -1,0 +1,163 @@
+// Who is heard in a case, who judges it, and when it is decided.
+import { describe, expect, test } from '@jest/globals';
+import { caseDeadline, caseDraw } from '#history/cases/case.process.ts';
+import type { CaseEvent } from '#history/cases';
+import { drawing, judging, lapsing } from '#history/cases/judging.ts';
+import { opening, stating, withdrawing } from '#history/cases/pleading.ts';
+import { membership } from '#community';
+import type { Bench, Finding } from '#governance';
+import { after, derivedId } from '#kernel';
+import { COMMAND, folded, given, NOON } from '../../support/given.ts';
+
+const UNTIL = after(NOON, { days: 7 });
+const of = { case: derivedId(COMMAND), subject: 'sale', parties: ['us', 'buyer'] };
+const on = { case: of.case };
+const facts = { about: 'handover', lot: 'lot', material: 'glass' } as const;
+const complaint = { statement: 'Too light', evidence: [] };
+
+const opened: CaseEvent = {
+  type: 'CaseOpened',
+  data: { ...of, ...facts, ...complaint, party: 'buyer', by: 'rana', acted: ['kim'], panel: 3, until: UNTIL },
+};
+const drawn = (judges: readonly string[], office: Bench = 'steward'): CaseEvent => ({
+  type: 'CaseJudgesDrawn',
+  data: { ...of, office, seed: 'seed', candidates: judges, judges },
+});
+const opinion = (judge: string, finding: Finding): CaseEvent => ({
+  type: 'CaseOpinionGiven',
+  data: { ...of, judge, finding, reasons: 'Because' },
+});
+
+describe('opening a case', () => {
+  const matter = { ...facts, subject: 'sale', entitled: of.parties, parties: of.parties, acted: ['kim'] };
+  const buyer = { matter, side: 'buyer', isMember: false, filers: [], earlier: null, rule: undefined };
+  const opens = (context: object, evidence: string[] = []) =>
+    given(opening, { ...buyer, ...context }).when('OpenCase', { ...complaint, evidence }, { actor: 'rana' });
+
+  test('a buyer is heard even if the charter allows no disputes about votes', () => {
+    opens({}).then(opened);
+    opens({ rule: { arbiters: 0, ruling: { hours: 1 } } }).then(opened);
+  });
+
+  test('takes a subject, a party to it, and no other open case', () => {
+    opens({ matter: undefined }).thenRefused('NoSuchSubject');
+    opens({ side: undefined }).thenRefused('MayNotOpenCase');
+    opens({ earlier: { case: 'other' } }).thenRefused('CaseOpenAlready', { case: 'other' });
+  });
+
+  test('is no way to appeal, but what happens to a lot after a ruling is a new matter', () => {
+    const earlier = { case: 'other', ruledAt: 50 };
+    const lotChanged = (changedAt: number) => opens({ earlier, matter: { ...matter, about: 'lot', changedAt } });
+    opens({ earlier }).thenRefused('CaseRuledAlready', { case: 'other' });
+    lotChanged(49).thenRefused('CaseRuledAlready');
+    expect(lotChanged(51).decision.accepted).toBe(true);
+  });
+
+  test('an outsider cannot get at a member’s file by naming its hash', () => {
+    opens({ filers: [null] }, ['hash']).thenRefused('EvidenceNotFiled');
+    opens({ filers: ['kim'] }, ['hash']).thenRefused('EvidenceOfAnother');
+    expect(opens({ filers: ['rana'] }, ['hash']).decision.accepted).toBe(true);
+  });
+});
+
+describe('a statement', () => {
+  const states = (actor: string, side: string | undefined, ...past: CaseEvent[]) =>
+    given(stating, opened, past, { side, isMember: true, filers: [], acted: ['kim'] }).when(
+      'AddCaseStatement',
+      { ...on, ...complaint },
+      { actor },
+    );
+  const byKim: CaseEvent = { type: 'CaseStatementAdded', data: { ...of, ...complaint, by: 'kim' } };
+
+  test('comes from a party or from somebody who acted, but never from a judge', () => {
+    states('kim', undefined).then(byKim);
+    states('mara', undefined).thenRefused('NotInTheCase');
+    states('oren', 'us', drawn(['oren'])).thenRefused('JudgeTakesNoSide');
+  });
+
+  test('cannot be crowded out by the other side', () => {
+    const many = Array.from({ length: 20 }, () => byKim);
+    states('kim', 'us', ...many).thenRefused('TooManyStatements');
+    expect(states('rana', 'buyer', ...many).decision.accepted).toBe(true);
+  });
+});
+
+describe('the draw', () => {
+  const draws = (arbiter: string[], steward: string[], barred: string[]) =>
+    given(drawing, opened, { holders: { arbiter, steward }, barred, seed: 'seed' }).when('DrawCaseJudges', on);
+
+  test('takes arbiters, or stewards if every arbiter is barred', () => {
+    draws(['ada'], ['zara'], []).then(drawn(['ada'], 'arbiter'));
+    draws(['ada', 'rana'], ['zara'], ['ada']).then(drawn(['zara']));
+  });
+
+  test('gives an odd number of judges, so there is no tie', () => {
+    expect(draws([], ['iva', 'oren', 'zara'], ['zara']).state).toMatchObject({
+      bench: { judges: [expect.stringMatching(/iva|oren/)] },
+    });
+  });
+
+  test('leaves the case open for statements if everybody is barred', () => {
+    expect(draws([], ['zara'], ['zara']).then(drawn([])).state.status).toBe('open');
+  });
+});
+
+describe('the ruling', () => {
+  const HALF_TIME = after(NOON, { days: 3, hours: 12 });
+  const finds = (
+    judge: string,
+    finding: Finding,
+    past: CaseEvent[] = [],
+    role: 'steward' | 'keeper' = 'steward',
+    now = HALF_TIME,
+  ) => {
+    const standing = folded(membership, {
+      type: 'MemberAdmitted',
+      data: { person: judge, roles: ['member', role], as: 'admitted' },
+    });
+    return given(judging, opened, drawn(['iva', 'oren', 'zara']), past, { membership: standing }).when(
+      'GiveCaseOpinion',
+      { ...on, finding, reasons: 'Because' },
+      { actor: judge, now },
+    );
+  };
+
+  test('takes a majority of the judges, and only a judge’s latest opinion counts', () => {
+    finds('iva', 'upheld').then(opinion('iva', 'upheld'));
+    finds('iva', 'upheld', [opinion('iva', 'upheld')]).then(opinion('iva', 'upheld'));
+    finds('iva', 'rejected', [opinion('iva', 'upheld'), opinion('oren', 'rejected')]).then(opinion('iva', 'rejected'), {
+      type: 'CaseRuled',
+      data: { ...of, finding: 'rejected', for: 0, against: 2 },
+    });
+  });
+
+  test('waits until the other side has answered, or half of the time has passed', () => {
+    const answer: CaseEvent = { type: 'CaseStatementAdded', data: { ...of, ...complaint, by: 'kim', party: 'us' } };
+    finds('iva', 'upheld', [], 'steward', NOON).thenRefused('OtherSideNotHeard', { awaited: ['us'], until: HALF_TIME });
+    finds('iva', 'upheld', [answer], 'steward', NOON).then(opinion('iva', 'upheld'));
+  });
+
+  test('is for those who were drawn and still hold their office', () => {
+    finds('kim', 'upheld').thenRefused('NotAJudgeOfTheCase');
+    finds('iva', 'upheld', [], 'keeper').thenRefused('NotAJudgeOfTheCase');
+  });
+});
+
+describe('a case without a ruling', () => {
+  test('can be withdrawn by the person who opened it, until its deadline', () => {
+    const open = given(withdrawing, opened);
+    open.when('WithdrawCase', on, { actor: 'rana' }).then({ type: 'CaseWithdrawn', data: { ...of, by: 'rana' } });
+    open.when('WithdrawCase', on, { actor: 'kim' }).thenRefused('NotYourCase');
+    open.when('WithdrawCase', on, { actor: 'rana', now: UNTIL }).thenRefused('CaseClosed');
+  });
+
+  test('lapses at its deadline', () => {
+    given(caseDeadline, opened).thenRuns(of.case, { command: 'LapseCase', body: on }, UNTIL);
+    given(lapsing, opened).when('LapseCase', on).thenRefused('CaseStepNotDue');
+    given(lapsing, opened).when('LapseCase', on, { now: UNTIL }).then({ type: 'CaseLapsed', data: of });
+  });
+
+  test('needs no draw once it is withdrawn', () => {
+    given(caseDraw, opened, { type: 'CaseWithdrawn', data: { ...of, by: 'rana' } }).thenOwed();
+  });
+});

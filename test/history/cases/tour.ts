@@ -1,0 +1,35 @@
+// A tour of the routes for cases. A lapse needs the clock, so test/history/cases/pages/cases.test.ts checks who sees that.
+import type { Tour } from '../../tours/tour.ts';
+
+const EVENTS = [
+  'CaseOpened',
+  'CaseStatementAdded',
+  'CaseJudgesDrawn',
+  'CaseOpinionGiven',
+  'CaseRuled',
+  'CaseWithdrawn',
+];
+
+export const cases: Tour = {
+  sight: Object.fromEntries(EVENTS.map((type) => [type, ['parties']])),
+  checkedElsewhere: ['CaseLapsed'],
+  async walk(yard) {
+    const { commons, kim, zara, rana, meridian, does, makes, reads } = yard;
+    const lot = await yard.lot(await yard.material(), 100);
+    const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
+    await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+    const { body: ticket } = await does(rana, 'POST /cases/evidence', `net 90 kg of ${lot}`, {
+      headers: { 'content-type': 'text/plain' },
+    });
+    const complaint = { lot, transfer, statement: 'It was 90 kg.', evidence: [ticket['hash']] };
+    await does(rana, `POST /cases/${await makes(rana, 'POST /cases', complaint)}/withdrawal`);
+
+    const id = await makes(rana, 'POST /cases', complaint);
+    await does(kim, `POST /cases/${id}/statements`, { statement: 'It was 100 kg.' });
+    await reads(rana, `/cases/${id}/evidence/${ticket['hash'] as string}`);
+    for (const judge of [zara, commons.oren])
+      await does(judge, `POST /cases/${id}/opinions`, { finding: 'upheld', reasons: 'The ticket is clear.' });
+    await reads(rana, `/cases/${id}`);
+    await reads(rana, `/cases?subject=${transfer}`);
+  },
+};

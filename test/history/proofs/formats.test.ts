@@ -1,0 +1,176 @@
+// The formats of docs/formats.md. The files in samples/ are what people have saved: never regenerate them.
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import type { StoredRow } from '#event-log';
+import { hashIn } from '#history/proofs/encoding.ts';
+import {
+  keyIn,
+  keyText,
+  NotProven,
+  openCheckpoint,
+  openExcerpt,
+  openNote,
+  openProof,
+  receiptAgainst,
+  receiptIn,
+  signedNote,
+  type Excerpt,
+  type Receipt,
+} from '#history/proofs';
+import { isConsistent } from '#history/proofs/tree.ts';
+import { signer, SmallLog, stranger } from './rows.ts';
+
+const sample = (name: string): string => readFileSync(new URL(`samples/${name}`, import.meta.url), 'utf8');
+const key = keyIn(sample('key.txt'));
+const excerpt = JSON.parse(sample('excerpt.json')) as Excerpt;
+const receipt = receiptIn(sample('receipt.json')) as Receipt;
+
+/** Why something is refused; undefined if it is not. Any other error fails the test. */
+function flawOf(open: () => unknown): string | undefined {
+  try {
+    open();
+    return undefined;
+  } catch (error) {
+    if (error instanceof NotProven) return error.flaw;
+    throw error;
+  }
+}
+
+/** The text with each of its characters changed in turn, and cut after each. */
+const alterationsOf = (text: string): string[] =>
+  Array.from({ length: text.length }, (_, at) => [
+    text.slice(0, at) + String.fromCharCode(text.charCodeAt(at) ^ 1) + text.slice(at + 1),
+    text.slice(0, at),
+  ]).flat();
+
+describe('a signed note', () => {
+  test('from the C2SP specification opens with its key', () => {
+    const vkey = 'example.com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k';
+    const signature = 'Uw2QOkn8srV1yJGh2VYRlL1Tnagv1YEq6TfXppzi2ONncAlTgK7Ztg1ERYNZXsYjOBH3mFXmRKuwHjG1Yu72IneyaQM=';
+    const text = 'This is an example message.\n';
+    expect(openNote(`${text}\n— example.com/foo ${signature}\n`, keyIn(vkey))).toBe(text);
+  });
+
+  test('may carry other keys’ signatures, but needs ours', () => {
+    const theirs = signedNote('text\n', stranger);
+    expect(openNote(signedNote('text\n', signer) + theirs.slice('text\n\n'.length), key)).toBe('text\n');
+    expect(flawOf(() => openNote(theirs, key))).toBe('other-key');
+  });
+
+  test('of another kind does not pass for a checkpoint', () => {
+    const note = signedNote(`biolithic-case-file-1\n13\n${excerpt.hashes[0]}\n`, signer);
+    expect(flawOf(() => openCheckpoint(note, key))).toBe('malformed');
+  });
+});
+
+test('a key may be copied with line breaks, but not with a typing mistake', () => {
+  const text = keyText(key);
+  expect(keyIn(` ${text.slice(0, 50)}\n${text.slice(50)} `)).toEqual(key);
+  expect(new Set(alterationsOf(text).map((typed) => flawOf(() => keyIn(typed))))).toEqual(new Set(['no-key']));
+});
+
+describe('the stored samples', () => {
+  test('are what the same rows still give', () => {
+    expect(new SmallLog(13).excerpt([6, 7, 11])).toEqual(excerpt);
+    expect(openExcerpt(excerpt, key).proofOf(6)).toBe(sample('entry-6.tlog-proof'));
+  });
+
+  test('verify, and agree with each other', () => {
+    const later = openCheckpoint(sample('checkpoint.txt'), key);
+    const { hashes } = JSON.parse(sample('consistency.json')) as { hashes: string[] };
+    expect(isConsistent(openProof(receipt.proof ?? '', key), later, hashes.map(hashIn))).toBe(true);
+    expect(receiptAgainst(receipt, openExcerpt(excerpt, key), key)).toBe('same-history');
+    expect(openProof(sample('entry-6.tlog-proof'), key)).toMatchObject({
+      ...later,
+      event: {
+        position: 6,
+        void: false,
+        metadata: { actor: 'kim', onBehalfOf: 'meridian', touches: ['lot-1'] },
+        data: { amount: 6, location: 'Praça <1>' },
+      },
+    });
+  });
+
+  test.each([
+    ['checkpoint.txt', openCheckpoint],
+    ['entry-6.tlog-proof', openProof],
+  ])('are refused with any character changed, or cut anywhere: %s', (name, open) => {
+    expect(alterationsOf(sample(name)).filter((text) => !flawOf(() => open(text, key)))).toEqual([]);
+  });
+});
+
+describe('an excerpt', () => {
+  const log = new SmallLog(70);
+
+  test('proves any choice of entries, each of them alone, and the root that the log had at each', () => {
+    const positions = log.rows.map(({ position }) => position);
+    fc.assert(
+      fc.property(fc.subarray(positions, { maxLength: 8 }), (shown) => {
+        const proven = openExcerpt(log.excerpt(shown), key);
+        expect(proven.events.map(({ position }) => position)).toEqual(shown);
+        expect(shown.map(proven.rootAt)).toEqual(shown.map((position) => log.head(position).root));
+        expect(shown.map((position) => openProof(proven.proofOf(position) ?? '', key).event)).toEqual(proven.events);
+      }),
+      { seed: 6962, numRuns: 40 },
+    );
+  });
+
+  test('never holds the keyed hash that keeps other entries from being guessed', () => {
+    expect(JSON.stringify(log.excerpt([1, 2, 3]))).not.toContain('secret');
+  });
+
+  const [first, ...others] = excerpt.entries;
+  const [chain = '', salt = '', text = ''] = first ?? [];
+  test.each([
+    ['a changed entry', { entries: [[chain, salt, text.replace('kim', 'lee')], ...others] }, 'not-in-history'],
+    ['a dropped entry', { entries: others }, 'not-in-history'],
+    ['an entry twice', { entries: [first, first, ...others] }, 'not-in-history'],
+    ['entries out of order', { entries: excerpt.entries.toReversed() }, 'not-in-history'],
+    ['a missing hash', { hashes: excerpt.hashes.slice(1) }, 'not-in-history'],
+    ['a spare hash', { hashes: [...excerpt.hashes, chain] }, 'not-in-history'],
+    ['an earlier checkpoint', { checkpoint: log.checkpoint(10) }, 'not-in-history'],
+    ['a changed checkpoint', { checkpoint: excerpt.checkpoint.replace('\n13\n', '\n14\n') }, 'bad-signature'],
+    ['an entry that is not JSON', { entries: [[chain, salt, '[6,']] }, 'malformed'],
+    ['an entry that is not a list', { entries: [null] }, 'malformed'],
+    ['no hashes', { hashes: undefined }, 'malformed'],
+  ])('is refused with %s', (_, change, flaw) => {
+    expect(flawOf(() => openExcerpt({ ...excerpt, ...change }, key))).toBe(flaw);
+  });
+});
+
+describe('a receipt', () => {
+  const { proof = '', ...older } = receipt;
+  const against = (shown: Receipt, log: SmallLog, positions = [6]) =>
+    receiptAgainst(shown, openExcerpt(log.excerpt(positions), key), key);
+
+  test('does not show what its entry says', () => {
+    expect(openProof(proof, key)).not.toHaveProperty('event');
+  });
+
+  test('catches a change before its entry, but not after it', () => {
+    expect(against(receipt, new SmallLog(13, 2))).toBe('rewritten');
+    expect(against(receipt, new SmallLog(13, 7))).toBe('same-history');
+    expect(against(receipt, new SmallLog(13), [5])).toBe('not-shown');
+  });
+
+  test('catches a change that leaves the chain hashes as they were', () => {
+    const forged = new SmallLog(13);
+    forged.rows[1] = { ...(forged.rows[1] as StoredRow), data: '{}' };
+    expect(against(older, forged)).toBe('same-hash');
+    expect(against(receipt, forged)).toBe('rewritten');
+  });
+
+  test('from before there were proofs stays valid', () => {
+    expect(against(older, new SmallLog(13))).toBe('same-hash');
+    expect(against(older, new SmallLog(13, 2))).toBe('rewritten');
+  });
+
+  test('is refused under another key, or with the proof of another log size', () => {
+    const proven = openExcerpt(excerpt, key);
+    expect(flawOf(() => receiptAgainst(receipt, proven, stranger))).toBe('other-key');
+    expect(flawOf(() => receiptAgainst({ ...receipt, proof: sample('entry-6.tlog-proof') }, proven, key))).toBe(
+      'malformed',
+    );
+  });
+});

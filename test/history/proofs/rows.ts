@@ -1,0 +1,76 @@
+// A small log in memory, and proofs over it that are made the slow and obvious way.
+import type { StoredRow } from '#event-log';
+import { chainOf, genesisOf } from '#engine/event-log/sqlite/chain.ts';
+import { leafHash, merkleRoot } from '#kernel';
+import { base64 } from '#history/proofs/encoding.ts';
+import { entryOf, leafOfRow, originOf, signedCheckpoint, signerOf, type Excerpt } from '#history/proofs';
+import type { Rows } from '#history/proofs/log-tree.ts';
+import { hiddenSpans, type Span } from '#history/proofs/tree.ts';
+
+export const COMMUNITY = '6f9ad4f8-6e5b-5f5e-9d5c-6b1f1f0f7a11';
+export const signer = signerOf(originOf(COMMUNITY), new Uint8Array(32).fill(7));
+export const stranger = signerOf(originOf(COMMUNITY), new Uint8Array(32).fill(8));
+
+/** Every third row touches a lot for a party, and every seventh is void. */
+function rowAt(position: number, amount: number): Omit<StoredRow, 'chain'> {
+  const forParty = position % 3 === 0 ? { onBehalfOf: 'meridian', touches: ['lot-1'] } : {};
+  return {
+    position,
+    stream: `lot-${position}`,
+    revision: 0,
+    type: 'custody.lot-registered.v1',
+    commandId: `command-${position}`,
+    attempt: 0,
+    index: 0,
+    recordedAt: position * 1000,
+    time: position * 1000,
+    void: position % 7 === 0,
+    data: JSON.stringify({ amount, location: 'Praça <1>' }),
+    metadata: JSON.stringify({ actor: 'kim', body: `secret-${position}`, ...forParty }),
+  };
+}
+
+export class SmallLog implements Rows {
+  readonly rows: StoredRow[] = [];
+  rowsRead = 0;
+  private readonly leaves = new WeakMap<StoredRow, Buffer>();
+
+  /** @param rewritten the position of a row that says something else than in other logs */
+  constructor(size: number, rewritten?: number) {
+    for (let position = 1; position <= size; position += 1) {
+      const row = rowAt(position, position === rewritten ? 0 : position);
+      this.rows.push({ ...row, chain: chainOf(this.rows.at(-1)?.chain ?? genesisOf('test'), row) });
+    }
+  }
+
+  readRows(after: number, limit: number): StoredRow[] {
+    const rows = this.rows.slice(after, after + limit);
+    this.rowsRead += rows.length;
+    return rows;
+  }
+
+  chainAt(position: number): string | undefined {
+    const row = this.rows[position - 1];
+    return row && Buffer.from(row.chain).toString('hex');
+  }
+
+  rootOf = (span: Span): Buffer => merkleRoot(this.rows.slice(...span).map((row) => this.leafOf(row)));
+
+  head = (size = this.rows.length) => ({ size, root: this.rootOf([0, size]) });
+
+  checkpoint = (size = this.rows.length): string => signedCheckpoint(this.head(size), signer);
+
+  excerpt(positions: readonly number[], size = this.rows.length): Excerpt {
+    const indexes = positions.map((position) => position - 1);
+    return {
+      checkpoint: this.checkpoint(size),
+      entries: indexes.map((index) => entryOf(this.rows[index] as StoredRow)),
+      hashes: [...hiddenSpans(indexes, size)].map((span) => base64(this.rootOf(span))),
+    };
+  }
+
+  private leafOf(row: StoredRow): Buffer {
+    if (!this.leaves.has(row)) this.leaves.set(row, leafHash(leafOfRow(row)));
+    return this.leaves.get(row) as Buffer;
+  }
+}

@@ -1,0 +1,137 @@
+// Reading the record: a lot's and a vote's history, filters, steps and comparisons.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { openYard, type Yard } from '../../../support/yard.ts';
+
+let yard: Yard;
+let mara: Browser;
+let rana: Browser;
+let visitor: Browser;
+let [sold, kept, proposal] = ['', '', ''];
+
+const linkTo = (html: string, text: string): string =>
+  (new RegExp(`<a [^>]*href="([^"]+)"[^>]*>${text}<`).exec(html)?.[1] ?? `no link: ${text}`).replaceAll('&amp;', '&');
+
+beforeAll(async () => {
+  yard = await openYard({ rules: { delegation: { allowed: true } } });
+  const { commons, kim, does, makes } = yard;
+  const slate = await yard.material('Slate');
+  [sold, kept] = [await yard.lot(slate, 120), await yard.lot(slate, 75)];
+  const transfer = await makes(kim, `POST /lots/${sold}/offers`, { to: yard.meridian, passes: 'custody' });
+  await commons.place.passes({ days: 2 });
+  await does(yard.rana, `POST /lots/${sold}/offers/${transfer}/acceptance`, {});
+  await does(yard.lee, 'PUT /delegations/all', { to: yard.mara.id });
+  await does(yard.lee, 'DELETE /delegations/all');
+  proposal = (await commons.decides({ kind: 'resolution' }, ['yes', 'no', 'no'])).page.key;
+  await yard.shown();
+  [mara, rana] = [await browserOf(yard.service, yard.mara.id), await browserOf(yard.service, yard.rana.id)];
+  visitor = new Browser(yard.service.url);
+});
+afterAll(() => yard.close());
+
+describe('a history', () => {
+  test('is linked from a lot’s page, and says who did what', async () => {
+    const { text } = await mara.open(linkTo((await mara.open(`/lots/${sold}`)).html, 'History'));
+    expect(text).toMatch(/Meridian accepted 120 kg of slate .* Entered by Rana\..* offered 120 kg .* took in 120 kg/);
+    expect(text).not.toContain('75 kg');
+  });
+
+  test('sums up a vote’s ballots, and lists them on request', async () => {
+    const { text, html } = await mara.open(linkTo((await mara.open(`/proposals/${proposal}`)).html, 'History'));
+    expect(text).toMatch(/“As told” was rejected: 1 yes, 2 no.* 3 ballots were cast on “As told”/);
+    expect((await mara.open(linkTo(html, '3 ballots'))).text).toMatch(/Iva voted no.* Oren voted no.* Zara voted yes/);
+  });
+
+  test('can be stepped through on the thing’s own page', async () => {
+    const accepted = await mara.open(linkTo((await mara.open(`/record?about=${sold}`)).html, 'See it as it was'));
+    expect(accepted.text).not.toContain('Step forward');
+    const offered = await mara.open(linkTo(accepted.html, 'Step back'));
+    expect(offered.text).toMatch(/Step forward .* offered 120 kg of slate/);
+    expect((await mara.open(linkTo(offered.html, 'Step back'))).text).not.toContain('Step back');
+    expect((await mara.open(linkTo(offered.html, 'Step forward'))).text).toBe(accepted.text);
+  });
+
+  test('shows what differs between two moments, and the entries between them', async () => {
+    const { text } = await mara.open(linkTo((await mara.open(`/record?about=${sold}`)).html, 'Compare two moments'));
+    expect(text).toMatch(/What changed .* Held by .* Meridian .*What happened in between .* offered .* accepted/);
+    expect(text).not.toContain('Amount');
+    expect((await mara.open(`/record/compare?about=${proposal}`)).text).toContain('Result – 1 yes, 2 no, 0 abstained');
+    expect((await mara.open(`/record/compare?about=${sold}&from=2`)).text).toContain('it did not exist yet');
+    expect((await mara.open('/record/compare')).location).toBe('/record');
+  });
+
+  test('ends at the moment that is read', async () => {
+    const { text, html } = await mara.open(`/record?about=${sold}&asOf=2147-03-02`);
+    expect(linkTo(html, 'Back to now')).toBe(`/record?about=${sold}`);
+    expect(text).toContain('offered');
+    expect(text).not.toContain('accepted');
+  });
+});
+
+describe('filters', () => {
+  test('take names, and ask when a name fits several things', async () => {
+    expect((await mara.open('/record?thing=told&person=oren&from=')).location).toBe(
+      `/record?about=${proposal}&by=${yard.commons.oren.id}`,
+    );
+    const { text, html } = await mara.open('/record?thing=slate');
+    expect(text).toContain('Which “slate” do you mean?');
+    expect((await mara.open(linkTo(html, 'Slate \\(material\\)'))).text).toMatch(/took in 75 kg.* took in 120 kg/);
+    expect((await mara.open('/record?person=Nobody')).text).toContain('Nothing that you can see matches “Nobody”');
+  });
+
+  test('take days', async () => {
+    const { text } = await mara.open(`/record?about=${sold}&from=2147-03-02&to=2147-03-04`);
+    expect(text).toContain('accepted');
+    expect(text).not.toContain('offered');
+  });
+
+  test.each([
+    ['from=2147-02-31', 'not a date'],
+    ['from=2147-03-05&to=2147-03-01', 'The first day is after the last day'],
+    ['about=%00&before=-1', 'mistyped'],
+  ])('explain what is wrong with %s', async (query, fault) => {
+    expect(await mara.open(`/record?${query}`)).toMatchObject({ status: 400, text: expect.stringContaining(fault) });
+  });
+});
+
+describe('each reader sees only their part', () => {
+  test('a visitor sees the result, but no ballots, names or lots', async () => {
+    const { text } = await visitor.open('/record');
+    expect(text).toContain('was rejected');
+    expect(text).not.toMatch(/ballots|Zara|Oren|slate \(lot/);
+    expect((await visitor.open('/record?person=Zara')).text).toContain('Nothing that you can see');
+  });
+
+  test('a buyer sees their handover, and nothing of other lots', async () => {
+    const { text } = await rana.open(`/record?about=${sold}`);
+    expect(text).toContain('Meridian accepted');
+    expect(text).not.toContain('took in');
+    expect((await rana.open(`/record?about=${kept}`)).text).toContain('There are no entries that you can see.');
+    expect((await rana.open(`/record/compare?about=${kept}`)).text).not.toMatch(/\b75\b/);
+  });
+
+  test('a private delegation is shown to its owner alone', async () => {
+    const path = `/record?by=${yard.lee.id}`;
+    expect((await (await browserOf(yard.service, yard.lee.id)).open(path)).text).toContain('delegated their vote');
+    expect((await mara.open(path)).text).not.toMatch(/delegat/i);
+  });
+
+  test('an officer’s look at confidential entries is recorded', async () => {
+    const { log } = yard.service.service.stores;
+    await yard.reads(yard.zara, '/record?limit=400');
+    expect(log.readAll(log.head().position - 1, 1)).toMatchObject([{ data: { reader: yard.zara.id, matter: 'log' } }]);
+  });
+});
+
+test('programs page through the same entries', async () => {
+  type Listed = { readonly rows: readonly { readonly type: string }[]; readonly next?: string };
+  const first = await yard.reads<Listed>(yard.mara, `/record?about=${sold}&limit=2`);
+  const rest = await yard.reads<Listed>(yard.mara, `/record?about=${sold}&limit=2&cursor=${first.next}`);
+  expect([...first.rows, ...rest.rows].map(({ type }) => type)).toEqual([
+    'custody.offer-accepted.v1',
+    'custody.custody-offered.v1',
+    'custody.lot-registered.v1',
+  ]);
+  expect(rest.next).toBeUndefined();
+  expect((await yard.tries(yard.mara, 'GET /record?cursor=x')).body['name']).toBe('InvalidCursor');
+});

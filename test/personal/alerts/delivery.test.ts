@@ -1,0 +1,256 @@
+// Alarms, calls for help and closing votes reach phones and webhooks, also when some are slow, refuse or disappear.
+import { readdirSync, readFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
+import { jwtVerify } from 'jose';
+import { browserOf } from '../../support/plain-browser.ts';
+import { until } from '../../support/until.ts';
+import { openYard, type Somebody, type Yard } from '../../support/yard.ts';
+import { insteadOfConnecting, openReceivers, type Receivers } from './receivers.ts';
+
+let yard: Yard;
+let receivers: Receivers;
+let restore: () => void;
+let chat: ReturnType<Receivers['webhook']>;
+let siren: typeof chat;
+let kims: ReturnType<Receivers['phone']>;
+let zaras: typeof kims;
+let maras: typeof kims;
+
+beforeAll(async () => {
+  receivers = await openReceivers();
+  // Whatever name an endpoint has, its connection leads to the receivers here, and nothing is looked up.
+  restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
+  [chat, siren] = [receivers.webhook('chat'), receivers.webhook('siren', '&only=alarm')];
+  [kims, zaras, maras] = [receivers.phone('kim'), receivers.phone('zara'), receivers.phone('mara')];
+  yard = await openYard({
+    argv: ['--webhooks', `${chat.option} ${siren.option}`, '--public-url', 'https://commons.example'],
+  });
+  await yard.does(yard.kim, 'POST /my-page/push', kims.subscription);
+  await yard.does(yard.zara, 'POST /my-page/push', { ...zaras.subscription, language: 'de' });
+  await yard.does(yard.mara, 'POST /my-page/push', maras.subscription);
+});
+afterAll(async () => {
+  await yard.close();
+  await receivers.close();
+  restore();
+});
+beforeEach(async () => {
+  await passes({ hours: 2 });
+  receivers.forget();
+});
+
+const passes: Yard['commons']['place']['passes'] = (time) => yard.commons.place.passes(time);
+const newPlace = (name: string) => yard.makes(yard.kim, 'POST /places', { name, party: yard.community });
+const raise = (site: string, kind = 'heat') => yard.makes(yard.mara, 'POST /incidents', { kind, site });
+
+/** Mara raises an alarm at a place whose contacts are Kim and Zara. */
+async function alarmAt(name: string, contacts: readonly Somebody[] = [yard.kim, yard.zara]): Promise<string> {
+  const site = await newPlace(name);
+  await yard.does(yard.kim, `POST /incidents/plans/${site}`, { contacts: contacts.map(({ id }) => id) });
+  return raise(site);
+}
+
+const callForIce = (subject: string) =>
+  yard.makes(yard.kim, 'POST /calls-for-help', {
+    occasion: 'incident',
+    subject,
+    title: 'Bring ice',
+    where: 'Vat',
+    until: yard.commons.place.in({ hours: 3 }),
+    needs: [{ kind: 'things', what: 'Ice', amount: 40 }],
+  });
+
+const missed = async (subject: string) =>
+  (await yard.reads<{ rows: object[] }>(yard.mara, `/alerts?subject=${subject}`)).rows;
+
+describe('an alarm', () => {
+  test('reaches the phones of keepers and stewards, each in its language, and every webhook', async () => {
+    const incident = await raise(await newPlace('Digester'));
+    expect(await yard.reads(yard.mara, `/alerts/reach/${incident}`)).toMatchObject({ people: 2, webhooks: 2 });
+    const path = `/incidents/${incident}`;
+    expect(kims.shown()).toMatchObject([{ title: 'Alarm: Too hot – Digester', path, isUrgent: true }]);
+    expect(zaras.shown()).toMatchObject([{ title: 'Alarm: Zu heiß – Digester' }]);
+    expect(maras.shown()).toEqual([]);
+    const data = { id: incident, url: `https://commons.example${path}`, kind: 'heat', location: 'Digester' };
+    for (const hook of [chat, siren]) expect(hook.verified()).toMatchObject([{ type: 'alarm.raised', data }]);
+  });
+
+  test('is signed with the key that browsers subscribe with', async () => {
+    await alarmAt('Gate');
+    const { publicKey } = await yard.reads<{ publicKey: string }>(yard.kim, '/my-page/push');
+    const { authorization = '', ...headers } = receivers.at('kim')[0]?.headers ?? {};
+    expect(headers).toMatchObject({ 'content-encoding': 'aes128gcm', ttl: '900', urgency: 'high' });
+    const [, token = '', k] = /^vapid t=(.+), k=(.+)$/.exec(authorization) ?? [];
+    expect(k).toBe(publicKey);
+    const curve = { name: 'ECDSA', namedCurve: 'P-256' };
+    const key = await crypto.subtle.importKey('raw', Buffer.from(publicKey, 'base64url'), curve, false, ['verify']);
+    const { payload } = await jwtVerify(token, key, { audience: 'https://push.quay.example' });
+    expect(payload.sub).toBe('https://commons.example');
+    expect(payload.exp).toBeLessThan(Date.now() / 1000 + 86_400);
+  });
+
+  test('that joins another rings again only if it says something new', async () => {
+    const site = await newPlace('Shed');
+    for (const kind of ['break-in', 'break-in', 'hurt']) await raise(site, kind);
+    await passes({});
+    expect(
+      kims
+        .shown()
+        .map(({ title }) => String(title))
+        .toSorted(),
+    ).toEqual(['Alarm: Break-in – Shed', 'Alarm: Somebody is hurt – Shed']);
+  });
+
+  test('names whom it could not reach, to members only', async () => {
+    const incident = await alarmAt('Cellar', [yard.kim, yard.lee]);
+    expect(await missed(incident)).toMatchObject([{ kind: 'alarm', person: yard.lee.id, cause: 'NoDevice' }]);
+    const [mara, rana] = [await browserOf(yard.service, yard.mara.id), await browserOf(yard.service, yard.rana.id)];
+    expect((await mara.open(`/alerts?subject=${incident}`)).text).toContain('Alarm: Cellar Lee Has not switched on');
+    expect((await rana.open('/alerts')).status).toBe(403);
+    expect((await yard.tries(yard.rana, 'GET /alerts')).status).toBe(403);
+  });
+});
+
+describe('a receiver', () => {
+  test('that is slow delays neither the others, nor their count, nor the next alarm', async () => {
+    const { promise: late, resolve: answer } = Promise.withResolvers<number>();
+    receivers.manners.set('chat', late).set('kim', late);
+    const first = await alarmAt('Kiln');
+    await alarmAt('Press');
+    await until(() => zaras.shown().length === 2 && siren.ids().length === 2);
+    const reach = async () => (await yard.does(yard.mara, `GET /alerts/reach/${first}`)).body;
+    while ((await reach())['people'] === 0) await sleep(20);
+    expect(await reach()).toMatchObject({ people: 1 });
+    answer(200);
+    await passes({ minutes: 5 });
+    expect(await reach()).toMatchObject({ people: 2, webhooks: 2 });
+    expect([kims.shown().length, chat.ids().length]).toEqual([2, 2]);
+  });
+
+  test('that fails or disappears is listed, and it alone is tried again, under the same id', async () => {
+    receivers.manners.set('siren', 'vanishes').set('kim', 503);
+    const incident = await alarmAt('Boiler');
+    expect(await missed(incident)).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ webhook: 2, cause: 'Unavailable', status: null }),
+        expect.objectContaining({ person: yard.kim.id, cause: 'Unavailable', status: 503 }),
+      ]),
+    );
+    receivers.manners.clear();
+    await passes({ minutes: 10 });
+    expect(await missed(incident)).toEqual([]);
+    expect([kims.shown().length, zaras.shown().length, chat.ids().length]).toEqual([2, 1, 1]);
+    expect(siren.ids()).toEqual([...chat.ids(), ...chat.ids()]);
+  });
+
+  test('that stays dead is given up on when the alarm is stale', async () => {
+    receivers.manners.set('siren', 500);
+    const incident = await alarmAt('Tank');
+    await passes({ minutes: 15 });
+    expect(siren.ids()).toHaveLength(7);
+    receivers.manners.clear();
+    await passes({ days: 1 });
+    expect(siren.ids()).toHaveLength(7);
+    expect(await missed(incident)).toMatchObject([{ webhook: 2, cause: 'Unavailable', status: 500 }]);
+  });
+
+  test('is not tried again after a false alarm, and neither is the call for help with it', async () => {
+    receivers.manners.set('siren', 500).set('mara', 503);
+    const incident = await alarmAt('Loft');
+    await callForIce(incident);
+    await passes({});
+    await yard.does(yard.kim, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
+    await passes({ minutes: 10 });
+    expect([siren.ids().length, maras.shown().length]).toEqual([1, 1]);
+  });
+
+  test('that refuses or redirects a push message gets no second one, and the redirect is not followed', async () => {
+    receivers.manners.set('kim', 403).set('zara', 307);
+    const incident = await alarmAt('Ramp');
+    await passes({ minutes: 10 });
+    expect(await missed(incident)).toMatchObject([{ cause: 'Refused' }, { cause: 'Refused' }]);
+    expect(['kim', 'zara', 'elsewhere'].map((name) => receivers.at(name).length)).toEqual([1, 1, 0]);
+  });
+
+  test('whose subscription is gone is dropped', async () => {
+    await yard.does(yard.lee, 'POST /my-page/push', receivers.phone('lee').subscription);
+    receivers.manners.set('lee', 410);
+    expect(await missed(await alarmAt('Dock', [yard.lee]))).toMatchObject([{ person: yard.lee.id, cause: 'Gone' }]);
+    expect(await yard.reads(yard.lee, '/my-page/push')).toMatchObject({ subscriptions: [] });
+  });
+});
+
+test('a call for help reaches every member but the caller, and the chat but not the siren', async () => {
+  const subject = await alarmAt('Vat');
+  await passes({});
+  receivers.forget();
+  const call = await callForIce(subject);
+  await passes({});
+  expect(maras.shown()).toMatchObject([{ title: 'Help needed: Bring ice', path: `/calls-for-help/${call}` }]);
+  expect(receivers.at('mara')[0]?.headers).toMatchObject({ ttl: String(3 * 3_600) });
+  expect([kims.shown(), siren.ids()]).toEqual([[], []]);
+  expect(chat.verified()).toMatchObject([{ type: 'call_for_help.opened', data: { title: 'Bring ice', urgent: true } }]);
+});
+
+test('a closing vote reaches those who have not voted, and the list does not say who they are', async () => {
+  const proposal = await yard.commons.town.proposal('lamps', []);
+  await passes({ days: 3 });
+  await yard.does(yard.zara, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
+  receivers.manners.set('mara', 400);
+  await passes({ days: 6, hours: 1 });
+  expect(kims.shown()).toMatchObject([{ title: 'You have not voted yet: lamps', isUrgent: false }]);
+  // A phone that is off for the night still gets it.
+  expect(Number(receivers.at('kim')[0]?.headers['ttl'])).toBeGreaterThan(12 * 3_600);
+  expect([zaras.shown(), siren.ids()]).toEqual([[], []]);
+  expect(chat.verified()).toMatchObject([{ type: 'vote.closing', data: { id: proposal, title: 'lamps' } }]);
+  expect(await missed(proposal)).toMatchObject([{ kind: 'vote-closes', person: null, cause: 'Refused' }]);
+});
+
+test('an alarm is also sent as a letter', async () => {
+  const directory = join(yard.service.data, 'mail');
+  const letters = () => readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8'));
+  await yard.does(yard.lee, 'PUT /my-page/contact', { address: 'lee@quay.example' });
+  await passes({});
+  const code = /^Subject: .*: ([0-9a-f]{12})\r?$/m.exec(letters().join('\n'))?.[1];
+  await yard.does(yard.lee, 'POST /my-page/contact/confirmation', { code });
+  await alarmAt('Store', [yard.lee]);
+  await passes({});
+  expect(letters().filter((letter) => /^Message-ID: <alarm-/m.test(letter))).toHaveLength(1);
+});
+
+describe('on My page', () => {
+  async function switchOn(name: string, more: object = {}) {
+    const browser = await browserOf(yard.service, yard.lee.id);
+    const signIn = /name="signIn" value="([^"]+)"/.exec((await browser.open('/my-page')).html)?.[1] ?? '';
+    const phone = receivers.phone(name);
+    return { browser, phone, sent: await browser.send('/my-page/push', { ...phone.subscription, signIn, ...more }) };
+  }
+
+  test('alerts are switched on and off for each device, and signing out switches them off', async () => {
+    const [one, two, three] = [await switchOn('one'), await switchOn('two'), await switchOn('three')];
+    const { text, html } = await one.browser.open('/my-page');
+    expect(text).toContain('Alerts are on for this device.');
+    await one.browser.send(/action="(\/my-page\/push\/[^"]+)"/.exec(html)?.[1] ?? '');
+    await two.browser.send('/sign-out');
+    await alarmAt('Hall', [yard.lee]);
+    await passes({});
+    expect([one, two, three].map(({ phone }) => phone.shown().length)).toEqual([0, 0, 1]);
+  });
+
+  test('an address that is not public is refused', async () => {
+    const { sent } = await switchOn('local', { endpoint: 'https://printer.local/a' });
+    expect(sent.status).toBe(400);
+    expect(sent.text).toContain('Your browser’s details for alerts');
+  });
+
+  test('nobody is shown a subscription, and the log holds none in the clear', async () => {
+    const page = await (await browserOf(yard.service, yard.kim.id)).open('/my-page');
+    const log = yard.service.service.stores.log.readAll(0).filter(({ type }) => type.startsWith('alerts.push-'));
+    expect(log).not.toEqual([]);
+    const everything = JSON.stringify([page.html, await yard.reads(yard.kim, '/my-page/push'), log]);
+    for (const secret of Object.values(kims.subscription)) expect(everything).not.toContain(secret);
+  });
+});

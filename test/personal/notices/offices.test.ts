@@ -1,0 +1,12 @@
+import { expect, test } from '@jest/globals';
+import { worded } from '#personal/notices/letters.ts';
+
+const town = { timeZone: 'Europe/Berlin', url: 'https://mossgate.example' };
+
+test.each([
+  ['appointment', 'guardian', 'Ihr neues Amt: Wächter'],
+  ['appointment', 'Ferry', 'Ihr neues Amt: Vertretung von Ferry'],
+  ['term-ends', 'steward', 'Ihre Amtszeit endet bald: Verwalter'],
+] as const)('a German %s letter names the office in German: %s', (kind, title, subject) => {
+  expect(worded(kind, { title, path: '/' }, 'de', town).subject).toBe(subject);
+});

@@ -1,0 +1,207 @@
+// Letters on their way: a mailbox that is gone, one that is full, a server that is away for hours, a service that starts again.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { letterOf } from '#personal/notices';
+import { Commons, Person, told } from '../../journeys/people.ts';
+import { startTestService } from '../../support/service.ts';
+import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
+import { temporaryDirectory } from '../../support/temporary.ts';
+import { Town } from '../../support/town.ts';
+import { until } from '../../support/until.ts';
+
+let server: SmtpServer;
+beforeAll(async () => {
+  server = await smtpServer();
+});
+afterAll(() => server.close());
+
+const mailTo = ({ port }: SmtpServer): string[] => ['--mail', `smtp://127.0.0.1:${port}?from=town@quay.example`];
+/** Kinds of letters that an address has got, by their ids. */
+const got = (to: string): string[] =>
+  server.taken
+    .filter((one) => one.to === to)
+    .map(({ message }) => /^Message-ID: <([a-z-]+)-[0-9a-f]{12}\./m.exec(message)?.[1] ?? '');
+const codeFor = (to: string): string =>
+  /: ([0-9a-f]{12})$/m.exec(server.taken.findLast((one) => one.to === to)?.message ?? '')?.[1] ?? '';
+
+describe('given a mail server', () => {
+  let commons: Commons;
+  let mara: Person;
+  const address = 'mara@quay.example';
+  const enters = async (): Promise<void> => {
+    await mara.puts('/my-page/contact', { address });
+    await commons.place.passes({ seconds: 1 });
+    expect(told(await mara.posts('/my-page/contact/confirmation', { code: codeFor(address) }))).toBe(
+      '200 ContactConfirmed',
+    );
+  };
+  const votes = async (name: string): Promise<void> => {
+    await commons.town.proposal(name, []);
+    await commons.place.passes({ days: 3 });
+  };
+  const mine = async () => (await mara.reads('/my-page/notices', await commons.place.head())).body;
+
+  beforeAll(async () => {
+    commons = await Commons.found({ argv: mailTo(server) });
+    mara = await commons.member('Mara');
+    await enters();
+  });
+  afterAll(() => commons.close());
+
+  test('when a mailbox asks to come again, then the letter comes again, and is there once', async () => {
+    server.answers.set(address, '450 4.2.0 greylisted');
+    await votes('first');
+    expect(got(address)).toEqual(['confirmation']);
+    server.answers.delete(address);
+    await commons.place.passes({ minutes: 4 });
+    expect(got(address)).toEqual(['confirmation']);
+    await commons.place.passes({ minutes: 1 });
+    expect(got(address)).toEqual(['confirmation', 'vote-opens']);
+    await commons.place.passes({ days: 7 });
+    expect(got(address)).toEqual(['confirmation', 'vote-opens', 'vote-closes', 'result']);
+  });
+
+  test('when the server is away while a vote opens, then she is told once it is back; when it is too late for that, only that the vote closes soon', async () => {
+    const before = got(address).length;
+    server.busy = true;
+    await votes('second');
+    await commons.place.passes({ hours: 1 });
+    server.busy = false;
+    await commons.place.passes({ hours: 1 });
+    expect(got(address).slice(before)).toEqual(['vote-opens']);
+    await commons.place.passes({ days: 7 });
+    const then = got(address).length;
+    server.busy = true;
+    await votes('third');
+    await commons.place.passes({ days: 6, hours: 1 });
+    server.busy = false;
+    await commons.place.passes({ hours: 1 });
+    expect(got(address).slice(then)).toEqual(['vote-closes']);
+    await commons.place.passes({ days: 1 });
+  });
+
+  test('when the mailbox is gone, then that is on record with its cause, on her page and for stewards, and nothing more is sent there', async () => {
+    const before = got(address).length;
+    server.answers.set(address, '550 5.1.1 no mailbox mara@quay.example');
+    await votes('fourth');
+    expect(await mine()).toMatchObject({
+      state: 'refused',
+      cause: '550 5.1.1',
+      onRecord: [{ kind: 'vote-opens', state: 'failed', cause: '550 5.1.1' }],
+    });
+    const { rows } = (await commons.zara.reads('/notices?state=failed', await commons.place.head())).body;
+    expect(rows).toMatchObject([{ person: mara.id, kind: 'vote-opens' }]);
+    server.answers.delete(address);
+    await commons.place.passes({ days: 7 });
+    expect(got(address)).toHaveLength(before);
+    await enters();
+    expect(await mine()).toMatchObject({ state: 'in-use', cause: null });
+  });
+
+  test('when the server takes no letters for a day by a rule of its own, then her address is in use as before', async () => {
+    server.answers.set(address, '554 5.7.1 denied by policy');
+    await votes('strict');
+    await commons.place.passes({ days: 1 });
+    server.answers.delete(address);
+    expect(await mine()).toMatchObject({ state: 'in-use', cause: null });
+    await commons.place.passes({ days: 7 });
+    expect(got(address).slice(-2)).toEqual(['vote-closes', 'result']);
+  });
+
+  test('when a session is called, and called off again, then she is told of both, and so are calendars', async () => {
+    const before = got(address).length;
+    const called = await commons.zara.posts('/sessions', {
+      title: 'Spring',
+      place: 'Main hall',
+      beginsAt: commons.place.in({ days: 2 }),
+    });
+    await commons.place.passes({ seconds: 1 });
+    const calendar = async (path: string) => (await commons.zara.reads(path, await commons.place.head())).text;
+    expect(await calendar('/calendar')).not.toContain('STATUS:');
+    await commons.zara.posts(`/sessions/${called.body.id}/cancellation`, { reason: 'It rains.' });
+    await commons.place.passes({ seconds: 1 });
+    expect(got(address).slice(before)).toEqual(['session', 'session-off']);
+    for (const path of ['', '/my-page', `/sessions/${called.body.id}`])
+      expect(await calendar(`${path}/calendar`)).toContain('STATUS:CANCELLED');
+  });
+
+  test('when a letter comes back days later, then the operator reports it by its id, once, and she sees it', async () => {
+    const letter =
+      /^Message-ID: (.*)$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
+    const operator = await commons.place.operator();
+    const report = (who: Person, id = letter) => who.posts('/notices/returns', { letter: id, status: '5.1.1' });
+    // Whoever moves her relinking could else keep her from hearing of it.
+    expect(told(await report(commons.zara))).toBe('403 OperatorOnly');
+    expect(told(await report(operator, letterOf({ kind: 'token', subject: 's', since: '' }, mara.id)))).toBe(
+      '404 NotFound',
+    );
+    expect(told(await operator.posts('/notices/returns', { letter, status: '5.7.1' }))).toBe('200 NoticeFailed');
+    expect(await mine()).toMatchObject({ state: 'in-use' });
+    expect(told(await report(operator))).toBe('200 NoticeFailed');
+    expect(told(await report(operator))).toBe('409 ReturnedBefore');
+    expect(await mine()).toMatchObject({ state: 'refused', cause: '5.1.1' });
+    expect((await mara.reads('/my-page', await commons.place.head())).body.contact).toMatchObject({
+      state: 'refused',
+      address,
+    });
+    await commons.place.passes({ days: 1 });
+    await enters();
+  });
+
+  test('when she follows the link in a letter, then a button ends them all, and a link alone does not', async () => {
+    await votes('fifth');
+    const link =
+      /^List-Unsubscribe:\s*<(.*)>$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
+    const { pathname } = new URL(link);
+    const page = await commons.place.anybody.reads(pathname);
+    expect([page.type, page.text.includes('No more notices')]).toEqual(['text/html', true]);
+    expect((await mine()).off).toEqual([]);
+    const click = (path: string) =>
+      fetch(commons.place.service.url + path, {
+        method: 'POST',
+        headers: { 'content-type': 'application/x-www-form-urlencoded' },
+        body: 'List-Unsubscribe=One-Click',
+      });
+    expect((await click(pathname.replace(/.{4}$/, 'AAAA'))).status).toBe(404);
+    const multipart = new FormData();
+    multipart.set('List-Unsubscribe', 'One-Click');
+    expect((await fetch(commons.place.service.url + pathname, { method: 'POST', body: multipart })).status).toBe(200);
+    expect((await mine()).off).not.toEqual([]);
+    expect((await click(pathname)).status).toBe(200);
+    const { off, optional, state } = await mine();
+    expect([off, state]).toEqual([optional, 'in-use']);
+    await commons.place.passes({ days: 7 });
+    expect(got(address).at(-1)).toBe('vote-opens');
+    await mara.puts('/my-page/notices', { off: [] });
+  });
+
+  test('when somebody mints a token in her name, then she is told', async () => {
+    const operator = await commons.place.operator();
+    expect(told(await operator.posts('/tokens', { person: mara.id }))).toBe('200 TokenMinted');
+    await commons.place.passes({ seconds: 1 });
+    expect(got(address).at(-1)).toBe('token');
+  });
+});
+
+test('a service that starts again tells nobody twice', async () => {
+  const data = temporaryDirectory();
+  const open = () => startTestService({ data: data.path, argv: mailTo(server) });
+  let service = await open();
+  const town = await Town.found(service, { reading: { seconds: 0 }, voting: { days: 1 } });
+  const enter = async (person: { readonly token: string }, address: string): Promise<Person> => {
+    const one = new Person(service.url, person);
+    await one.puts('/my-page/contact', { address });
+    await until(() => codeFor(address) !== '');
+    return one;
+  };
+  const zara = await enter(town.zara, 'zara@quay.example');
+  await zara.posts('/my-page/contact/confirmation', { code: codeFor('zara@quay.example') });
+  await town.proposal('lamps-out', []);
+  await until(() => got('zara@quay.example').includes('vote-opens'));
+  await service.close();
+  service = await open();
+  // What is owed is written in the order in which it fell due.
+  await enter(town.oren, 'oren@quay.example');
+  expect(got('zara@quay.example')).toEqual(['confirmation', 'vote-opens']);
+  await service.close();
+  data.remove();
+});

@@ -1,0 +1,495 @@
+// What is owed to be told, and when it is owed no more; who confirms an address; and what letters say.
+import { describe, expect, test } from '@jest/globals';
+import {
+  communityView,
+  contactCode,
+  contacting,
+  BINDING_NOTICES,
+  languageOf,
+  localeOf,
+  NOTICE_LANGUAGES,
+  OPTIONAL_NOTICES,
+  type ContactEvent,
+  type MembershipEvent,
+} from '#community';
+import { after, derivedId, SimulatedClock, type Event } from '#kernel';
+import type { Tables, View } from '#runtime';
+import { casesView } from '#history/cases';
+import { materialCustody } from '#custody';
+import { disputesView, protocolStatus, type Certificate, type ProposalEvent } from '#governance';
+import {
+  addressed,
+  contactOfReceipt,
+  letterOf,
+  partsOfLetter,
+  Postman,
+  receiptOf,
+  recordingNotices,
+  returning,
+  telling,
+  worded,
+  type NoticeEvent,
+  type NoticeKind,
+  type NoticeOwed,
+  type NoticeTables,
+} from '#personal/notices';
+import {
+  admitted,
+  admittedBy,
+  cast,
+  certified,
+  CLOSES,
+  drafted,
+  frozen,
+  ILMARI,
+  inForce,
+  NOOR,
+  opened,
+  OPENS,
+  P,
+  pollsClosed,
+  sealed,
+  STRANGER,
+  submitted,
+  text,
+  votingClosed,
+  ZARA,
+} from '../../governance/village.ts';
+import { at, COMMAND, given, NOON, recorded, type Past } from '../../support/given.ts';
+import { tablesAfter } from '../../support/memory-tables.ts';
+
+const CONTACT = derivedId(COMMAND);
+const KEY = new Uint8Array(32).fill(3);
+const context = { codeOf: (id: string) => contactCode(KEY, id) };
+const entered = (contact = CONTACT): ContactEvent => ({
+  type: 'ContactEntered',
+  data: { person: NOOR, contact, address: 'sealed', until: after(NOON, { days: 7 }) },
+});
+const confirmed: ContactEvent = { type: 'ContactConfirmed', data: { person: NOOR, contact: CONTACT } };
+
+describe('an address', () => {
+  const enter = (past: readonly ContactEvent[], now = NOON) =>
+    given(contacting, past, context).when('EnterContact', { address: 'sealed' }, { actor: NOOR, now });
+  const confirm = (past: readonly ContactEvent[], code: string, now = NOON) =>
+    given(contacting, past, context).when('ConfirmContact', { code }, { actor: NOOR, now });
+
+  test('is confirmed with its own code, in time, whatever the case', () => {
+    enter([]).then(entered());
+    confirm([entered()], contactCode(KEY, CONTACT).toUpperCase()).then(confirmed);
+    confirm([entered()], contactCode(KEY, P)).thenRefused('WrongCode');
+    confirm([entered()], contactCode(KEY, CONTACT), after(NOON, { days: 7 })).thenRefused('NothingToConfirm');
+    confirm([entered(), entered(P)], contactCode(KEY, CONTACT)).thenRefused('WrongCode');
+    confirm([entered(), confirmed], contactCode(KEY, CONTACT)).thenRefused('NothingToConfirm');
+  });
+
+  test('is one of five a day at the most', () => {
+    const five = Array.from({ length: 5 }, () => entered());
+    enter(five).thenRefused('TooManyAddresses', { again: after(NOON, { days: 1 }) });
+    enter(five, after(NOON, { days: 1 })).then({
+      ...entered(),
+      data: { ...entered().data, until: after(NOON, { days: 8 }) },
+    } as ContactEvent);
+  });
+
+  test('is given up once a letter came back, if it is still in use', () => {
+    const letter = {
+      notice: 'n',
+      kind: 'token',
+      subject: 's',
+      person: NOOR,
+      contact: CONTACT,
+      cause: '5.1.1',
+    } as const;
+    const report = (past: readonly NoticeEvent[], inUse = CONTACT) =>
+      given(returning, past, { contact: { inUse, off: [], entered: [] } }).when(
+        'RecordReturn',
+        { ...letter, isGone: true },
+        { actor: 'operator' },
+      );
+    const failed: NoticeEvent = { type: 'NoticeFailed', data: letter };
+    report([]).then(failed);
+    report([failed]).thenRefused('ReturnedBefore');
+    report([], P).thenRefused('ReturnedBefore');
+  });
+});
+
+describe('what is owed', () => {
+  const owed = (...events: readonly Event[]) => given(telling, events as never);
+
+  test('of a vote is its opening and its end, until the polls close', () => {
+    owed(opened).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
+    owed(opened, pollsClosed).thenOwed();
+    const extended = {
+      type: 'VotingExtended',
+      data: { proposal: P, reason: 'LateSwing', pollsClosedAt: 9, closesAt: CLOSES },
+    };
+    owed(opened, pollsClosed, extended).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
+    owed(frozen()).thenOwed(`freeze.${P}`);
+    owed(frozen(), opened).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
+  });
+
+  test('of a certificate is the result, until the vote is annulled', () => {
+    owed(opened, pollsClosed, certified(3, 4, 'NotApproved')).thenOwed(`result.${P}`);
+    owed(certified(3, 4, 'NotApproved'), {
+      type: 'ProposalAnnulled',
+      data: { proposal: P, dispute: 'd', reason: 'Irregularity' },
+    }).thenOwed();
+  });
+
+  test('of an end that is far away falls due some time before it, and of a short time in its last quarter', () => {
+    const offer = (expiresAt: string) => ({
+      type: 'CustodyOffered',
+      data: { transfer: 't', lot: 'l', material: 'm', from: 'a', owner: 'a', to: 'b', passes: 'custody', expiresAt },
+    });
+    const body = (since: string) => ({
+      command: 'Tell',
+      body: { notice: 'offer-lapses.t', owed: { kind: 'offer-lapses', subject: 't', since } },
+    });
+    const [weeks, hours] = [after(NOON, { days: 13 }), after(NOON, { hours: 6 })];
+    owed(offer(after(NOON, { days: 14 }))).thenRuns('offer-lapses.t', body(weeks), weeks);
+    owed(offer(after(NOON, { hours: 8 }))).thenRuns('offer-lapses.t', body(hours), hours);
+    owed(offer(weeks), { type: 'OfferWithdrawn', data: { transfer: 't' } }).thenOwed();
+  });
+
+  test('of a token is nothing, unless its owner wants to know', () => {
+    const minted = { person: NOOR, tokenId: 'k', expiresAt: CLOSES, by: 'operator' };
+    owed({ type: 'TokenMinted', data: minted }).thenOwed();
+    owed({ type: 'TokenMinted', data: { ...minted, told: true } }).thenOwed('token.k');
+  });
+
+  test('of a membership that has ended is to be told to those who had delegated, once', () => {
+    const listed = (to: string, next: object = {}) => ({
+      type: 'UndertakingsListed',
+      data: {
+        person: NOOR,
+        endedAt: 7,
+        left: true,
+        proposals: [],
+        delegations: [{ person: ILMARI, scope: 'all', to, keeps: true }],
+        ...next,
+      },
+    });
+    owed(listed(NOOR, { next: 'more' })).thenOwed();
+    owed(listed(NOOR, { next: 'more' }), listed(NOOR)).thenOwed(`delegate-gone.${NOOR}`);
+    owed(listed(STRANGER)).thenOwed();
+  });
+
+  test('of an objection to somebody’s vote is that there is one, to whom it is about', () => {
+    const made = (says: string, by: string) => ({
+      type: 'ObjectionMade',
+      data: { proposal: P, objection: 'o', by, person: NOOR, says, grounds: 'sealed' },
+    });
+    owed(made('not-entitled', ZARA)).thenOwed(`objection.${P}.${NOOR}`);
+    owed(made('missing', ZARA)).thenOwed();
+    owed(made('not-entitled', NOOR)).thenOwed();
+  });
+
+  test('goes on where it stopped, under the same name, and what was put off under one of its own', () => {
+    const rest = { kind: 'vote-opens', subject: P, since: NOON } as const;
+    const sent = (more: readonly object[]) =>
+      at(
+        {
+          type: 'NoticesSent',
+          data: {
+            notice: `vote-opens.${P}`,
+            kind: 'vote-opens',
+            subject: P,
+            sent: 250,
+            failed: 0,
+            by: 'smtp',
+            rest: more,
+          },
+        },
+        { position: 9 },
+      );
+    owed(
+      opened,
+      sent([
+        { notice: `vote-opens.${P}`, owed: { ...rest, after: 'c' } },
+        { notice: 'later', due: CLOSES, owed: { ...rest, persons: [NOOR], tries: 1 } },
+      ]),
+    ).thenOwed('later', `vote-closes.${P}`, `vote-opens.${P}`);
+    owed(opened, sent([])).thenOwed(`vote-closes.${P}`);
+  });
+});
+
+describe('a notice', () => {
+  const invoting = [drafted(), submitted, admittedBy(), at(frozen(), { position: 6 }), sealed(), opened];
+  const tables = (...events: readonly Past<Event>[]) =>
+    ({
+      community: tablesAfter(communityView, recorded<Event>([...inForce, admitted(ILMARI), admitted(NOOR)])),
+      governance: tablesAfter(protocolStatus, recorded<Event>(events)),
+      custody: tablesAfter(materialCustody, []),
+      disputes: tablesAfter(disputesView, recorded<Event>(events)),
+      cases: tablesAfter(casesView, recorded<Event>(events)),
+    }) as unknown as NoticeTables;
+  const vote = (kind: NoticeKind, since: string, now: string, ...more: readonly Past<Event>[]) =>
+    addressed({ kind, subject: P, since }, tables(...invoting, ...more), now);
+
+  test('of a vote is for who can still vote and has not; after an outage of hours, only the reminder is', () => {
+    expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(NOOR)).toBe(true);
+    expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(STRANGER)).toBe(false);
+    expect(vote('vote-opens', OPENS, OPENS, cast(NOOR, 'yes'))?.concerns?.(NOOR)).toBe(false);
+    expect(vote('vote-opens', OPENS, after(OPENS, { days: 2 }))).toBeDefined();
+    expect(vote('vote-opens', OPENS, after(OPENS, { days: 6, hours: 1 }))).toBeUndefined();
+    expect(vote('vote-closes', after(OPENS, { days: 6 }), after(OPENS, { days: 6, hours: 1 }))).toBeDefined();
+    expect(vote('vote-closes', after(OPENS, { days: 6 }), CLOSES)).toBeUndefined();
+    expect(
+      vote('vote-closes', after(OPENS, { days: 6 }), after(OPENS, { days: 6, hours: 1 }), pollsClosed),
+    ).toBeUndefined();
+  });
+
+  test('of a result is for who was on the roll, with a ballot or without, and says until when the vote can be disputed, if it can', () => {
+    const until = after(CLOSES, { days: 2 });
+    const result = (now: string, rule: object) => {
+      const freeze = {
+        ...frozen(),
+        data: { ...frozen().data, aftermath: { contest: { days: 2 }, ...rule } },
+      } as ProposalEvent;
+      const counted = [
+        cast(NOOR, 'no'),
+        pollsClosed,
+        votingClosed(9),
+        certified(3, 4, 'NotApproved'),
+        { type: 'ProposalContestable', data: { proposal: P, until, outcome: 'NotApproved' } },
+      ];
+      return addressed(
+        { kind: 'result', subject: P, since: CLOSES },
+        tables(...invoting.with(3, at(freeze, { position: 6 })), ...counted),
+        now,
+      );
+    };
+    const disputes = { disputes: { arbiters: 3, ruling: { days: 5 } } };
+    const told = result(CLOSES, disputes);
+    expect(told?.facts).toMatchObject({ title: text.title, at: until, certificate: { outcome: 'NotApproved' } });
+    expect([ILMARI, NOOR, STRANGER].map((person) => told?.concerns?.(person))).toEqual([true, true, false]);
+    for (const over of [result(until, disputes), result(CLOSES, {})]) expect(over?.facts.at).toBeUndefined();
+    expect(vote('result', CLOSES, CLOSES)).toBeUndefined();
+  });
+
+  test('is of no use a week late, unless somebody’s rights hang on it', () => {
+    const late = after(NOON, { days: 8 });
+    const of = (kind: NoticeKind) =>
+      addressed(
+        { kind, subject: 's', since: NOON, persons: [NOOR], facts: { proposal: P, role: 'keeper' } },
+        tables(...invoting),
+        late,
+      );
+    expect(of('appointment')).toBeUndefined();
+    expect(of('arbiter')).toMatchObject({ persons: [NOOR], facts: { title: text.title } });
+  });
+
+  test('reaches who takes the place of an arbiter, and nobody else once more', () => {
+    const { owed } = given(telling, {
+      type: 'ArbiterReplaced',
+      data: { proposal: P, dispute: 'd', before: ZARA, arbiter: NOOR },
+    } as Event).thenOwed(`arbiter.d.${NOOR}`);
+    expect(addressed(owed.get(`arbiter.d.${NOOR}`)?.data as NoticeOwed, tables(...invoting), NOON)).toMatchObject({
+      persons: [NOOR],
+      facts: { path: `/proposals/${P}/disputes/d` },
+    });
+  });
+
+  test('of a session is for who may be there: a member, also while a suspension can be overturned', () => {
+    const until = after(NOON, { days: 1 });
+    const suspended: MembershipEvent = {
+      type: 'MemberSuspended',
+      data: { person: NOOR, roles: ['member'], by: [ZARA, ILMARI], ground: 'disruption', until, appealUntil: until },
+    };
+    const called = (person: string, ...events: readonly MembershipEvent[]) => {
+      const community = tablesAfter(
+        communityView,
+        recorded<Event>([
+          ...inForce,
+          admitted(NOOR),
+          { type: 'SuspensionMoved', data: { ...suspended.data, by: ZARA, reasons: 'sealed', lapsesAt: until } },
+          ...events,
+        ]),
+      );
+      return addressed(
+        { kind: 'emergency', subject: 's', since: NOON, facts: { title: 'The gate', at: NOON, until } },
+        { community } as unknown as NoticeTables,
+        NOON,
+      )?.concerns?.(person);
+    };
+    expect([
+      called(NOOR),
+      called(NOOR, suspended),
+      called(NOOR, suspended, { type: 'SuspensionConfirmed', data: { person: NOOR, because: 'no-appeal' } }),
+      called(STRANGER),
+    ]).toEqual([true, true, false, false]);
+  });
+
+  test('of a dispute is for whom it concerns, and not for who brought it up', () => {
+    const hearing = (by: string) =>
+      addressed({ kind: 'hearing', subject: 'd', since: NOON, facts: { proposal: P, by } }, tables(...invoting), NOON);
+    expect(hearing(NOOR)?.persons).toEqual([ILMARI]);
+    expect(hearing(ILMARI)?.persons).toEqual([]);
+    // Whoever acts for a party is heard for it.
+    const appointed = (person: string, until: string) => ({
+      type: 'RepresentativeAppointed',
+      data: { party: 'ferry', person, scope: ['transfers'], until, invitation: 'i' },
+    });
+    const community = tablesAfter(
+      communityView,
+      recorded<Event>([
+        { type: 'PartyRegistered', data: { party: 'ferry', kind: 'external', name: 'Ferry' } },
+        appointed(STRANGER, CLOSES),
+        appointed(ZARA, NOON),
+      ]),
+    );
+    const about = drafted(ILMARI, 1, { ...text, measure: { kind: 'expel-party', party: 'ferry' } });
+    const heard = addressed(
+      { kind: 'hearing', subject: 'd', since: NOON, facts: { proposal: P, by: NOOR } },
+      { ...tables(about, ...invoting.slice(1)), community },
+      NOON,
+    );
+    expect(heard?.persons).toEqual([ILMARI, STRANGER]);
+  });
+
+  test('of a ruling is for whom the dispute concerns, for who brought it up, and for everybody who joined', () => {
+    const claim = { proposal: P, dispute: 'd', affected: 1, reasons: 'sealed', until: CLOSES };
+    const disputed = {
+      type: 'DisputeOpened',
+      data: { ...claim, round: 1, by: NOOR, irregularity: 'miscount', remedy: 'recount', arbiters: 3 },
+    };
+    const joined = { type: 'DisputeJoined', data: { ...claim, claim: 'c', by: ZARA } };
+    const ruling = addressed(
+      { kind: 'ruling', subject: 'd', since: NOON, facts: { proposal: P } },
+      tables(...invoting, disputed, joined),
+      NOON,
+    );
+    expect([ILMARI, NOOR, ZARA, STRANGER].map((person) => ruling?.concerns?.(person))).toEqual([
+      true,
+      true,
+      true,
+      false,
+    ]);
+  });
+});
+
+test('by name on record is who was told where validity hangs on it; of the rest there is a number', () => {
+  const body = {
+    notice: 'n',
+    subject: 's',
+    by: 'smtp',
+    sent: 1,
+    served: [{ person: NOOR, letter: 'l' }],
+    failed: [{ person: ILMARI, cause: 'NoAddress' }],
+    rest: [],
+  } as const;
+  const types = (kind: NoticeKind): unknown => {
+    const { decision } = given(recordingNotices, []).when('RecordNotice', { ...body, kind });
+    return decision.accepted && decision.events.map(({ type }) => type);
+  };
+  expect(types('arbiter')).toEqual(['NoticeServed', 'NoticeFailed', 'NoticesSent']);
+  expect(types('emergency')).toEqual(['NoticeFailed', 'NoticesSent']);
+  expect(types('vote-opens')).toEqual(['NoticeFailed', 'NoticesSent']);
+});
+
+test('a letter is known by its id, from which its kind and its address can be read, and nothing of what it is about', () => {
+  const id = letterOf({ kind: 'vote-opens', subject: P, since: NOON }, CONTACT);
+  expect(partsOfLetter(`<${id}@town.example>`)).toEqual({ letter: id, kind: 'vote-opens', contact: CONTACT });
+  expect(id).not.toContain(P.slice(-4));
+  expect(letterOf({ kind: 'vote-opens', subject: P, since: CLOSES }, CONTACT)).not.toBe(id);
+  const receipt = receiptOf(KEY, id);
+  expect(contactOfReceipt(KEY, receipt)).toBe(CONTACT);
+  expect(contactOfReceipt(new Uint8Array(32), receipt)).toBeUndefined();
+  expect(contactOfReceipt(KEY, receipt.replace('vote-opens', 'vote-closes'))).toBeUndefined();
+  expect(contactOfReceipt(KEY, 'x')).toBeUndefined();
+});
+
+describe('a letter', () => {
+  const place = { timeZone: 'Europe/Lisbon', url: 'https://commons.example' };
+
+  test('is in a language that there is, the first that is wanted', () => {
+    expect(languageOf('de', 'en')).toBe('de');
+    expect(languageOf(null, 'de-AT')).toBe('de');
+    expect(languageOf(null, 'fi')).toBe('en');
+    expect(['en-GB', 'de-AT', 'fi'].map(localeOf)).toEqual(['en-GB', 'de-AT', 'en']);
+  });
+
+  test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'] as const)(
+    'of %s has one line for a subject, a link, and says why one gets it',
+    (kind) => {
+      for (const language of NOTICE_LANGUAGES) {
+        const { subject, text } = worded(
+          kind,
+          { title: 'Lamps\r\nBcc: all', at: NOON, path: '/proposals/p' },
+          language,
+          place,
+          { code: '0123456789ab', unsubscribe: 'https://commons.example/unsubscriptions/r' },
+        );
+        expect(subject).not.toMatch(/[\r\n]/);
+        expect(text).not.toMatch(/undefined|null/);
+        expect(text).toMatch(kind === 'confirmation' ? /0123456789ab/ : /https:\/\/commons\.example\/proposals\/p\n/);
+        expect(text.split('\n-- \n')[1]?.length).toBeGreaterThan(30);
+        expect(text.includes('/unsubscriptions/r')).toBe((OPTIONAL_NOTICES as readonly string[]).includes(kind));
+        expect(text.includes('/my-page/notices')).toBe((OPTIONAL_NOTICES as readonly string[]).includes(kind));
+      }
+    },
+  );
+
+  test('of a result says how the vote went, and of disputes only where there can be one', () => {
+    const certificate = certified(3, 4, 'NotApproved').data as Certificate;
+    const said = (language: 'en' | 'de', when: object) =>
+      worded('result', { title: 'Lamps', path: '/p', certificate, ...when }, language, place).text;
+    expect(said('en', { at: NOON })).toMatch(
+      /“Lamps” has been counted: not approved \(3 yes, 4 no, 0 abstentions\)\. .* dispute it until Sunday, June 21, 2026/,
+    );
+    expect(said('de', {})).toMatch(/„Lamps“ ist ausgezählt: abgelehnt \(3 Ja, 4 Nein, 0 Enthaltungen\)\.\n/);
+  });
+
+  test('tells instants as the clocks there show them', () => {
+    expect(
+      worded('vote-opens', { title: 'Lamps', at: '2026-06-21T12:00:00.000Z', path: '/p' }, 'en', place).text,
+    ).toMatch(/June 21, 2026 at 1:00.PM \(Europe\/Lisbon\)/);
+  });
+});
+
+describe('where nobody has an address', () => {
+  /** What the postman puts on record, some days after noon. */
+  async function posted(kind: NoticeKind, days: number, ...past: readonly Event[]): Promise<object[]> {
+    const put: object[] = [];
+    const views = {
+      read: <T extends Tables>(of: View<T>) =>
+        Promise.resolve({ position: 0, tables: tablesAfter(of, recorded(past)) }),
+    };
+    const postman = new Postman({
+      executor: {
+        commandNamed: (_name: string, body: object) => body,
+        execute: ({ command }: { readonly command: object }) =>
+          Promise.resolve(put.push(command)).then(() => ({ position: 1 })),
+      } as never,
+      views: views as never,
+      log: { head: () => ({ position: 0 }) },
+      secrets: {} as never,
+      mail: { kind: 'file' } as never,
+      clock: new SimulatedClock(after(NOON, { days })),
+      site: { url: '' },
+    });
+    const owed: NoticeOwed = {
+      kind,
+      subject: 's',
+      since: NOON,
+      facts: { title: 'Budget', at: NOON, until: after(NOON, { days: 1 }) },
+    };
+    await postman.execute({ command: { notice: 'n', owed }, commandId: 'c' });
+    return put;
+  }
+
+  test('that a session was called off is owed no more once it is of no use', async () => {
+    expect(await posted('session-off', 3)).toMatchObject([{ notice: 'n', sent: 0, rest: [] }]);
+  });
+
+  test('a call to an emergency session says how many it has not reached; one to an ordinary session waits', async () => {
+    const past = [
+      admitted(ILMARI),
+      admitted(NOOR),
+      admitted(ZARA),
+      { type: 'MemberLeft', data: { person: NOOR, roles: ['member'] } },
+    ];
+    expect(await posted('emergency', 0, ...past)).toMatchObject([{ notice: 'n', sent: 0, unaddressed: 2, rest: [] }]);
+    expect(await posted('session', 0, ...past)).toEqual([]);
+  });
+});

@@ -1,0 +1,181 @@
+// Lists are downloaded as workbooks and as CSV, and read back.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { parse } from 'csv-parse/sync';
+import { readSheet } from 'read-excel-file/node';
+import type { JsonSchema } from '#http';
+import { positionOf } from '../support/town.ts';
+import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+
+let yard: Yard;
+let compost: string;
+let afterFirstLot: number;
+
+beforeAll(async () => {
+  yard = await openYard();
+  const { kim, rana, meridian, loom, commons, does, tries, lot } = yard;
+  await does(kim, 'POST /materials', { material: 'film', name: 'Film, from farms', wasteCode: '020104' });
+  await lot('film', 500, { provenance: '=1+1', ticket: '007' });
+  afterFirstLot = positionOf(await does(kim, 'POST /places', { name: 'Shed', party: yard.community }));
+  const kept = await lot('film', 0, { quantity: { amount: '1.25', unit: 'TNE' } });
+  await lot('film', 0, { quantity: { amount: '2', unit: 'MTQ' }, method: 'estimated' });
+  const own = await lot('film', 30, { owner: kim.id, custodian: kim.id });
+  await does(kim, `POST /lots/${own}/offers`, { to: meridian, passes: 'custody' });
+  compost = await yard.material('Compost');
+  await commons.enacts('ours', [
+    { kind: 'untouchable', id: 'film', materials: ['film'], parties: 'all-external' },
+    {
+      kind: 'allocation',
+      id: 'soil',
+      materials: [compost],
+      days: 30,
+      shares: [{ to: 'gardens', share: { n: 1, d: 4 } }],
+    },
+  ]);
+  await tries(rana, 'POST /requests', { party: meridian, lot: kept, purpose: 'Pipes' });
+  const leaves = await lot(await yard.material('Leaves'), 100, { custodian: loom });
+  await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
+  await does(kim, 'POST /runs', {
+    facility: loom,
+    inputs: [{ lot: leaves, quantity: kg(100) }],
+    outputs: [{ material: compost, quantity: kg(80) }],
+    losses: [{ name: 'Water', mass: kg(20) }],
+  });
+  await yard.reads(kim, '/shares');
+});
+afterAll(() => yard.close());
+
+const get = (path: string, { token }: Somebody = yard.mara, headers: object = {}) =>
+  fetch(yard.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } });
+
+const cellsOf = async (...asked: Parameters<typeof get>) =>
+  readSheet(Buffer.from(await (await get(...asked)).arrayBuffer()));
+
+async function workbook(...asked: Parameters<typeof get>) {
+  const [headings = [], ...rows] = await cellsOf(...asked);
+  return rows.map((row) => Object.fromEntries(headings.map((heading, i) => [String(heading), row[i]])));
+}
+
+const csv = async (path: string): Promise<Record<string, string>[]> =>
+  parse(await (await get(path)).text(), { bom: true, columns: true });
+
+const csvHeadings = async (path: string) => (await (await get(path)).text()).trim().split('\r\n', 1)[0];
+
+describe('a workbook', () => {
+  test('is what the page’s link gives, narrowed as the page is', async () => {
+    const page = await (await get('/lots?material=film', yard.mara, { accept: 'text/html' })).text();
+    const [, link = ''] = /href="([^"]+)">Download as a spreadsheet/.exec(page) ?? [];
+    expect((await get(link)).headers.get('content-disposition')).toMatch(/Stock%20\d{4}-\d\d-\d\d\.xlsx$/);
+    expect((await workbook(link)).map((row) => row['Material'])).toEqual(Array(4).fill('Film, from farms'));
+  });
+
+  test('has kilograms in one column, codes and texts as they were written, and names', async () => {
+    expect(await workbook('/lots.xlsx?material=film')).toMatchObject([
+      { Kilograms: 500, 'Waste code': '020104', Ticket: '007', Source: '=1+1', 'Held since': expect.any(Date) },
+      { Kilograms: 1250, Litres: null, Measured: 'Weighed' },
+      { Kilograms: null, Litres: 2000 },
+      { Kilograms: 30, Owner: 'Kim' },
+    ]);
+  });
+
+  test('speaks the reader’s language', async () => {
+    const [movement] = await workbook('/movements.xlsx?material=film', yard.mara, { 'accept-language': 'de' });
+    expect(movement).toMatchObject({ Vorgang: 'Aufgenommen', Kilogramm: 30, 'Erfasst von': 'Kim' });
+  });
+
+  test('shows the moment that is read, and every page of the list', async () => {
+    expect(await workbook(`/lots.xlsx?asOf=${afterFirstLot}`)).toMatchObject([{ Kilograms: 500 }]);
+    expect(await workbook('/lots.xlsx?material=film&limit=1')).toHaveLength(4);
+  });
+
+  test('shows an outsider their own rows, without the names of members', async () => {
+    expect(await workbook('/transfers.xlsx', yard.rana)).toMatchObject([{ From: 'A member', To: 'Meridian' }]);
+    expect(JSON.stringify(await cellsOf('/lots.xlsx', yard.rana))).not.toMatch(/Kim|=1\+1/);
+  });
+
+  test('that is refused is explained on a page', async () => {
+    const refused = await get('/flows.xlsx', yard.rana, { accept: 'text/html' });
+    expect([refused.status, refused.headers.get('content-type')]).toEqual([403, 'text/html; charset=utf-8']);
+    expect((await get('/my-page.xlsx')).status).toBe(404);
+  });
+
+  test('names the rule behind a refusal, and counts the votes', async () => {
+    const [{ Title: title, ...proposal } = {}] = await workbook('/proposals.xlsx');
+    expect(proposal).toMatchObject({ Yes: 3, No: 0, Abstentions: 0 });
+    expect(await workbook('/refused-requests.xlsx')).toMatchObject([
+      { Party: 'Meridian', Kilograms: 1250, Rule: title },
+    ]);
+  });
+
+  test.each([
+    ['/sessions', 'Agenda'],
+    ['/quotas', 'Left (kg)'],
+  ])('of the empty list %s has headings', async (path, heading) => {
+    expect(await cellsOf(`${path}.xlsx`)).toEqual([expect.arrayContaining([heading])]);
+  });
+
+  test('lists members with their roles', async () => {
+    expect(await workbook('/members.xlsx')).toContainEqual(
+      expect.objectContaining({ Name: 'Kim', Status: 'Member', Roles: 'Keeper' }),
+    );
+  });
+});
+
+describe('CSV', () => {
+  test('has kilograms after its other columns', async () => {
+    expect(await csvHeadings('/lots.csv?material=film')).toMatch(
+      /^Lot,Material,Amount,Unit,.*,Log position,Kilograms,Litres$/,
+    );
+    expect((await csv('/lots.csv?material=film'))[1]).toMatchObject({
+      Amount: '1.25',
+      Unit: 'tonnes',
+      Kilograms: '1250',
+    });
+  });
+
+  test('has the quantities of yields, shares and runs', async () => {
+    expect(await csv('/yields.csv')).toMatchObject([{ Share: '0.25', 'Yielded (kg)': '80', 'Due (kg)': '20' }]);
+    expect(await csv('/shares.csv')).toMatchObject([{ Share: '0.25', 'Taken (kg)': '0', 'Left (kg)': '20' }]);
+    expect(await csv(`/facilities/${yard.loom}/runs.csv`)).toMatchObject([
+      { 'Inputs (kg)': '100', 'Products (kg)': '80', Products: 'Compost: 80 kg', 'Losses (kg)': '20' },
+    ]);
+  });
+
+  test('has the rule behind a refusal, and the votes', async () => {
+    expect(await csv('/refused-requests.csv')).toMatchObject([
+      { 'Rule code': 'ours', 'Rule text': expect.stringContaining('No external party') },
+    ]);
+    expect(await csv('/proposals.csv')).toMatchObject([{ Yes: '3', No: '0' }]);
+  });
+
+  test('is made of balances and flows, too', async () => {
+    const film = async (path: string) => (await csv(path)).filter((row) => row['Material code'] === 'film');
+    expect(await film('/balances.csv')).toMatchObject([{ Kilograms: '1780', Lots: '3' }, { Litres: '2000' }]);
+    const flows = await film('/flows.csv');
+    expect(flows).toContainEqual(expect.objectContaining({ Source: "'=1+1", 'From this source (kg)': '500' }));
+    expect(flows).toContainEqual(expect.objectContaining({ Holder: 'Individual people', 'Held (kg)': '30' }));
+  });
+
+  test('of an empty list has headings', async () => {
+    expect(await csvHeadings('/lots.csv?material=none')).toMatch(
+      /^Lot,Material,Amount,Unit,.*Owner,Owner \(id\),.*,Kilograms$/,
+    );
+    expect(await csvHeadings('/quotas.csv')).toBe('Protocol,Clause,Party,Quantity (kg),Taken (kg),Left (kg)');
+  });
+});
+
+test('every list that a member can read has headings in CSV, even when it is empty', async () => {
+  type Answers = Record<number, { content?: Record<string, { schema: JsonSchema }> }>;
+  const { paths } = (await (await get('/openapi.json')).json()) as {
+    paths: Record<string, { get?: { responses: Answers } }>;
+  };
+  const hasRows = (path: string) =>
+    paths[path]?.get?.responses[200]?.content?.['application/json']?.schema.properties?.['rows'];
+  const lists = Object.keys(paths).filter((path) => !path.includes('{') && hasRows(path));
+  expect(lists).toEqual(expect.arrayContaining(['/lots', '/sessions', '/barriers']));
+  const withoutHeadings: string[] = [];
+  for (const path of lists) {
+    if ((await get(path)).status === 403) continue;
+    if (!/^[A-Z][\w ]*,/.test((await csvHeadings(`${path}.csv`)) ?? '')) withoutHeadings.push(path);
+  }
+  expect(withoutHeadings).toEqual([]);
+});

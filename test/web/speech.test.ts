@@ -1,0 +1,54 @@
+// Days, times and amounts as people say them, in the community's time.
+import { describe, expect, test } from '@jest/globals';
+import { instantOfLocal, leftOf, Speech } from '#web/speech.ts';
+
+const NOW = Date.parse('2147-09-24T13:00:00Z');
+const english = new Speech('en', 'Atlantic/Azores', NOW);
+const german = new Speech('de', 'Europe/Berlin', NOW);
+
+describe('a moment', () => {
+  test('is the community’s, with the year where it is another one', () => {
+    expect(english.moment('2147-09-29T14:00:00.000Z')).toBe('Friday 29 September, 14:00');
+    expect(english.date('2148-01-30T14:00:00.000Z')).toBe('Tuesday 30 January 2148');
+    expect(german.moment('2147-09-29T14:00:00.000Z')).toBe('Freitag, 29. September, 16:00');
+  });
+
+  test('is as many days away as there are nights in between', () => {
+    expect(english.daysFromNow('2147-09-24T23:59:00.000Z')).toBe(0);
+    expect(english.daysFromNow('2147-09-25T00:01:00.000Z')).toBe(1);
+    expect(english.daysFromNow('2147-09-23T12:00:00.000Z')).toBe(-1);
+  });
+});
+
+describe('what somebody picks', () => {
+  test('is read in the community’s time, summer and winter, and comes back the same', () => {
+    for (const local of ['2026-07-01T13:00', '2026-12-24T00:00', '2026-03-29T12:00']) {
+      const at = instantOfLocal(local, 'Europe/Berlin') ?? 0;
+      expect(new Speech('en', 'Europe/Berlin', at).local(at)).toBe(local);
+    }
+  });
+
+  test('is a day’s end where only the day is said, and nothing where it is no time', () => {
+    expect(new Date(instantOfLocal('2026-07-01', 'UTC') ?? 0).toISOString()).toBe('2026-07-01T23:59:00.000Z');
+    expect(instantOfLocal('yesterday', 'UTC')).toBeUndefined();
+  });
+});
+
+test('amounts keep the figures that matter', () => {
+  expect(english.decimal('4312.5')).toBe('4,313');
+  expect(english.decimal('4.3125')).toBe('4.31');
+  expect(german.decimal('4.3125')).toBe('4,31');
+});
+
+test('what is left never turns negative', () => {
+  expect(leftOf(-5)).toEqual({ days: 0, hours: 0, minutes: 0 });
+  expect(leftOf(90_061_000)).toEqual({ days: 1, hours: 1, minutes: 1 });
+});
+
+test('Portuguese readers get days and amounts as they are written in Portugal', () => {
+  const portuguese = new Speech('pt', 'Europe/Lisbon', NOW);
+  expect(portuguese.moment('2147-09-29T14:00:00.000Z')).toBe('sexta-feira, 29 de setembro, 15:00');
+  expect(portuguese.day('2148-01-30T14:00:00.000Z')).toBe('30 de janeiro de 2148');
+  expect(portuguese.short(NOW)).toBe('24 set.');
+  expect(portuguese.number(12_345.5)).toBe('12\u00A0345,5');
+});

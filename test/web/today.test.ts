@@ -1,0 +1,184 @@
+// Parts of the first page, given rows: refusals by day, the stock as a stream, what waits for the reader.
+import { describe, expect, test } from '@jest/globals';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import type { Flow, Flows } from '#custody';
+import type { AttemptsCounted } from '#defence/defence-log';
+import { after } from '#kernel';
+import { mostPressingFirst, type MyPage } from '#personal/my-page';
+import { excerpt } from '#web/kit/excerpt.ts';
+import { plain } from '#web/kit/phrase.tsx';
+import { gateOf } from '#web/today/gate.ts';
+import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
+import { greeting, TaskList } from '#web/today/tasks.page.tsx';
+import { tasksOf } from '#web/features.ts';
+import { WORDS } from '#web/words';
+import { NOON } from '../support/given.ts';
+import { reader } from './reader.ts';
+
+const counted = (party: string, all: number, under: Record<string, number>): AttemptsCounted => ({ party, all, under });
+
+describe('refused requests', () => {
+  test('are told by party and day, the most frequent party first', () => {
+    const monday: readonly AttemptsCounted[] = [counted('deepwell', 5, { blockade: 5 })];
+    const tuesday = [counted('deepwell', 6, { blockade: 6 })];
+    const now = [counted('deepwell', 6, { blockade: 6 }), counted('meridian', 4, { blockade: 3, silk: 2 })];
+    expect(
+      gateOf(
+        [
+          { begins: 1, before: monday },
+          { begins: 2, before: tuesday },
+        ],
+        now,
+      ),
+    ).toEqual({
+      days: [1, 2],
+      all: 5,
+      parties: [
+        { party: 'meridian', days: [0, 4], all: 4 },
+        { party: 'deepwell', days: [1, 0], all: 1 },
+      ],
+    });
+  });
+
+  test('are none where nothing was refused since the first day began', () => {
+    const then = [counted('deepwell', 5, { blockade: 5 })];
+    expect(gateOf([{ begins: 1, before: then }], then)).toMatchObject({ parties: [], all: 0 });
+  });
+});
+
+describe('the stock as a stream', () => {
+  const flow = (material: string, end: string | null, amount: string): Flow => ({
+    material,
+    end,
+    quantity: { amount, unit: 'KGM' },
+  });
+  const flows: Flows = {
+    sources: [
+      flow('glass', 'storm wrack', '700'),
+      flow('copper', 'storm wrack', '100'),
+      flow('glass', 'dredge', '200'),
+    ],
+    holders: [
+      flow('glass', 'works', '300'),
+      flow('glass', 'meridian', '50'),
+      flow('copper', 'aurelia', '100'),
+      flow('glass', null, '550'),
+    ],
+    unweighed: [],
+    since: 7,
+  };
+  const { kg, knots, bands } = streamOf(flows, (party) => ['meridian', 'aurelia'].includes(party));
+
+  test('has what came in, and puts together persons, and parties from outside', () => {
+    expect(kg).toBe(1000);
+    const of = (side: string) => knots.filter((knot) => knot.side === side).map(({ id, kg: mass }) => [id, mass]);
+    expect(of('source')).toEqual([
+      ['storm wrack', 800],
+      ['dredge', 200],
+    ]);
+    expect(of('material')).toEqual([
+      ['glass', 900],
+      ['copper', 100],
+    ]);
+    expect(Object.fromEntries(of('holder'))).toEqual({
+      [TOGETHER.members]: 550,
+      works: 300,
+      [TOGETHER.outsiders]: 150,
+    });
+  });
+
+  test('fits into its frame, with a band for each pair', () => {
+    expect(bands).toHaveLength(3 + 4);
+    for (const { y, height } of knots) expect([y >= 0, y + height <= SIZE.height]).toEqual([true, true]);
+    expect(bands.every(({ path }) => /^M[\d.]+,[\d.]+C/.test(path) && !/\d\.\d\d/.test(path))).toBe(true);
+  });
+
+  test('of many sources names the largest', () => {
+    const many = Array.from({ length: 30 }, (_, n) => flow('glass', `source ${n}`, String(100 + n)));
+    const sources = streamOf(
+      { ...flows, sources: many, holders: [flow('glass', null, '3435')] },
+      () => false,
+    ).knots.filter(({ side }) => side === 'source');
+    expect(sources).toHaveLength(10);
+    expect(sources[0]).toMatchObject({ id: null, kg: 21 * 110 });
+  });
+
+  test('of an empty store is nothing', () => {
+    expect(streamOf({ sources: [], holders: [], unweighed: [], since: 0 }, () => false)).toMatchObject({
+      kg: 0,
+      knots: [],
+      bands: [],
+    });
+  });
+});
+
+describe('what waits', () => {
+  const nothing = Object.fromEntries(
+    [...Object.keys(WORDS.en.today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
+  ) as unknown as MyPage['waiting'];
+  const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
+  const waits = (waiting: Partial<MyPage['waiting']>) => tasksOf(reader(), { ...nothing, ...waiting });
+
+  test('begins with the vote that closes first, and goes on by what presses', async () => {
+    const proposals = [{ proposal: 'p', title: 'Bicycles' }];
+    const sabotage = [{ sabotage: 's', facility: 'f', reportedAt: NOON, corroborations: 1, needed: 3 }];
+    const tasks = await waits({ proposals, sabotage, ballots: [ballot('Later', 9), ballot('Soon', 2)] });
+    expect(tasks.map(({ kind, title, href }) => [kind, title, href])).toEqual([
+      ['ballots', 'Soon', '/proposals/Soon'],
+      ['ballots', 'Later', '/proposals/Later'],
+      ['sabotage', 'Sabotage at a member: two more witnesses needed', '/sabotage/s'],
+      ['proposals', '“Bicycles” is waiting to be admitted', '/proposals/p'],
+    ]);
+  });
+
+  // Batches and reports are read from their own views: paper-votes.test.ts and keeping.test.ts have those.
+  test.each(Object.keys(nothing).filter((kind) => !['charter', 'batches', 'reports'].includes(kind)))(
+    'has a task for each of the %s',
+    async (kind) => {
+      const isOfIds = ['applications', 'relinkings', 'strikings'].includes(kind);
+      const row = isOfIds ? 'id' : { key: 'k', lot: 'l', proposal: 'p', title: 'T', needed: 2, corroborations: 1 };
+      expect(await waits({ [kind]: [row] })).toMatchObject([{ kind }]);
+    },
+  );
+
+  test('puts an alarm first, however late it was added', async () => {
+    const votes = await waits({ ballots: [ballot('Soon', 1)] });
+    const alarm = { kind: 'alarms', urgency: 'alarm', title: 'Fire', action: 'Help', href: '/' } as const;
+    expect(mostPressingFirst([...votes, alarm])).toEqual([alarm, ...votes]);
+  });
+
+  test('is told by name for the first few, and counted for the rest', async () => {
+    const many = await waits({
+      ballots: [ballot('Soon', 2)],
+      freezes: Array.from({ length: 100 }, (_, n) => ({ proposal: `${n}`, title: `${n}` })),
+    });
+    const html = renderToString(h(TaskList, { visit: reader(), tasks: many }));
+    expect(html.match(/href="\/proposals\//g)).toHaveLength(7);
+    expect(html).toContain(WORDS.en.today.more(94));
+  });
+
+  test('is what a phone greets its reader with', async () => {
+    const said = async (waiting: Partial<MyPage['waiting']>) => plain(greeting(reader(), 'Rosa', await waits(waiting)));
+    expect(
+      await said({
+        ballots: [ballot('A', 1), ballot('B', 1), ballot('C', 1)],
+        proposals: [{ proposal: 'p', title: 'P' }],
+      }),
+    ).toBe('Rosa, three votes are waiting for you.');
+    expect(await said({ ballots: [ballot('A', 1)] })).toBe('Rosa, one vote is waiting for you.');
+    expect(await said({ proposals: [{ proposal: 'p', title: 'P' }] })).toBe('Rosa, one thing is waiting for you.');
+  });
+});
+
+test('a long text is quoted by whole sentences, or else by words', () => {
+  expect(excerpt('Short.')).toBe('Short.');
+  expect(
+    excerpt(
+      `${'What we reclaim is ours to decide on, all of us together. '.repeat(2)}${'And so on and on '.repeat(20)}`,
+    ),
+  ).toBe(
+    'What we reclaim is ours to decide on, all of us together. What we reclaim is ours to decide on, all of us together.',
+  );
+  expect(excerpt('word '.repeat(100), 20)).toBe('word word word word …');
+});
