@@ -19,9 +19,9 @@ import { addViewCommands } from '#cli/views.command.ts';
 import { addWitnessCommand } from '#cli/witness.command.ts';
 
 const program = new Command('biolithic')
-  .description('What a community decides about its materials: the service, and the tools around it.')
+  .description('Run and manage Biolithic, the service where a community decides how its materials are used.')
   .showSuggestionAfterError()
-  .showHelpAfterError('Run it with --help to see what it takes.')
+  .showHelpAfterError('Run it with --help to see its options.')
   .addHelpText(
     'after',
     '\nExit codes: 0 done · 1 refused, unexpected, damaged or different · 2 a mistake in the command line or configuration\n            3 the service or the data cannot be reached · 130 stopped by Ctrl-C',
@@ -29,7 +29,7 @@ const program = new Command('biolithic')
   .exitOverride();
 
 const verify = new Command('verify').description(
-  'Check the log, the views, the books of material, or a file from the record',
+  'Check the log, the views, the material balances, or a file downloaded from the record',
 );
 addStartCommand(program);
 addServiceCommands(program);
@@ -48,9 +48,9 @@ addBallotCommands(program);
 addStoryCommand(program);
 program.addCommand(verify);
 for (const command of everyCommand(program))
-  command.exitOverride().showHelpAfterError('Run it with --help to see what it takes.');
+  command.exitOverride().showHelpAfterError('Run it with --help to see its options.');
 
-// `biolithic log | head`: who reads has seen enough.
+// Exit quietly when the reader closes the pipe, as in `biolithic log | head`.
 process.stdout.on('error', (error: NodeJS.ErrnoException) =>
   process.exit(error.code === 'EPIPE' ? EXIT.ok : EXIT.failed),
 );
@@ -68,13 +68,13 @@ function* everyCommand(of: Command): Generator<Command> {
   }
 }
 
-/** Says what went wrong. @returns the exit code */
+/** Prints the error. @returns the exit code */
 function told(error: unknown): number {
   if (error instanceof InvalidArgumentError) {
     note(`biolithic: ${error.message}`);
     return EXIT.usage;
   }
-  // Commander has said what it had to say.
+  // Commander has already printed its own message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   const failure = failureOf(error);
   if (!failure) {

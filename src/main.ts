@@ -1,4 +1,4 @@
-// The start: reads the configuration, starts the service, says where it is, and stops it cleanly.
+// The service's entry point: reads the configuration, starts the service, prints its address, and stops it cleanly.
 import { enableCompileCache } from 'node:module';
 import { ConfigError, optionsHelp, readConfig, type Config } from '#app/config.ts';
 import type { Service } from '#app/service.ts';
@@ -27,7 +27,7 @@ export async function start(argv: readonly string[]): Promise<ExitCode> {
 
 async function serve(config: Config): Promise<ExitCode> {
   const stop = stopSignal();
-  // A fifth of the start is compiling what was compiled the last time.
+  // The compile cache saves about a fifth of the startup time.
   enableCompileCache();
   let service: Service;
   try {
@@ -50,8 +50,8 @@ async function serve(config: Config): Promise<ExitCode> {
 }
 
 /**
- * `told` settles at the first signal to stop. A second one ends the process at once, and so does one that comes before anybody
- * asked: while the service is starting it has accepted nothing.
+ * `told()` resolves at the first stop signal, and a second signal exits at once. A signal during startup also exits at
+ * once, which is safe because no command has been accepted yet.
  */
 function stopSignal(): { told(): Promise<NodeJS.Signals> } {
   let settle: (signal: NodeJS.Signals) => void = () => process.exit(1);

@@ -1,4 +1,5 @@
-// The registry: every event type, view, process and inquiry of the service. Worker threads load it, so nothing behind it is decorated.
+// Lists every event type, view, process and inquiry. Worker threads load this file, so nothing that it imports may use
+// decorators.
 import {
   actsView,
   applications,

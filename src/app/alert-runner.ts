@@ -1,4 +1,5 @@
-// The alert desk: push messages and webhooks have a runner of their own, so that no letter or count holds up an alarm.
+// Sends push messages and webhooks. They have their own runner, so that sending mail or counting votes never delays an
+// alarm.
 import { Dispatcher } from '#personal/alerts/dispatch';
 import { alerting } from '#personal/alerts';
 import type { SendingParts, Timed } from './mail-runner.ts';
@@ -7,7 +8,7 @@ import { ObligationsRunner, type Process } from '#runtime';
 
 export interface AlertDesk extends Timed {
   start(): Promise<void>;
-  /** Waits for the answers that are outstanding, and puts them on record. */
+  /** Waits for the responses to alerts that are being sent, and records them. */
   stop(): Promise<void>;
 }
 
@@ -15,7 +16,7 @@ export const byAlert = (process: Process): boolean => process.name === alerting.
 
 export function openAlertDesk(parts: SendingParts): AlertDesk {
   const { config, log, views, clock, clockWatch, logger } = parts;
-  // Only the name: a message may quote an endpoint.
+  // Log only the error's name, because its message may contain an endpoint URL.
   const failed = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
   const dispatcher = new Dispatcher({ ...parts, webhooks: config.webhooks ?? [], failed });
   const runner = new ObligationsRunner({
@@ -30,7 +31,7 @@ export function openAlertDesk(parts: SendingParts): AlertDesk {
   });
   return {
     start: () => runner.start(),
-    // A simulated clock must not move on to the next round while this one is being sent.
+    // A simulated clock must not advance to the next round of alerts while this one is being sent.
     async clockMoved() {
       await runner.clockMoved();
       await dispatcher.idle();

@@ -1,4 +1,4 @@
-// The application: the edge and the modules.
+// The root Nest module: the HTTP layer, the features and the pages.
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
 import { CommunityModule } from '#community/community.module.ts';
 import { custodyModules } from '#custody/custody.module.ts';

@@ -27,7 +27,7 @@ type Values = { readonly [K in Exclude<keyof Table, Optional>]: ValueOf<K> } & {
   readonly [K in Optional]?: ValueOf<K>;
 };
 
-/** Directories are absolute. */
+/** The validated configuration. Directory paths are absolute. */
 export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'audience' | 'mail'> {
   readonly secrets: string;
   readonly evidence: string;
@@ -35,10 +35,10 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'audience'
   readonly mail: URL;
 }
 
-/** Never among the data of a community of one's own. */
+/** The example has its own directory, so that it never mixes with a real community's data. */
 const EXAMPLE_DATA = './data-example';
 
-/** Options that the example leaves no choice in, and why. */
+/** Options that cannot be combined with --example, each with the reason. */
 const SETTLED_IN_THE_EXAMPLE: Partial<Record<keyof Table, string>> = {
   eventLog: 'the example has a local log of its own',
   namespace: "the example's log has its name already",
@@ -49,7 +49,7 @@ const SETTLED_IN_THE_EXAMPLE: Partial<Record<keyof Table, string>> = {
   issuer: 'the example signs the tokens of its people itself',
 };
 
-/** What is wrong with the options, all of it. */
+/** Lists every problem with the options. */
 export class ConfigError extends Error {
   readonly problems: readonly string[];
 
@@ -84,15 +84,15 @@ function textsFromFlags(argv: readonly string[], problems: string[]): Map<string
 }
 
 /**
- * Reads flags, then environment, then defaults.
- * @throws ConfigError with every problem: bad values, unknown flags, unknown BIOLITHIC_ variables, combinations that cannot be.
+ * Reads the configuration. Flags override environment variables, which override defaults.
+ * @throws ConfigError listing every bad value, unknown flag, unknown BIOLITHIC_ variable and invalid combination
  */
 export function readConfig(argv: readonly string[], env: Readonly<Record<string, string | undefined>>): Config {
   const problems: string[] = [];
   const flags = textsFromFlags(argv, problems);
   const known = new Set<string>(entries.map(([, o]) => o.env));
   for (const name of Object.keys(env)) {
-    // Variables of the tests and of the command line's clients are not the service's.
+    // BIOLITHIC_TEST_ and BIOLITHIC_CLIENT_ variables belong to the tests and the command line.
     if (name.startsWith('BIOLITHIC_') && !/^BIOLITHIC_(TEST|CLIENT)_/.test(name) && !known.has(name))
       problems.push(`unknown variable ${name}`);
   }
@@ -115,7 +115,7 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
   return settled(values as unknown as Values, given);
 }
 
-/** Options that are not left to their defaults, each with the flag or variable that says it. */
+/** The options that the user set, each with the flag or variable that set it. */
 type Given = ReadonlyMap<keyof Table, string>;
 
 function problemsOfExample({ host }: Values, given: Given): string[] {
@@ -160,7 +160,7 @@ function settled(values: Values, given: Given): Config {
   problems.push(...problemsOfIssuer(values));
   if ((values.tlsCert === undefined) !== (values.tlsKey === undefined))
     problems.push('--tls-cert and --tls-key go together');
-  // Tokens and cookies are worth as much as the way that they take.
+  // Tokens and cookies must not travel over a connection that others can read.
   const isPrivate = loopback || values.tlsCert !== undefined || values.trustProxy !== undefined;
   if (signsIn && !isPrivate && !values.allowLocalIssuer) {
     problems.push(
@@ -197,7 +197,7 @@ export function optionsHelp(): string {
     .join('\n');
 }
 
-/** The options as a Markdown table, for docs/operations.md. */
+/** The options as a Markdown table, for the operations manual. */
 export function optionsTable(): string {
   const cell = (text: string) => text.replaceAll('|', '\\|');
   const rows = entries.map(

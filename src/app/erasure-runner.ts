@@ -1,4 +1,5 @@
-// The shredder keeps keys and log in step. Each replica has one, because each holds keys in memory and has its own letters.
+// Carries out erasures: destroys erased people's keys and deletes their letters. It runs on every replica, because each
+// caches keys and has its own letters.
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +14,7 @@ import { peopleErasedIn } from '#runtime';
 type Entered = Extract<ContactEvent, { type: 'ContactEntered' }>;
 
 const ERASED = erasureEvents.PersonErased.wire;
-/** In ms. */
+/** The delay before a retry, in ms. */
 const AGAIN_AFTER = 1_000;
 
 const personIn = ({ data }: { readonly data: unknown }): string => (data as PersonErased['data']).person;
@@ -42,13 +43,16 @@ export class Shredder {
     this.catchUp(position).catch(failed);
   }
 
-  /** What is left undone is found again at the next start. */
+  /** Unfinished work is picked up at the next start. */
   stop(): void {
     this.isStopped = true;
     this.following?.close();
   }
 
-  /** A crash leaves keys whose erasure is on record. A restore leaves destroyed keys whose erasure is not. */
+  /**
+   * Reconciles keys with the log. A crash can leave keys of erased people, and a restore can leave destroyed keys with
+   * no recorded erasure.
+   */
   private async catchUp(position: number): Promise<void> {
     const { config, views, secrets } = this.parts;
     const destroyed = new Set(peopleErasedIn(config.secrets));
@@ -59,7 +63,10 @@ export class Shredder {
     await this.removeLettersTo([...onRecord]);
   }
 
-  /** The backup may be from before the person joined, and another replica may be faster. */
+  /**
+   * Records an erasure that the log lacks. It may be refused if the backup predates the person, or another replica got
+   * there first.
+   */
   private async putOnRecord(person: string): Promise<void> {
     const { executor } = this.parts;
     const command = executor.commandNamed('OrderErasure', { person });
@@ -69,7 +76,7 @@ export class Shredder {
     });
   }
 
-  /** After a restore, the views take a while to build. */
+  /** Retries on a 503, because the views take a while to build after a restore. */
   private async whenPossible<T>(attempt: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
@@ -88,7 +95,7 @@ export class Shredder {
       .flatMap((person) => log.readStream(contactStream(person)))
       .filter(({ type }) => type === contactEvents.ContactEntered.wire)
       .map(({ data }) => (data as Entered['data']).contact);
-    // A community that has a mail server now may still have the letters from before.
+    // A community that now uses a mail server may still have older letters on disk.
     const directory =
       config.mail.protocol === 'file:'
         ? fileURLToPath(new URL(config.mail.pathname, 'file://'))

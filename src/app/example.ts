@@ -1,4 +1,5 @@
-// The example: a community with a year behind it, made at the first start, whose time goes on while it is served.
+// Serves the example: a community with a year of history, created at the first start. Its clock keeps running from
+// there.
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { exampleIn, makeExample } from '#cli/story/example.ts';
@@ -19,7 +20,10 @@ async function newExample(config: Config): Promise<ExampleCast> {
   return makeExample(config.data);
 }
 
-/** Before the example is made: nobody should wait for it to hear that the port is taken. @throws EADDRINUSE */
+/**
+ * Checks the port first, so that nobody waits for the example to be created only to find the port taken. @throws
+ * EADDRINUSE
+ */
 async function assertFree({ host, port }: Config): Promise<void> {
   const server = createServer().listen(port, host);
   await once(server, 'listening');

@@ -1,4 +1,4 @@
-// When a data directory was last backed up in full: the command line writes it down, and the service shows it to stewards.
+// The time of the last full backup. The command line records it, and the service shows it to stewards.
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';

@@ -1,4 +1,4 @@
-// The post office: the service's own part of notices, with a runner beside the one that closes votes.
+// Sends notices by mail. It has its own obligations runner, separate from the one that closes votes.
 import type { Config } from './config.ts';
 import type { Post, PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
@@ -15,16 +15,16 @@ import {
 } from '#runtime';
 import type { Stores } from './stores.ts';
 
-/** What is due on a clock that moves only when told. */
+/** A runner that a simulated clock can drive. */
 export type Timed = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
 
 export interface PostOffice extends Timed, Post {
   start(): Promise<void>;
-  /** Puts on record what has been sent. */
+  /** Records what has been sent so far, then stops. */
   stop(): Promise<void>;
 }
 
-/** Processes that end in letters, and not in commands alone. */
+/** Whether a process sends mail, instead of only running commands. */
 export const byLetter = (process: Process): boolean => process.name === telling.name;
 
 export interface SendingParts extends Pick<Stores, 'log' | 'views' | 'secrets' | 'clock'> {
@@ -32,9 +32,9 @@ export interface SendingParts extends Pick<Stores, 'log' | 'views' | 'secrets' |
   readonly executor: CommandExecutor;
   readonly clockWatch: ClockWatch;
   readonly logger: Logger;
-  /** Where links lead. */
+  /** The base URL for links. */
   readonly site: PublicUrl;
-  /** Of this run of the service. */
+  /** The id of this run of the service. */
   readonly run: string;
 }
 
@@ -64,7 +64,7 @@ export function openPostOffice({
     clock,
     site,
     written,
-    // A local log has one process that writes.
+    // Only one process writes to a local log, so it needs no replica id.
     ...(config.eventLog === 'sqlite' ? {} : { replica: run }),
   });
   const runner = new ObligationsRunner({
@@ -103,7 +103,7 @@ export function openPostOffice({
   };
 }
 
-/** Several as one, the first one first. */
+/** Combines several runners into one, which runs them in the order given. */
 export const together = (...all: readonly Timed[]): Timed => ({
   async clockMoved() {
     for (const one of all) await one.clockMoved();

@@ -1,4 +1,4 @@
-// Every option of the service in one table, from which variables, flags, `--help` and the manual's table all come.
+// The table of all service options. Variables, flags, `--help` and the manual's table are generated from it.
 import { isIP } from 'node:net';
 import { parseWebhooks } from '#personal/alerts/webhook-option';
 
@@ -6,10 +6,12 @@ export interface Option<T> {
   readonly env: `BIOLITHIC_${string}`;
   /** Without the dashes. Boolean options are switched on by the bare flag. */
   readonly flag: string;
-  /** What a value looks like, for people. */
+  /** The placeholder for the value in help texts. */
   readonly takes: string;
   readonly help: string;
-  /** As one would write it; undefined where absence means something, said in `help`. */
+  /**
+   * The default, written as a user would type it. If it is undefined, `help` explains what omitting the option means.
+   */
   readonly default: string | undefined;
   /** Must not be printed: it may hold credentials. */
   readonly secret?: boolean;
@@ -65,7 +67,9 @@ const bytes =
     return value;
   };
 
-/** https anywhere, http on loopback only: what an issuer says must not be fetched where it can be changed on the way. */
+/**
+ * Accepts https anywhere, and http only on loopback, so that an issuer's responses cannot be tampered with in transit.
+ */
 export function isUnalterable(text: string): boolean {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   return url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopback(url.hostname));
@@ -95,7 +99,7 @@ const mailUrl = (text: string): URL => {
   return url;
 };
 
-/** @returns without a slash at the end */
+/** @returns the URL without a trailing slash */
 const publicUrl = (text: string): string => {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
@@ -103,7 +107,7 @@ const publicUrl = (text: string): string => {
   return url.href.replace(/\/+$/, '');
 };
 
-/** @returns each address or network by itself */
+/** @returns one entry for each address or network */
 const networks = (text: string): readonly string[] => {
   const listed = text.split(',').map((one) => one.trim());
   for (const one of listed) {
@@ -136,7 +140,7 @@ export const OPTIONS = {
     flag: 'port',
     takes: 'PORT',
     default: '2147',
-    help: 'Port to listen on; 0 takes a free one.',
+    help: 'Port to listen on; 0 picks a free one.',
     parse: wholeNumber(0, 65_535),
   }),
   data: option({
@@ -161,7 +165,7 @@ export const OPTIONS = {
     takes: 'sqlite | esdb://…',
     default: 'sqlite',
     secret: true,
-    help: 'A local file, or an EventStoreDB connection string.',
+    help: 'Where events are stored: `sqlite` for a local file, or an EventStoreDB connection string.',
     parse: eventLog,
   }),
   namespace: option({
@@ -300,7 +304,7 @@ export const OPTIONS = {
     flag: 'private-neighbours',
     takes: 'ADDRESSES',
     default: undefined,
-    help: 'Comma-separated private IP addresses at which other communities may be read, also over plain HTTP. Otherwise only public HTTPS addresses are.',
+    help: 'Comma-separated private IP addresses of other communities that this service may contact, even over plain HTTP. By default it contacts only public HTTPS addresses.',
     parse: ipAddresses,
   }),
   publicUrl: option({

@@ -1,10 +1,10 @@
-// Tells the operator about an outage of the event log: one line when it begins, with the cause, and one when it is over.
+// Logs one line when an outage of the event log begins, with its cause, and one when it ends.
 import type { EventLog } from '#event-log';
 import type { Logger } from '#engine/http/opening';
 import { systemClock, type Clock } from '#kernel';
 
 const LOOK_EVERY_MS = 500;
-/** An outage is over once the log has worked for this long. A log that comes and goes is one outage, not many. */
+/** An outage is over once the log has worked for this long, so that a flapping log counts as one outage. */
 const STEADY_MS = 10_000;
 
 interface Outage {
@@ -19,9 +19,9 @@ export class OutageWatch {
   private readonly clock: Pick<Clock, 'monotonic'>;
   private timer: NodeJS.Timeout | undefined;
   private outage: Outage | undefined;
-  /** Catching up is normal at startup, and an outage after that. */
+  /** Until the log has first been ok, catching up is normal startup. After that it counts as an outage. */
   private hasBeenOk = false;
-  /** The log failed a command although its status is fine, as when a nearly full disk takes only small writes. */
+  /** True if an append failed although the log's status is ok, as when a nearly full disk accepts only small writes. */
   private failsUnnoticed = false;
 
   constructor(log: OutageWatch['log'], logger: OutageWatch['logger'], clock: OutageWatch['clock'] = systemClock) {
@@ -38,7 +38,7 @@ export class OutageWatch {
     });
   }
 
-  /** If the log works again by now, says so without waiting any longer. */
+  /** If the log is working again, reports the recovery now instead of waiting for it to be steady. */
   stop(): void {
     if (this.timer) this.look(0);
     clearInterval(this.timer);
@@ -51,7 +51,7 @@ export class OutageWatch {
       this.hasBeenOk = true;
       if (!this.failsUnnoticed) this.works(steadyMs);
     } else if (state !== 'catching-up' || this.hasBeenOk) {
-      // The status has noticed, so it will also tell when the trouble is over.
+      // The status now shows the failure, so it will also show the recovery.
       this.failsUnnoticed = false;
       this.failed(reason);
     }
@@ -70,7 +70,7 @@ export class OutageWatch {
     if (now - outage.workingSince < steadyMs) return;
     this.outage = undefined;
     const seconds = Math.ceil((outage.workingSince - outage.since) / 1000);
-    // A warning, so that an operator who hides routine lines still learns that it is over.
+    // Logged as a warning, so that an operator who hides info lines still sees the recovery.
     this.logger.warn({ seconds }, 'the event log is available again');
   }
 }

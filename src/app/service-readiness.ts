@@ -1,4 +1,4 @@
-// Readiness of the service: what of it can be relied on now, and what not.
+// Works out whether the service is ready, from its log, views, obligations and clock.
 import type { EventLog } from '#event-log';
 import type { Readiness, ReadinessCheck, ReadinessReport } from '#engine/http/opening';
 import type { ClockWatch, ObligationsRunner } from '#runtime';
@@ -9,14 +9,14 @@ interface Watched {
   readonly views: Pick<LiveViews, 'status'>;
   readonly obligations: Pick<ObligationsRunner, 'status'>;
   readonly clockWatch: Pick<ClockWatch, 'trusted' | 'trustedIn' | 'drift'>;
-  /** ms that log and views may lag. */
+  /** How far the log and the views may lag, in ms. */
   readonly maxLag: number;
 }
 
 export class ServiceReadiness implements Readiness {
   closing = false;
   private readonly watched: Watched;
-  /** By view: since when (monotonic ms) it has been behind what was the head then. */
+  /** For each lagging view: when it fell behind (monotonic ms), and the log's head at that time. */
   private readonly behind = new Map<string, { since: number; head: number }>();
 
   constructor(watched: Watched) {
@@ -34,7 +34,7 @@ export class ServiceReadiness implements Readiness {
     return { ready: Object.values(checks).every(({ ok }) => ok), checks };
   }
 
-  /** By view: events that it has yet to apply. */
+  /** How many events each view is behind. */
   viewLag(): Record<string, number> {
     return Object.fromEntries(this.watched.views.status().map(({ name, lag }) => [name, lag]));
   }

@@ -1,4 +1,4 @@
-// The service: stores, runtime and edge, put together by configuration, from the first open file to a clean end.
+// Assembles the service from its stores, runtime and HTTP server, starts it, and shuts it down in order.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { byAlert, openAlertDesk } from './alert-runner.ts';
@@ -36,40 +36,46 @@ import { ServiceReadiness } from './service-readiness.ts';
 import { Shredder } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
 
-/** A connection that is still busy this long after closing began is cut, ms: what it sent has been answered or never arrived. */
+/**
+ * Connections still busy this long after shutdown begins are cut, in ms. Any complete request has been answered by
+ * then.
+ */
 const GRACE = 10_000;
-/** Refusals that mean an outage of the log, which is logged once and not at every retry. */
+/** Rejections that mean an outage of the log. `OutageWatch` logs that once, instead of at every retry. */
 const LOG_OUTAGES = ['LogUnavailable', 'OutcomeUnknown'];
 
 export interface Service {
   readonly config: Config;
-  /** Where it listens, without a slash at the end. */
+  /** The URL that the service listens on, without a trailing slash. */
   readonly url: string;
   readonly stores: Stores;
   readonly executor: CommandExecutor;
   readonly obligations: ObligationsRunner;
-  /** Absent where another issuer's tokens are accepted. */
+  /** The local token issuer. undefined if an external one is configured. */
   readonly issuer: SigningIssuer | undefined;
   readonly edge: Edge;
   readonly logger: Logger;
   /** Whether a community has been founded here. */
   readonly isFounded: boolean;
-  /** Where people sign in with their accounts; absent where they do not. */
+  /** The OpenID Connect provider, if one is configured. */
   readonly openIdIssuer: OpenIdIssuer | undefined;
-  /** An address by which the first founder gets in, once, within a day. @throws Error where nobody can sign in to pages */
+  /** A single-use link for the founder, valid for a day. @throws Error if signing in to pages is not configured */
   foundingUrl(): string;
   /** Settles when overdue obligations are drained and the service is ready. */
   readonly ready: Promise<void>;
-  /** Moves the simulated clock; settles when what fell due on the way is done. @throws Error with the system's clock */
+  /**
+   * Moves the simulated clock, and waits for everything that falls due on the way. @throws Error if the clock is not
+   * simulated
+   */
   passTime(to: string): Promise<void>;
-  /** Finishes what was accepted, then closes everything. Idempotent. */
+  /** Finishes the accepted requests, then closes everything. Idempotent. */
   close(): Promise<void>;
 }
 
 /**
- * @param clock default: the one that the configuration names
- * @param example whom visitors can be, where this is the example
- * @throws what `openStores` throws, and Error (`EADDRINUSE`, …) when it cannot listen; then nothing stays open
+ * @param clock defaults to the configured clock
+ * @param example the people that visitors can sign in as, if this is the example
+ * @throws the errors of `openStores`, or Error (`EADDRINUSE`, …) if it cannot listen. Nothing is left open.
  */
 export async function startService(
   config: Config,
@@ -88,7 +94,7 @@ export async function startService(
   );
   try {
     const service = await assemble(config, logger, metrics, stores, example);
-    // The service serves without its issuer, and says that it has to.
+    // If the OpenID provider does not work, keep serving but log a warning.
     service.openIdIssuer
       ?.check()
       .catch((error: unknown) =>
@@ -128,7 +134,7 @@ async function assemble(
   });
   const site = {
     get url() {
-      // Where every address is listened on, none of them is named.
+      // A wildcard address cannot be used in links, so use localhost instead.
       return config.publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, '//localhost');
     },
   };
@@ -208,12 +214,12 @@ async function assemble(
     readiness.closing = true;
     outbound.close();
     shredder.stop();
-    // Nobody waits for letters or alerts; how far they are is put on record meanwhile.
+    // Let mail and alerts record their progress while the rest shuts down.
     const posted = Promise.all([post.stop(), alerts.stop()]);
     readers.close();
     feed.close();
     await inquiries.close();
-    // What was accepted is answered before anything that answers it is closed.
+    // Finish the accepted requests before closing the parts that they depend on.
     await Promise.race([
       (edge as Edge).close(),
       sleep(GRACE, undefined, { ref: false }).then(() => (edge as Edge).cut()),
@@ -235,11 +241,11 @@ async function assemble(
   }
   outages.start();
   shredder.start();
-  // An alarm does not wait for overdue obligations, as letters do.
+  // Alerts start at once, whereas mail waits until the overdue obligations have run.
   const ready = Promise.all([obligations.start(), alerts.start()])
     .then(() => obligations.ready)
     .then(() => post.start());
-  // A view that cannot be had leaves the service up, not ready, and saying why.
+  // If the obligations view cannot be read, the service stays up but not ready, and logs why.
   ready.catch((error: unknown) => logger.error({ err: error }, 'what is owed cannot be read'));
   logger.info({ url, position: log.head().position, clock: clock.kind, now: instantOf(clock.now()) }, 'listening');
   return {
@@ -270,7 +276,7 @@ const obligationsLog = (logger: Logger): ObligationsObserver => ({
   },
 });
 
-/** For every obligation but letters and alerts, which have runners of their own. */
+/** Creates the runner for all obligations except mail and alerts, which have their own. */
 function runnerOf({ log, views, clock, clockWatch, executor, logger }: SendingParts): ObligationsRunner {
   return new ObligationsRunner({
     log,
@@ -289,7 +295,7 @@ function timeZoneOf({ folds }: CommandExecutor): string {
   return state.status === 'absent' ? 'UTC' : state.timeZone;
 }
 
-/** Who tells who somebody is: this service itself, or another issuer. */
+/** Sets up token verification and sign-in, with either the local issuer or an external one. */
 function issuersOf(
   config: Config,
   clock: Clock,
@@ -303,7 +309,7 @@ function issuersOf(
     clientId === undefined
       ? undefined
       : new OpenIdIssuer({ issuer, clientId, clientSecret, issuerName, operator }, site);
-  // Where its keys are, such an issuer says itself.
+  // Without --jwks, the OpenID provider's keys are found by discovery.
   const keys = jwks ?? (() => (openIdIssuer as OpenIdIssuer).keySet());
   return {
     tokens: TokenVerifier.external(keys, issuer, audience, clock, operator),
@@ -312,14 +318,17 @@ function issuersOf(
   };
 }
 
-/** For whom the link is that opens the founding. With accounts elsewhere it is for nobody yet: who has opened it founds with the own one. */
+/**
+ * The person id in the founding link. With an OpenID provider it is a placeholder, and whoever opens the link founds
+ * with their own account.
+ */
 function founderOf({ clientId, namespace }: Config, issuer: SigningIssuer | undefined): string {
   if (issuer) return issuer.firstFounder;
   if (clientId === undefined) throw new Error('the first founder comes with a token of another issuer');
   return personIdOf(`urn:biolithic:${namespace}:founding`, 'first-founder');
 }
 
-/** The link of the first founder: a day long. */
+/** The founder's sign-in link, valid for a day. */
 const foundingPath = ({ secrets, clock }: Stores, founder: string): string =>
   signInPath(secrets.key(SIGN_IN_KEY), foundingLink(founder, after(instantOf(clock.now()), { days: 1 })));
 

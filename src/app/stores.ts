@@ -1,4 +1,5 @@
-// Stores: log, views, inquiries, keys and evidence of a configuration, opened together and closed in order. Loads no framework.
+// Opens the log, views, inquiries, keys and evidence together, and closes them in order. It does not load the web
+// framework.
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError, type Config } from './config.ts';
@@ -24,25 +25,25 @@ export interface Stores {
   readonly secrets: Secrets;
   readonly blobs: Blobs;
   readonly published: PublishedFiles;
-  /** Views first, the log last. */
+  /** Closes the views before the log. */
   close(): Promise<void>;
 }
 
 export interface StoresObserver {
-  /** A commit held so many appends. */
+  /** Called after each commit, with the number of appends in it. */
   readonly committed?: (appends: number) => void;
-  /** A view failed, and serves what it had. */
+  /** Called when a view fails. It keeps serving the data that it has. */
   readonly viewFailed?: (view: string, reason: string) => void;
 }
 
-/** How long the first events of a cluster's log are waited for, ms. */
+/** How long to wait for the first events of a cluster's log, in ms. */
 const CATCHING_UP = 10_000;
-/** What worker threads load to know the service's events, views, processes and inquiries. */
+/** The registry's URL, which worker threads load. */
 const REGISTRY = new URL(import.meta.url.endsWith('.ts') ? '../registry.ts' : '../registry.js', import.meta.url).href;
-/** When the simulated clock starts; stories move it to where they begin. */
+/** The simulated clock's start time. Stories then move it to their own beginning. */
 const SIMULATED_START = '2000-01-01T00:00:00.000Z';
 
-/** A directory that the service keeps things in cannot be made or written. */
+/** One of the service's directories cannot be created or written. */
 export class DirectoryUnwritable extends Error {
   constructor(directory: string, flag: string, cause: unknown) {
     const why = (cause as NodeJS.ErrnoException).code ?? String(cause);
@@ -64,8 +65,8 @@ function makeWritable(directory: string, flag: string): void {
 }
 
 /**
- * @throws ConfigError a simulated clock on a log that is not new
- * @throws DirectoryUnwritable; LogLocked, LogFileRejected, LogUnavailable, LogDiverged; SecretsMissing; ViewsLocked
+ * @throws ConfigError for a simulated clock on an existing log
+ * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogUnavailable, LogDiverged, SecretsMissing, ViewsLocked
  */
 export async function openStores(config: Config, observer: StoresObserver = {}, given?: Clock): Promise<Stores> {
   const simulated = config.clock === 'simulated';
@@ -107,8 +108,8 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
 }
 
 /**
- * Whether nothing has happened in the log yet: only then are new secrets right. Else they are lost, or those of other replicas lie
- * elsewhere, and new ones would neither know the tokens nor open the texts that are there.
+ * Whether the log is still empty, which is the only time to create new secrets. For a used log, new keys could not
+ * verify its tokens or decrypt its texts.
  */
 async function isNew(log: EventLog): Promise<boolean> {
   const { monotonic } = systemClock;
@@ -127,7 +128,7 @@ async function openLog(
 ): Promise<EventLog> {
   const onCommit = committed ? { onCommit: committed } : {};
   if (eventLog === 'sqlite') return openSqliteLog({ directory: data, namespace, clock, ...onCommit });
-  // Loaded only where it is used: the client brings its own HTTP/2 stack.
+  // Loaded on demand, because the client brings its own HTTP/2 stack.
   const { openEventStoreDbLog } = await import('#engine/event-log/eventstoredb');
   return openEventStoreDbLog({ connectionString: eventLog, directory: data, namespace, clock, maxLag, ...onCommit });
 }

@@ -1,4 +1,4 @@
-// The files of a full backup: durable copies, and the manifest that lists them with their hashes.
+// File handling for full backups: durable copies, and the manifest that lists each file's hash.
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
@@ -27,7 +27,10 @@ export async function syncDirectory(directory: string): Promise<void> {
   await handle.sync().finally(() => handle.close());
 }
 
-/** Only its owner can read the copy. It gets its name when it is whole, so a full disk leaves no half key behind. */
+/**
+ * Makes a copy that only its owner can read. It is renamed into place when complete, so a full disk cannot leave half a
+ * key.
+ */
 export async function copyDurably(from: string, to: string): Promise<void> {
   await mkdir(dirname(to), { recursive: true, mode: 0o700 });
   const source = await open(from, 'r');

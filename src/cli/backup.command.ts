@@ -1,4 +1,4 @@
-// Commands that make a backup, of everything or of the log alone, and restore one.
+// The `backup` and `restore` commands, for all data or for the log alone.
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -18,8 +18,8 @@ const RESTORED = [...BACKED_UP, 'eventLog'] as const;
 
 export function addBackupCommands(program: Command): void {
   takes(program.command('backup'), BACKED_UP)
-    .description('Copy the log, or everything with --all, and check the copy; also beside a running service')
-    .argument('<target>', 'directory to make the backup in; for the log alone, also a file to make')
+    .description('Back up the log, or everything with --all, and check the copy. Safe while the service runs')
+    .argument('<target>', 'directory for the backup; without --all, this may also be a new file')
     .option('--all', 'back up log, keys and evidence into a new, dated directory')
     .action(async (target: string, { all }: { readonly all?: true }, command: Command) => {
       const config = configOf(command, BACKED_UP);
@@ -29,10 +29,13 @@ export function addBackupCommands(program: Command): void {
 
   takes(program.command('restore'), RESTORED)
     .description(
-      'Restore a backup into a data directory that has no log; with --event-log esdb://…, also into an empty namespace',
+      'Restore a backup into a data directory that has no log. With --event-log esdb://…, also fill an empty namespace',
     )
-    .argument('<backup>', 'directory of a full backup, or file with the log alone')
-    .option('--erasures <file>', 'people who were erased since the backup, as biolithic erase --list prints them')
+    .argument('<backup>', 'the directory of a full backup, or the file of a log backup')
+    .option(
+      '--erasures <file>',
+      'the output of biolithic erase --list, so that people erased since the backup stay erased',
+    )
     .action((backup: string, { erasures }: { readonly erasures?: string }, command: Command) =>
       restore(configOf(command, RESTORED), backup, erasuresIn(erasures)),
     );

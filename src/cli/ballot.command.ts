@@ -1,4 +1,5 @@
-// `ballot` and `trustee`: what voters and trustees of sealed votes do on their own machines, so that nobody else ever has their choice or their key.
+// The `ballot` and `trustee` commands. Voters and trustees run them on their own machines, so that their choices and
+// keys stay private.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidArgumentError, Option, type Command } from 'commander';
@@ -22,14 +23,14 @@ interface Acting {
   readonly token?: string;
 }
 
-/** As `GET /proposals/{proposal}/sealing` answers. */
+/** The response of `GET /proposals/{proposal}/sealing`. */
 interface Shown {
   readonly vote: string;
   readonly sealing: Sealing | null;
   readonly keys: readonly { readonly key: string }[];
 }
 
-/** Requests with ballots are filled up to a multiple of so many characters: their length tells nothing of the choice. */
+/** Ballot requests are padded to a multiple of this length, so that their size does not reveal the choice. */
 const EVEN = 256;
 
 const proposalId = (text: string): string => {
@@ -37,12 +38,12 @@ const proposalId = (text: string): string => {
   return text;
 };
 
-/** Asks the running service in somebody's name. */
+/** Adds the options for calling the running service with a person's token. */
 const acting = (command: Command): Command =>
   takesService(command).addOption(
     new Option(
       '--token <token>',
-      'your token; better in the variable, where other users of the machine do not see it',
+      'your token; prefer the environment variable, which other users of this machine cannot see',
     ).env('BIOLITHIC_CLIENT_TOKEN'),
   );
 
@@ -60,10 +61,13 @@ export function addBallotCommands(program: Command): void {
     program
       .command('ballot')
       .argument('<proposal>', 'ProposalId', proposalId)
-      .argument('<choice>', "yes, no or abstain; options as in shed,garden; a ranking as in 'garden>shed' (in quotes)")
-      .description('Cast your ballot; where the vote is sealed, seal it here first'),
+      .argument(
+        '<choice>',
+        "yes, no or abstain; a list of options such as shed,garden; or a ranking such as 'garden>shed' (in quotes)",
+      )
+      .description('Cast your ballot. In a sealed vote, it is sealed on this machine before it is sent'),
   )
-    .option('--print', 'print the ballot as it would be cast, and cast nothing')
+    .option('--print', 'print the ballot instead of casting it')
     .action(async (proposal: string, choice: string, { print, ...who }: Acting & { readonly print?: true }) => {
       const token = tokenOf(who);
       const { service } = serviceOf(ballot);
@@ -80,19 +84,22 @@ export function addBallotCommands(program: Command): void {
         key: crypto.randomUUID(),
         file,
       });
-      // Not among the results: a ranking without its quotes sends those to a file, and casts something else.
+      // Confirm on stderr. An unquoted ranking such as a>b redirects stdout to a file and casts only "a", which the
+      // voter must see.
       note(`Your ballot is ${sealing ? 'sealed, and ' : ''}cast: ${choice}`);
     });
 
   const trustee = program
     .command('trustee')
-    .description('Be a trustee of a sealed vote: bring a key for it, and release it after the close');
+    .description('Act as a trustee of a sealed vote: provide a key, and release it after the vote closes');
   const keys = ['--keys <directory>', 'where your private keys are kept', 'trustee-keys'] as const;
   const bring = acting(
     trustee
       .command('bring')
       .argument('<proposal>', 'ProposalId', proposalId)
-      .description('Make a key for this vote, keep the private one here, and bring the public one'),
+      .description(
+        'Create a key pair for this vote. The private key stays on this machine; the public key is submitted',
+      ),
   )
     .option(...keys)
     .action(async (proposal: string, { keys: directory, ...who }: Acting & { readonly keys: string }) => {
@@ -100,7 +107,7 @@ export function addBallotCommands(program: Command): void {
       const { service } = serviceOf(bring);
       const privateKey = newPrivateKey();
       const key = publicKeyOf(privateKey);
-      // Kept before anybody can rely on it.
+      // Save the private key before publishing the public one.
       mkdirSync(directory, { recursive: true, mode: 0o700 });
       writeFileSync(fileOf(directory, key), `${privateKey}\n`, { mode: 0o600, flag: 'wx' });
       await service.ask({
@@ -119,7 +126,9 @@ export function addBallotCommands(program: Command): void {
     trustee
       .command('release')
       .argument('<proposal>', 'ProposalId', proposalId)
-      .description('Release your private key after the close: with enough of them the ballots are opened'),
+      .description(
+        'Release your private key after the vote closes. The ballots are opened once enough trustees have done so',
+      ),
   )
     .option(...keys)
     .action(async (proposal: string, { keys: directory, ...who }: Acting & { readonly keys: string }) => {
@@ -147,14 +156,17 @@ export function addBallotCommands(program: Command): void {
 
 const fileOf = (directory: string, key: string): string => join(directory, `${key}.key`);
 
-/** Nobody can check a sealed ballot before the close, when it is too late. @throws Failure InvalidChoice */
+/**
+ * Validates the choice before sealing it. Nobody else can check it until the close, when it is too late. @throws
+ * Failure InvalidChoice
+ */
 async function checkChoice(service: ServiceClient, proposal: string, token: string, choice: string): Promise<void> {
   const { state, measure } = await service.ask<{ readonly state: string; readonly measure: Measure }>({
     method: 'GET',
     path: `/proposals/${proposal}`,
     token,
   });
-  // Whether a veto stands is a vote of yes and no, whatever it was about.
+  // A vote to override a veto is always yes or no, even if the original vote was an election.
   const election = state !== 'override-voting' && isElection(measure) ? measure : undefined;
   if (canonicalChoice(election, choice) !== undefined) return;
   const { method, options } = sayable(election);

@@ -1,4 +1,4 @@
-// `verify custody`: whether the material adds up, from the log alone.
+// The `verify custody` command: checks from the log that all material adds up.
 import type { Command } from 'commander';
 import { lotFold, lotStream } from '#custody';
 import { checkCustody, LEDGER_EVENTS } from '#custody/ledger';

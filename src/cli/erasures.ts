@@ -6,7 +6,7 @@ import { isPackAfterErasures, isTombstone, openSecretsDirectory, peopleErasedIn 
 import { EXIT, Failure } from './failure.ts';
 import { note } from './terminal.ts';
 
-/** The PersonIds in a file that `biolithic erase --list` has printed. @throws Failure FileNotRead */
+/** Reads the person ids from a file written by `biolithic erase --list`. @throws Failure FileNotRead */
 export function erasuresIn(file: string | undefined): string[] {
   if (file === undefined) return [];
   let lines: string[];
@@ -27,11 +27,11 @@ export function erasuresIn(file: string | undefined): string[] {
   return lines.filter((line) => line !== '');
 }
 
-/** Whether a key file that has survived differs from its backup only because somebody was erased. */
+/** Whether an existing key file differs from its backup only because somebody was erased. */
 export const differsByErasure = (file: string, backup: string): boolean =>
   (file.endsWith('.key') && isTombstone(file)) || isPackAfterErasures(file, backup);
 
-/** Destroys the keys of the people listed, and of those whom the keys that have survived name as erased. */
+/** Destroys the keys of the listed people, and of everybody whom the secrets directory already marks as erased. */
 export function reapplyErasures(config: Config, listed: readonly string[]): void {
   const people = new Set([...listed, ...peopleErasedIn(config.secrets)]);
   if (people.size === 0) return;

@@ -1,4 +1,4 @@
-// What can go wrong for who uses the command line: a name, a sentence, and an exit code. Never a stack trace.
+// Expected command-line errors. Each has a name, a message and an exit code, and is shown without a stack trace.
 import { ConfigError } from '#app/config.ts';
 import { LogError, LogFileRejected } from '#event-log';
 import { Rejection } from '#kernel';
@@ -7,13 +7,13 @@ import { SecretsMissing, ViewsLocked } from '#runtime';
 /** Exit codes, as `biolithic --help` lists them. */
 export const EXIT = {
   ok: 0,
-  /** Refused by the service, not as expected, or found to be damaged or different. */
+  /** The service refused, a result was unexpected, or a check found damage or a difference. */
   failed: 1,
-  /** The command line or the configuration says something that cannot be. */
+  /** The command line or the configuration is invalid. */
   usage: 2,
   /** The service does not answer, or the data cannot be opened. */
   unreachable: 3,
-  /** Ctrl-C, as shells count it. */
+  /** Stopped by Ctrl-C. Shells use the same code. */
   interrupted: 130,
 } as const;
 
@@ -28,10 +28,10 @@ export class Failure extends Error {
   }
 }
 
-/** A file that is what was looked for, and is not whole. */
+/** The reasons that mean the file is the right log, but is corrupt. */
 const BROKEN: ReadonlySet<string> = new Set<LogFileRejected['why']>(['damaged', 'truncated']);
 
-/** What to tell of an error; undefined for a bug, whose stack is worth seeing. */
+/** Converts an expected error to a `Failure`. Returns undefined for a bug, whose stack trace should be shown. */
 export function failureOf(error: unknown): Failure | undefined {
   if (error instanceof Failure) return error;
   if (error instanceof ConfigError) return new Failure('ConfigError', error.problems.join('\n  '), EXIT.usage);
@@ -44,7 +44,7 @@ export function failureOf(error: unknown): Failure | undefined {
   return undefined;
 }
 
-/** What a refusal says of the case, where it says anything. */
+/** Formats a rejection's details, if it has any. */
 const factsOf = ({ details }: Rejection): string[] => {
   const facts = Object.entries(details).map(([name, fact]) =>
     name === 'fault' ? String(fact) : `${name} ${typeof fact === 'string' ? fact : JSON.stringify(fact)}`,

@@ -17,16 +17,16 @@ import { restoreEitherLog, type RestoredLog } from './restore-log.ts';
 
 const STORES = ['secrets', 'evidence'] as const;
 const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;
-/** Drafts of keys, uploads under way, and what belongs to the file system. */
+/** Skips temporary key files, unfinished uploads and the file system's own entries. */
 const LEFT_OUT = /^(\.|incoming$|lost\+found$)/;
 
 type OnProgress = (progress: VerificationProgress) => void;
 
 export interface FullBackup extends Verification {
   readonly directory: string;
-  /** Evidence and published files that are missing, or do not match the hash in their name. They do not keep the rest from being saved. */
+  /** Evidence and published files that are missing or do not match their hash. The rest is backed up anyway. */
   readonly damaged: readonly string[];
-  /** People whose key is neither there nor destroyed, so that their names and texts cannot be read. */
+  /** People whose key is missing although they were not erased, so that their names and texts cannot be read. */
   readonly keyless: readonly string[];
 }
 
@@ -38,7 +38,8 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
   const draft = `${directory}.part`;
   await mkdir(draft, { recursive: true, mode: 0o700 });
   try {
-    // The log comes first: keys and evidence are stored before the events that need them, so later copies lack nothing.
+    // Copy the log first. Keys and evidence are stored before the events that need them, so copying them afterwards
+    // misses nothing.
     const { file: log, ...verified } = await backupLog(logFileIn(config.data), logFileIn(draft), onProgress);
     const hashes = new Map([[basename(log), await hashOf(log)]]);
     const damaged: string[] = [];
@@ -67,7 +68,7 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
 
 const isWithdrawn = (file: string): boolean => existsSync(removalMarkOf(file));
 
-/** A published file can be withdrawn while it is being copied. @returns whether there is a copy */
+/** A published file can be withdrawn while it is being copied. @returns whether the copy was kept */
 async function copyUnlessWithdrawn(file: string, copy: string): Promise<boolean> {
   await copyDurably(file, copy).catch((error: unknown) => {
     if (!isWithdrawn(file)) throw error;
@@ -94,10 +95,13 @@ function filesOnRecord(config: Config, file: string): string[] {
   }
 }
 
-/** A whole JSON string that is a sealed text: all of it, what names its key, and the person. */
+/**
+ * Matches a JSON string that holds an encrypted text. Captures the whole text, the header that names its key, and the
+ * person.
+ */
 const SEALED = /"((sealed\.[12]\.([\w-]+)(?:\.[\w-]+)?)\.[\w-]+)"/g;
 
-/** Opens one text under each key that the log uses. */
+/** Finds missing keys by decrypting one text for each key that the log uses. */
 function peopleWithoutKeys(config: Config, file: string, keys: string): string[] {
   const secrets = openSecretsDirectory(keys, { create: false });
   const [tried, keyless] = [new Set<string>(), new Set<string>()];
@@ -150,8 +154,8 @@ async function* filesIn(directory: string): AsyncGenerator<string> {
 }
 
 /**
- * Checks everything before it writes anything. Keys and evidence that have survived stay in place, and
- * media that were withdrawn since the backup stay withdrawn if the evidence directory has survived.
+ * Checks everything before writing anything. Existing keys and evidence are kept. Media withdrawn since the backup stay
+ * withdrawn, provided that the evidence directory still exists.
  */
 export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
   if (existsSync(logFileIn(config.data))) throw new TargetExists(logFileIn(config.data));

@@ -1,8 +1,8 @@
-// Ctrl-C: the first one lets the command end by itself, the second one ends it.
+// Handles Ctrl-C. The first one asks the command to stop, and the second one exits at once.
 
 let controller: AbortController | undefined;
 
-/** Aborted at the first SIGINT or SIGTERM. */
+/** Returns a signal that aborts at the first SIGINT or SIGTERM. */
 export function interruption(): AbortSignal {
   if (controller) return controller.signal;
   const first = new AbortController();

@@ -1,4 +1,4 @@
-// Commands on the log file: print or follow it, and check it.
+// Commands that print, follow and verify the event log.
 import type { Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { verifyLog } from '#event-log';
@@ -19,25 +19,28 @@ interface LogOptions {
   readonly last?: number;
 }
 
-/** `verify` gets what checks the log. */
+/** Adds `log` to the program, and `verify log` to the `verify` command. */
 export function addLogCommands(program: Command, verify: Command): void {
   const log = takes(
-    program.command('log').description('Print the events of the log as JSON lines; also beside a running service'),
+    program.command('log').description('Print the log’s events as JSON lines. Safe while the service runs'),
     LOG,
   )
-    .option('-f, --follow', 'go on with events as they come, until Ctrl-C')
-    .option('--stream <name>', 'events of one stream only, as in lot-5d1c…')
-    .option('--type <name...>', 'events of these types, or of all types that begin so: custody, custody.lot-registered')
+    .option('-f, --follow', 'keep printing new events until Ctrl-C')
+    .option('--stream <name>', 'only events of this stream, such as lot-5d1c…')
+    .option(
+      '--type <name...>',
+      'only events with these types or type prefixes, such as custody or custody.lot-registered',
+    )
     .option('--from <position>', 'first position to print', position)
     .option('--to <position>', 'last position to print', position)
-    .option('--last <n>', 'begin so many positions before the end', position)
+    .option('--last <n>', 'start at the last n events of the log', position)
     .action(async (options: LogOptions) => printLog(log, options));
 
   const verifyLogCommand = takes(
     verify
       .command('log')
       .description(
-        'Check every event of the log: chain of hashes, order, lookups; with --event-log esdb://…, also compare the copy with the cluster',
+        'Check the log’s hash chain, order and indexes. With --event-log esdb://…, also compare the local copy with the cluster',
       ),
     VERIFIED,
   ).action(async () => {

@@ -1,4 +1,4 @@
-// `log`: the log's events as JSON lines, read from the file itself, beside a service that writes it.
+// Reads events straight from the log's file for the `log` command, even while a service is writing to it.
 import { existsSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { logFileIn, openLogReader, type LogReader, type StoredEvent } from '#event-log';
@@ -6,25 +6,25 @@ import { instantOf } from '#kernel';
 import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
 
-/** How soon a followed log is looked at again, ms. */
+/** How often `--follow` polls for new events, in ms. */
 const LOOK_AGAIN = 200;
 const PAGE = 1_000;
 
 export interface LogFilter {
   /** Exact name, without the namespace. */
   readonly stream?: string | undefined;
-  /** Wire names, or beginnings of them up to a dot: `custody`, `custody.lot-registered`. */
+  /** Wire names, or prefixes that end before a dot: `custody`, `custody.lot-registered`. */
   readonly types: readonly string[];
   /** First and last position. */
   readonly from: number;
   readonly to: number;
 }
 
-/** The log of a data directory; a backup is one by itself. */
+/** The log file that `--data` refers to: either a backup file itself, or the log in a data directory. */
 export const logOrBackup = ({ data }: Pick<Config, 'data'>): string =>
   existsSync(data) && statSync(data).isFile() ? data : logFileIn(data);
 
-/** Opens the log of a data directory for reading, or another file. @throws Failure NoLog, LogFileRejected */
+/** Opens a log file for reading, by default the one in the data directory. @throws Failure NoLog, LogFileRejected */
 export function openLogOf(
   { data, namespace }: Config,
   file = logFileIn(data),
@@ -38,7 +38,7 @@ export function openLogOf(
   return openLogReader(file, { namespace });
 }
 
-/** Hands over the matching events, page by page; with `follow`, goes on until the signal. */
+/** Yields the matching events. With `follow`, keeps waiting for new ones until the signal aborts. */
 export async function* eventsOf(
   reader: LogReader,
   filter: LogFilter,
@@ -58,7 +58,7 @@ export async function* eventsOf(
   }
 }
 
-/** `last`: position up to which the page goes; undefined at the end. */
+/** `last` is the position of the page's last event, or undefined if there are no more events. */
 function pageOf(
   reader: LogReader,
   { stream }: LogFilter,
@@ -75,7 +75,7 @@ function pageOf(
   return { page, last: page.at(-1)?.position };
 }
 
-/** First revision of a stream whose event stands after a position. */
+/** Finds a stream's first revision after a log position, by binary search. */
 function revisionAfter(reader: LogReader, stream: string, after: number, last: number): number {
   let [low, high] = [0, last];
   while (low < high) {
@@ -90,7 +90,7 @@ function revisionAfter(reader: LogReader, stream: string, after: number, last: n
 const matches = ({ type }: StoredEvent, { types }: LogFilter): boolean =>
   types.length === 0 || types.some((wanted) => type === wanted || type.startsWith(`${wanted}.`));
 
-/** One event as a line. Personal texts stay sealed. */
+/** Formats an event as one line of JSON. Personal texts stay encrypted. */
 export function lineOf(event: StoredEvent): string {
   const { position, time, stream, revision, type, commandId, metadata, data } = event;
   const { actor, onBehalfOf, refusal } = metadata;

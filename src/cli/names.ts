@@ -1,4 +1,4 @@
-// Finds a person by name, in the log itself, beside a running service.
+// Finds a person by name, reading straight from the log. Safe while the service runs.
 import type { PersonEvent, RegisterEvent } from '#community';
 import type { Config } from '#app/config.ts';
 import { isUuid } from '#kernel';
@@ -9,8 +9,8 @@ import { openLogOf } from './log.ts';
 type Naming = Extract<PersonEvent | RegisterEvent, { type: 'PersonLinked' | 'NameCorrected' | 'MembersEntered' }>;
 
 /**
- * Present names by PersonId, of everybody who has accepted an invitation and was not erased.
- * @param withRegister also of the members who came by a register
+ * Maps person ids to current names, for everybody who accepted an invitation and was not erased.
+ * @param withRegister also include members who were imported from a register
  */
 export async function namesIn(
   config: Config,
@@ -40,7 +40,7 @@ export async function namesIn(
   }
 }
 
-/** Whom a PersonId or a name means. @throws Failure NoSuchPerson, SeveralPersons */
+/** Resolves a name or a person id to exactly one person. @throws Failure NoSuchPerson, SeveralPersons */
 export function personCalled(text: string, names: ReadonlyMap<string, string>): string {
   const wanted = wordsOf(text);
   const found = isUuid(text)

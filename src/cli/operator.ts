@@ -1,4 +1,4 @@
-// The operator: whoever can read the service's secrets may sign as its issuer.
+// Acts as the operator. Anyone who can read the service's secrets can sign tokens as its local issuer.
 import { foundingLink, signInPath, type SignInLink } from '#community';
 import type { Config } from '#app/config.ts';
 import { SigningIssuer } from '#engine/http/signing';
@@ -7,7 +7,7 @@ import { openSecretsDirectory, SecretsMissing, type Secrets } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import type { ServiceClient } from './service-client.ts';
 
-/** An operator's token is good for one command; the founder's, and links that sign somebody in, for a day. ms */
+/** Lifetimes in ms. An operator token lasts for one command; founder tokens and sign-in links last for a day. */
 const TOKEN_LIFETIME = 300_000;
 const A_DAY = 86_400_000;
 
@@ -16,7 +16,7 @@ export interface Token {
   readonly expiresAt: string;
 }
 
-/** Below the service's own address. */
+/** A sign-in link, relative to the service's address. */
 export interface SignInPath {
   readonly path: string;
   readonly until: string;
@@ -24,7 +24,7 @@ export interface SignInPath {
 
 export class Operator {
   private readonly issuer: SigningIssuer;
-  /** Opens personal texts, too. */
+  /** Public, so that commands can decrypt personal texts. */
   readonly secrets: Secrets;
   private readonly service: ServiceClient;
   private current: { readonly token: string; readonly until: number } | undefined;
@@ -58,7 +58,10 @@ export class Operator {
     return { token: await this.issuer.firstFounderToken(expiresAt), expiresAt };
   }
 
-  /** For a person who has lost the way in; without one, for who founds the community. Made here: no service need run. */
+  /**
+   * Creates a sign-in link for a locked-out person or, without `person`, for the founder. The service need not be
+   * running.
+   */
   async signInLink(person?: string): Promise<SignInPath> {
     const until = instantOf((await this.now()) + A_DAY);
     const link: SignInLink =
@@ -66,7 +69,7 @@ export class Operator {
     return { path: signInPath(this.secrets.key(SIGN_IN_KEY), link), until };
   }
 
-  /** Has the service mint a token for a linked person. @throws Failure PersonNotLinked */
+  /** Asks the service for a token for a linked person. @throws Failure PersonNotLinked */
   async tokenFor(person: string, key: string): Promise<Token> {
     return this.service.ask<Token>({
       method: 'POST',
@@ -77,7 +80,9 @@ export class Operator {
     });
   }
 
-  /** Moves the simulated clock; what falls due on the way is done when this settles. Gives the position of the log then. */
+  /**
+   * Moves the simulated clock, and waits for everything that falls due on the way. @returns the log position afterwards
+   */
   async moveClock(to: string): Promise<number> {
     const { position } = await this.service.ask<{ readonly position: number }>({
       method: 'POST',
@@ -88,7 +93,7 @@ export class Operator {
     return position;
   }
 
-  /** A token with which this command's requests are made. */
+  /** The token for this command's own requests. It is cached, and renewed before it expires. */
   async operatorToken(): Promise<string> {
     const now = await this.now();
     if (!this.current || this.current.until <= now)
@@ -96,7 +101,7 @@ export class Operator {
     return this.current.token;
   }
 
-  /** For whoever makes requests of the operator's by other means. */
+  /** A new operator token, which can also be handed to other tools such as curl. */
   async ownToken(): Promise<Token> {
     const expiresAt = instantOf((await this.now()) + 2 * TOKEN_LIFETIME);
     return { token: await this.issuer.operatorToken(expiresAt), expiresAt };
@@ -108,7 +113,7 @@ export class Operator {
   }
 }
 
-/** Where no service runs, none has a clock of its own. */
+/** If no service is running, there is no simulated clock to ask, so that error is ignored. */
 function ifNotReached(error: unknown): undefined {
   if (!(error instanceof Failure) || error.name !== 'ServiceNotReached') throw error;
 }

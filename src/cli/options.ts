@@ -1,15 +1,15 @@
-// The service's options on commands of the command line, from the one table in config.ts.
+// Adds the service's options to other commands, using the same option table as the service.
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { readConfig, type Config } from '#app/config.ts';
 import { OPTIONS } from '#app/options.ts';
 
 export type OptionName = keyof typeof OPTIONS;
 
-/** What every command that opens the log of a data directory takes. */
+/** The options of every command that opens a data directory's log. */
 export const LOG: readonly OptionName[] = ['data', 'namespace'];
 const EVERY = Object.keys(OPTIONS) as OptionName[];
 
-/** Adds options of the service to a command: same flag, same variable, same default, checked by the same table. */
+/** Adds service options to a command, with the same flags, variables, defaults and validation. */
 export function takes(command: Command, names: readonly OptionName[]): Command {
   for (const name of names) {
     const { flag, takes: value, help, env, default: byDefault } = OPTIONS[name];
@@ -20,10 +20,13 @@ export function takes(command: Command, names: readonly OptionName[]): Command {
   return command;
 }
 
-/** Permissions to serve: who does not serve needs none. */
+/** Safety confirmations that matter only when serving, so other commands always switch them on. */
 const NOT_SERVING = ['allowLocalIssuer', 'shared'] as const satisfies readonly OptionName[];
 
-/** The configuration as this command was called, as far as these options say it. @throws ConfigError */
+/**
+ * Reads the configuration from this command's flags and variables, considering only the named options. @throws
+ * ConfigError
+ */
 export function configOf(command: Command, names: readonly OptionName[]): Config {
   const others = new Set<string>(EVERY.filter((name) => !names.includes(name)).map((name) => OPTIONS[name].env));
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !others.has(name)));
@@ -38,7 +41,7 @@ export function configOf(command: Command, names: readonly OptionName[]): Config
   return readConfig([...argv, ...NOT_SERVING.map((name) => `--${OPTIONS[name].flag}`)], env);
 }
 
-/** A position on the command line. @throws InvalidArgumentError */
+/** Parses a log position from the command line. @throws InvalidArgumentError */
 export function position(text: string): number {
   if (!/^[0-9]{1,15}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
   return Number(text);

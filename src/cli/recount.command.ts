@@ -1,4 +1,4 @@
-// `recount`: a certified vote counted once more, from the log's file alone.
+// The `recount` command: counts a certified vote again, straight from the log's file.
 import { existsSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { DecisionRule, Outcome } from '#community';
@@ -25,7 +25,7 @@ import { logOrBackup, openLogOf } from './log.ts';
 import { configOf, LOG, position, takes, type OptionName } from './options.ts';
 import { grouped, say, table } from './terminal.ts';
 
-/** Where the service keeps its keys: secret ballots are read with one of them. */
+/** Includes the secrets directory, because reading secret ballots needs one of the service's keys. */
 const TAKEN: readonly OptionName[] = [...LOG, 'secrets'];
 
 const EXTENDED: Readonly<Record<Extended, string>> = {
@@ -57,34 +57,28 @@ export function addRecountCommand(program: Command): void {
         return text;
       })
       .description(
-        'Count a certified vote once more from the log alone, and by another rule; also beside a running service, or from a backup: --data FILE',
+        'Recount a certified vote from the log, optionally under another rule. Works while the service runs, or on a backup with --data FILE',
       ),
     TAKEN,
   )
     .option(
       '--quorum <n/d>',
-      'instead of the rule’s quorum: share of the roll whose ballots are decisive',
+      'try another quorum: the share of the roll that must vote, not counting abstentions',
       matching(FRACTION, '1/3'),
     )
     .option(
       '--turnout <n/d>',
-      'instead of the rule’s turnout: share of the roll with any ballot, abstentions included',
+      'try another turnout: the share of the roll that must vote, counting abstentions',
       matching(FRACTION, '1/2'),
     )
     .option(
       '--threshold <n/d>',
-      "instead of the rule’s threshold: share of yes among decisive ballots; 2/3 is at least two thirds, '>1/2' (in quotes) more than half",
+      "try another threshold: the share of yes votes, not counting abstentions. 2/3 means at least two thirds; '>1/2' (in quotes) means more than half",
       matching(THRESHOLD, '>1/2 or 2/3'),
     )
-    .option(
-      '--floor <n/d>',
-      'instead of the rule’s floor: share of the roll that must say yes',
-      matching(FRACTION, '1/4'),
-    )
-    .addOption(
-      new Option('--method <method>', 'of a vote between options: count it this way').choices(ELECTION_METHODS),
-    )
-    .option('--as-of <position>', 'as the log was at this position: for the vote of an earlier round', position)
+    .option('--floor <n/d>', 'try another floor: the share of the roll that must vote yes', matching(FRACTION, '1/4'))
+    .addOption(new Option('--method <method>', 'count a vote between options by this method').choices(ELECTION_METHODS))
+    .option('--as-of <position>', 'read the log only up to this position, to recount an earlier round', position)
     .action(async (proposal: string, options: RecountOptions) => {
       const config = configOf(command, TAKEN);
       const reader = openLogOf(config, logOrBackup(config));
@@ -134,7 +128,7 @@ export function addRecountCommand(program: Command): void {
     });
 }
 
-/** Votes that were not cast on a screen by who was on the roll from the beginning. */
+/** Describes the paper ballots and the provisional ballots. */
 function* beside({ paper, provisional }: Recount['recounted']): Generator<string> {
   if (paper) {
     yield `On paper    ${grouped(paper.papers)} of ${grouped(paper.marked)} who were marked as having voted so, and ${grouped(paper.invalid)} invalid`;
@@ -144,7 +138,10 @@ function* beside({ paper, provisional }: Recount['recounted']): Generator<string
   if (provisional) yield `Provisional ${grouped(provisional.upheld)} of ${grouped(provisional.claimed)} claims upheld`;
 }
 
-/** Takes the service's key where the ballots are secret, and only there. @throws Rejection BallotsKeyNeeded for who cannot read the service's secrets */
+/**
+ * Loads the service's key only if the ballots are secret. @throws Rejection BallotsKeyNeeded if the secrets are not
+ * available
+ */
 async function counted(log: WholeLog, asked: RecountAsked, { secrets }: Config): Promise<Recount> {
   try {
     return await recount.answer(log, asked);
@@ -154,7 +151,7 @@ async function counted(log: WholeLog, asked: RecountAsked, { secrets }: Config):
   }
 }
 
-/** What stands in a line of the table. */
+/** The cells of one row in the table of results. */
 function cells(found: Counted & { readonly roll: number; readonly outcome: Outcome }): Record<string, string> {
   const { roll, outcome } = found;
   if ('unopened' in found) return { unopened: grouped(found.unopened), roll: grouped(roll), outcome };
@@ -166,7 +163,7 @@ function cells(found: Counted & { readonly roll: number; readonly outcome: Outco
 
 const METHODS: Readonly<Record<ElectionMethod, string>> = { approval: 'by approval', ranked: 'as a ranking' };
 
-/** How options fared, as lines. */
+/** Describes how each option did in an election. */
 function* fared(election: Election): Iterable<string> {
   const { eligible, tied } = election;
   if (election.method === 'approval')

@@ -1,4 +1,4 @@
-// Restores the log of a backup to whichever log the configuration names, and shows how far it is.
+// Restores a backup's log to SQLite or EventStoreDB, whichever is configured, and shows progress.
 import type { Config } from '#app/config.ts';
 import { restoreLog, type RestoreOptions } from '#event-log';
 import { grouped, note, Progress } from './terminal.ts';
@@ -9,7 +9,7 @@ export interface RestoredLog {
   readonly chain: string;
 }
 
-/** @param prepare puts in place what the log needs, once nothing speaks against the restore */
+/** @param prepare restores the files that the log depends on. It runs once all checks have passed. */
 export async function restoreEitherLog(
   config: Config,
   file: string,

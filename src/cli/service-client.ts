@@ -1,11 +1,11 @@
-// A running service as the command line sees it: requests that may be sent again without doing anything twice.
+// The command line's HTTP client for a running service. It retries requests safely.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
 
 export interface Request {
   readonly method: string;
-  /** With query string, beginning with a slash. */
+  /** Starts with a slash, and includes the query string. */
   readonly path: string;
   readonly token?: string | undefined;
   readonly onBehalfOf?: string | undefined;
@@ -18,15 +18,15 @@ export interface Request {
 
 export interface Reply {
   readonly status: number;
-  /** Parsed JSON, or the text where it is none; undefined when empty. */
+  /** Parsed JSON, or the raw text if it is not JSON. undefined for an empty body. */
   readonly body: unknown;
-  /** Log position that the answer is as of. */
+  /** The log position that the response reflects. */
   readonly position: number | undefined;
 }
 
-/** A service that is busy, starting or limiting its callers is asked again for so long, ms. */
+/** How long to keep retrying while the service is busy, starting or rate-limiting, in ms. */
 const PATIENCE = 60_000;
-/** A connection that breaks is made anew so often. */
+/** How many times to reconnect after a broken connection. */
 const RECONNECTS = 5;
 const TIMEOUT = 120_000;
 
@@ -34,15 +34,15 @@ export class ServiceClient {
   readonly url: string;
   private readonly signal: AbortSignal | undefined;
 
-  /** `signal` ends requests in flight, by Ctrl-C. */
+  /** `signal` aborts requests in flight, for Ctrl-C. */
   constructor(url: string, signal?: AbortSignal) {
     this.url = url.replace(/\/+$/, '');
     this.signal = signal;
   }
 
   /**
-   * Sends a request; waits where the service says to (429, 503), and sends again when the connection broke, which is safe for
-   * reads and for whatever carries a key.
+   * Sends a request, and retries after a 429, a 503 or a broken connection. That is safe for reads and for requests
+   * with an idempotency key.
    * @throws Failure ServiceNotReached, Interrupted
    */
   async send(request: Request): Promise<Reply> {
@@ -73,14 +73,14 @@ export class ServiceClient {
     }
   }
 
-  /** The body of a successful answer. @throws Failure named like the rejection */
+  /** Returns the body of a successful response. @throws Failure with the rejection's name */
   async ask<T>(request: Request): Promise<T> {
     const reply = await this.send(request);
     if (reply.status >= 200 && reply.status < 300) return reply.body as T;
     throw refusalOf(reply, `${request.method} ${request.path}`);
   }
 
-  /** What the simulated clock shows; undefined where the clock is the system's. */
+  /** The simulated clock's time, or undefined if the service uses the system clock. */
   async simulatedNow(): Promise<string | undefined> {
     const reply = await this.send({ method: 'GET', path: '/clock' });
     return reply.status === 200 ? (reply.body as { readonly now: string }).now : undefined;
@@ -122,14 +122,14 @@ export class ServiceClient {
 
 export const interrupted = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);
 
-/** A refusal with its name and reasons, as the service told it. */
+/** Converts an error response to a `Failure` with the service's name and reasons for it. */
 export function refusalOf({ status, body }: Reply, request: string): Failure {
   const problem = (typeof body === 'object' && body !== null ? body : {}) as Readonly<Record<string, unknown>>;
   const name = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
   return new Failure(name, `${request} was answered ${status}${problemText(problem)}`);
 }
 
-/** `: reason. Rule. {details}` */
+/** Formats a problem response as `: reason. Rule. {details}`. */
 export function problemText(problem: Readonly<Record<string, unknown>>): string {
   const { detail, rule, details } = problem;
   const facts = details === undefined || JSON.stringify(details) === '{}' ? '' : ` ${JSON.stringify(details)}`;

@@ -1,4 +1,4 @@
-// Commands that talk to a running service: tokens, and playing files of commands.
+// The `token` and `play` commands, which talk to a running service.
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
@@ -12,7 +12,7 @@ import { Player } from './play/player.ts';
 import { ServiceClient } from './service-client.ts';
 import { grouped, note, Progress, say } from './terminal.ts';
 
-/** Where the service is and what it signs with. */
+/** The options that locate the service and its signing keys. */
 export const SERVICE: readonly OptionName[] = [
   'host',
   'port',
@@ -25,7 +25,7 @@ export const SERVICE: readonly OptionName[] = [
   'audience',
 ];
 
-/** How it is reached, where its environment says so. */
+/** Further settings that affect the service's URL, read from the environment if they are set. */
 const REACHED: readonly OptionName[] = ['publicUrl', 'tlsCert', 'tlsKey'];
 
 const URL_VARIABLE = 'BIOLITHIC_CLIENT_URL';
@@ -34,7 +34,7 @@ export const takesService = (command: Command): Command =>
   takes(
     command,
     SERVICE.filter((name) => name !== 'jwks' && name !== 'issuer' && name !== 'clientId'),
-  ).option('--url <url>', `where the service answers, if not at host and port [${URL_VARIABLE}]`);
+  ).option('--url <url>', `the service’s URL, if it differs from --host and --port [${URL_VARIABLE}]`);
 
 export function serviceOf(
   command: Command,
@@ -52,7 +52,7 @@ export function serviceOf(
         : config.host.includes(':')
           ? `[${config.host}]`
           : config.host;
-  // A certificate is for a name, and not for an address on this machine.
+  // A certificate is issued for a host name, so HTTPS cannot use the local IP address.
   const own =
     config.tlsCert === undefined
       ? `http://${host}:${config.port}`
@@ -64,11 +64,13 @@ export function addServiceCommands(program: Command): void {
   const token = takesService(
     program
       .command('token')
-      .argument('[person]', 'PersonId of a person that the community knows')
-      .description('Get a token for a person of the community; asks the running service, which records it'),
+      .argument('[person]', 'PersonId of somebody in the community')
+      .description(
+        'Get a token for somebody in the community. The service must be running, and records that it was issued',
+      ),
   )
-    .option('--first-founder', 'a token to found the community with, good for a day')
-    .option('--operator', 'a token for what only the operator may do, good for ten minutes')
+    .option('--first-founder', 'get a token for founding the community, valid for a day')
+    .option('--operator', 'get an operator token, valid for ten minutes')
     .action(
       async (person: string | undefined, { firstFounder, operator: own }: { firstFounder?: true; operator?: true }) => {
         if ([person, firstFounder, own].filter((one) => one !== undefined).length !== 1) {
@@ -90,13 +92,13 @@ export function addServiceCommands(program: Command): void {
     program
       .command('play')
       .argument('<file>', 'commands, one JSON object per line; - reads standard input')
-      .description('Send a file of commands to a running service. Played again, it repeats nothing'),
+      .description('Send a file of commands to a running service. Playing it again skips what is already done'),
   )
     .option(
       '--token <name=token...>',
-      "tokens of persons in the file, where this command cannot read the service's secrets",
+      "tokens for the people in the file, needed if this command cannot read the service's secrets",
     )
-    .option('--dry-run', 'check the file, send nothing')
+    .option('--dry-run', 'check the file without sending anything')
     .action(async (file: string, { token: given = [], dryRun }: { token?: readonly string[]; dryRun?: true }) => {
       const lines = parsePlay(textOf(file), file === '-' ? 'stdin' : basename(file));
       if (dryRun) return say(`${file}: ${grouped(lines.length)} lines, well-formed`);
@@ -120,7 +122,7 @@ export function addServiceCommands(program: Command): void {
     });
 }
 
-/** Who cannot read the secrets plays with the tokens given. */
+/** Returns undefined if this user cannot sign tokens. `play` then uses only the tokens that were passed in. */
 function operatorIfAny(config: Config, service: ServiceClient): Operator | undefined {
   try {
     return new Operator(config, service);

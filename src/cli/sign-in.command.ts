@@ -1,4 +1,4 @@
-// `sign-in`: a link for somebody who has lost the way in, printed by whoever can read the service's secrets.
+// The `sign-in` command: prints a link for somebody who is locked out. It needs access to the service's secrets.
 import type { Command } from 'commander';
 import { CHARTER_STREAM } from '#community';
 import type { Config } from '#app/config.ts';
@@ -10,7 +10,7 @@ import { takes } from './options.ts';
 import { SERVICE, serviceOf, takesService } from './service.command.ts';
 import { note, say } from './terminal.ts';
 
-/** @throws Failure CommunityAlreadyFounded: its first founder has a name by now */
+/** @throws Failure CommunityAlreadyFounded, because from then on the founder signs in by name like everybody else */
 function assertNotFounded(config: Config): void {
   const reader = openLogOf(config);
   const isFounded = reader.streamHead(CHARTER_STREAM) !== undefined;
@@ -28,7 +28,7 @@ export function addSignInCommand(program: Command): void {
       program
         .command('sign-in')
         .argument('[person...]', 'name or PersonId of somebody who has joined')
-        .description('Print a link that signs somebody in: once, on one browser, within a day'),
+        .description('Print a sign-in link for somebody. It works once, in one browser, and expires after a day'),
     ),
     ['publicUrl'],
   )

@@ -1,10 +1,10 @@
-// `start`: the service itself, which reads its own options.
+// The `start` command. It passes its arguments on to the service, which parses them.
 import type { Command } from 'commander';
 
 export function addStartCommand(program: Command): void {
   program
     .command('start')
-    .description('Serve until stopped. Its options are listed by: biolithic start --help')
+    .description('Run the service. For its options, see biolithic start --help')
     .helpOption(false)
     .allowUnknownOption()
     .allowExcessArguments()

@@ -1,26 +1,26 @@
-// What is said on the way: results on standard output, progress on standard error, in place where a person watches.
+// Terminal output. Results go to stdout, and progress goes to stderr, redrawn in place on a terminal.
 import { systemClock } from '#kernel';
 
-/** A redrawn line at most so often, ms. */
+/** The least time between redraws of the progress line, in ms. */
 const REDRAW = 100;
-/** Without a terminal: a line at most so often, ms. */
+/** The least time between progress lines when stderr is not a terminal, in ms. */
 const REPORT = 5_000;
 
 const watched = (): boolean => process.stderr.isTTY === true;
 
-/** Writes a line of a result; a closed pipe (`| head`) ends the program quietly. */
+/** Prints a line of the result to stdout. */
 export const say = (line = ''): void => {
   clearProgress();
   process.stdout.write(`${line}\n`);
 };
 
-/** Writes a line for people that is no result. */
+/** Prints a remark for the user to stderr. */
 export const note = (line: string): void => {
   clearProgress();
   process.stderr.write(`${line}\n`);
 };
 
-/** A file's texts must not be able to redraw the terminal. */
+/** Removes control characters, so that text from a file cannot manipulate the terminal. */
 export const printable = (text: string): string => text.replaceAll(/\p{Cc}/gu, ' ');
 
 let shown = false;
@@ -41,7 +41,7 @@ export const seconds = (ms: number): string => {
 
 export const grouped = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 
-/** Progress of something countable: how far, how fast, how long still. */
+/** Shows the progress of a task: how much is done, the rate, and the time left. */
 export class Progress {
   private readonly title: string;
   private readonly unit: string;
@@ -49,7 +49,7 @@ export class Progress {
   private last: number;
   private readonly from: number;
 
-  /** `from`: what was done before the start, and does not count for the rate. */
+  /** `from` is the amount that was already done at the start. It does not count towards the rate. */
   constructor(title: string, unit: string, from = 0) {
     this.title = title;
     this.unit = unit;
@@ -78,7 +78,7 @@ export class Progress {
   }
 }
 
-/** Rows as aligned columns; numbers (given as such) to the right. */
+/** Formats rows as aligned columns. Columns of numbers are right-aligned. */
 export function table(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
   const texts = rows.map((row) => row.map((cell) => (typeof cell === 'number' ? grouped(cell) : cell)));
   const widths = head.map((title, i) => Math.max(title.length, ...texts.map((row) => row[i]?.length ?? 0)));

@@ -20,7 +20,7 @@ async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> 
   const files = await ((await stat(path)).isDirectory() ? filesInFolder(path) : filesInZip(path));
   const checked = await checkBundle(files, key, catalogue);
   if ('alterations' in checked) throw altered(checked.alterations);
-  // Few commands need the pages' words.
+  // Loaded on demand, because few commands need the pages' texts.
   const { accountOf } = await import('#chronicle/documentaries/pages');
   const { heading, lists } = accountOf(checked);
   say(`The documentary is genuine. All ${grouped(checked.files)} files are as they were signed.\n`);
@@ -31,7 +31,10 @@ async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> 
   }
 }
 
-/** Anybody can make a key and sign nonsense with it, so an error while reading signed data is a fault of that data. */
+/**
+ * Anybody can make a key and sign nonsense, so an error while reading signed data is reported as bad data, not as a
+ * bug.
+ */
 function refusalOf(error: unknown): Failure {
   if (error instanceof NotProven) return new Failure('DocumentaryNotProven', printable(error.message));
   return failureOf(error) ?? new Failure('DocumentaryNotProven', 'it is not a documentary that this version can read');
@@ -41,7 +44,7 @@ export function addVerifyDocumentaryCommand(verify: Command): void {
   verify
     .command('documentary')
     .description('Check a downloaded documentary offline, and name every changed, missing or added file')
-    .argument('<path>', 'the zip, or the folder that it was unpacked to')
+    .argument('<path>', 'the zip file, or the unpacked folder')
     .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', publicKey)
     .action((path: string, { key }: { readonly key: VerifierKey }) =>
       verifyDocumentary(path, key).catch((error: unknown) => Promise.reject(refusalOf(error))),

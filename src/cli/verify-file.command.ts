@@ -24,7 +24,7 @@ interface Options {
   readonly proofs?: string;
 }
 
-/** One byte more than a file may have, so that a larger one is refused without being read. */
+/** Reads at most one byte past the size limit, so that an oversized file is refused without being read in full. */
 const contentOf = (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: LARGEST_FILE }));
 
 function compared(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
@@ -35,7 +35,7 @@ function compared(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
   }
 }
 
-/** @returns a line for the list of what was checked @throws Failure */
+/** Checks a receipt against the case file. @returns a line for the report's "Checked" list @throws Failure */
 function receiptChecked(text: string, excerpt: ProvenExcerpt, key: VerifierKey): string {
   const receipt = receiptIn(text);
   if (!receipt) throw new Failure('NotAReceipt', 'the file given with --receipt is not a receipt');
@@ -68,7 +68,7 @@ function writeProofs(directory: string, excerpt: ProvenExcerpt): void {
 async function verifyFile(path: string, { key, receipt, proofs }: Options): Promise<void> {
   const { summary, excerpt } = checkFile(await contentOf(path), keyText(key), catalogue);
   const ofReceipt = receipt === undefined ? [] : [receiptChecked(String(await contentOf(receipt)), excerpt, key)];
-  // No other command needs the pages' words.
+  // Loaded on demand, because few commands need the pages' texts.
   const { reportOf } = await import('#history/case-files/pages');
   const report = refusingNonsense(() => reportOf(summary, 'en'));
   const lists = {
@@ -92,6 +92,6 @@ export function addVerifyFileCommand(verify: Command): void {
     .argument('<file>', 'the case file, exactly as it was downloaded')
     .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', publicKey)
     .option('--receipt <file>', 'also check that the history up to this receipt’s entry is unchanged')
-    .option('--proofs <directory>', 'write a C2SP .tlog-proof of each entry there')
+    .option('--proofs <directory>', 'write a C2SP .tlog-proof for each entry to this directory')
     .action(verifyFile);
 }

@@ -1,4 +1,4 @@
-// Commands on views: where they stand, building them anew, and comparing them with the log.
+// Commands that show the views' status, rebuild them, and verify them against the log.
 import type { Command } from 'commander';
 import { instantOf } from '#kernel';
 import type { BuildProgress, VerifiedView } from '#runtime';
@@ -19,15 +19,13 @@ import {
 
 const NAMES = `one of ${viewNames().join(', ')}; default: all`;
 
-/** `verify` gets what compares views. */
+/** Adds `rebuild` and `status` to the program, and `verify views` to the `verify` command. */
 export function addViewCommands(program: Command, verify: Command): void {
   const rebuild = takesService(
     program
       .command('rebuild')
       .argument('[view]', NAMES)
-      .description(
-        'Build views anew from the log: by the running service, beside the live ones, or here where none runs',
-      ),
+      .description('Rebuild views from the log. A running service keeps serving meanwhile'),
   ).action(async (view: string | undefined) => {
     const { config, service } = serviceOf(rebuild);
     const views = chosenViews(view);
@@ -43,7 +41,9 @@ export function addViewCommands(program: Command, verify: Command): void {
   });
 
   const status = takesService(
-    program.command('status').description('Where the log and each view stand, whether a service runs or not'),
+    program
+      .command('status')
+      .description('Show the status of the log and of each view. Works with or without a running service'),
   ).action(async () => {
     const { config, service } = serviceOf(status);
     const reader = openLogOf(config);
@@ -80,7 +80,7 @@ export function addViewCommands(program: Command, verify: Command): void {
     verify
       .command('views')
       .argument('[view]', NAMES)
-      .description('Compare views, row by row, with what the log makes of them; also beside a running service'),
+      .description('Compare views row by row with a fresh build from the log. Safe while the service runs'),
     LOG,
   ).action(async (view: string | undefined) => {
     const config = configOf(verifyViews, LOG);
@@ -92,7 +92,7 @@ export function addViewCommands(program: Command, verify: Command): void {
   });
 }
 
-/** Says how each view compares. @throws Failure ViewsDiffer */
+/** Prints the verification result for each view. @throws Failure ViewsDiffer */
 export function sayVerified(verified: readonly VerifiedView[]): void {
   say(
     table(

@@ -1,4 +1,4 @@
-// The views of a data directory: through the service that keeps them where one runs, from their files where none does.
+// Manages a data directory's views: through the service if it is running, otherwise directly in their files.
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Config } from '#app/config.ts';
@@ -34,7 +34,10 @@ export interface Standing {
   readonly rebuild?: { readonly running: boolean; readonly failure?: string };
 }
 
-/** A service that runs on the very data that this command was pointed at: it takes the operator's token made from its keys. */
+/**
+ * A service that runs on this command's data directory, as shown by its accepting a token signed with that directory's
+ * keys.
+ */
 export interface RunningService {
   standing(): Promise<Standing>;
   rebuild(views: readonly string[] | undefined): Promise<void>;
@@ -42,7 +45,7 @@ export interface RunningService {
 
 const LOOK_AGAIN = 200;
 
-/** undefined where no service answers, or another one than that of this data. */
+/** Returns undefined if no service responds, or if the one that does uses other data. */
 export async function runningService(config: Config, service: ServiceClient): Promise<RunningService | undefined> {
   if (config.issuer !== undefined || !existsSync(config.secrets)) return undefined;
   const operator = new Operator(config, service);
@@ -75,7 +78,7 @@ export function chosenViews(view: string | undefined): readonly string[] | undef
   throw new Failure('NoSuchView', `there is no view ${view}; there are ${viewNames().join(', ')}`, EXIT.usage);
 }
 
-/** How far the files are, as they lie there. */
+/** Reads each view's status from its file. */
 export const filesStanding = (config: Config): readonly ViewStanding[] => viewFilesStatus(partsOf(config));
 
 /** @throws Failure RebuildFailed, ViewsLocked */
@@ -90,7 +93,7 @@ export async function rebuildHere(
   return Math.max(0, ...outcomes.map((one) => ('position' in one ? one.position : 0)));
 }
 
-/** Settles when the service has built and swapped in. @throws Failure RebuildFailed */
+/** Asks the running service to rebuild, and waits until the new views are in use. @throws Failure RebuildFailed */
 export async function rebuildThere(
   service: RunningService,
   views: readonly string[] | undefined,

@@ -30,7 +30,7 @@ const SAID: Readonly<Record<Verdict, (now: string, before: string) => string>> =
   rewritten: (now, before) => `the log (${now} entries) is not the history that was signed before (${before} entries)`,
 };
 
-/** A community's public key on the command line. @throws InvalidArgumentError */
+/** Parses a community's public key from the command line. @throws InvalidArgumentError */
 export function publicKey(text: string): VerifierKey {
   try {
     return keyIn(text);
@@ -53,7 +53,7 @@ export function addWitnessCommand(program: Command): void {
     .argument('<url>', 'the community’s address', address)
     .description('Check that a community’s history has only grown since the last run; run it daily, on another machine')
     .requiredOption('--key <key>', 'the community’s public key, from its minutes or from /record/key', publicKey)
-    .requiredOption('--keep <file>', 'where the latest checkpoint is kept; the first run creates it')
+    .requiredOption('--keep <file>', 'file that stores the latest checkpoint; the first run creates it')
     .action(async (url: string, { key, keep }: { readonly key: VerifierKey; readonly keep: string }) => {
       const kept = keptIn(keep, key);
       const { verdict, checkpoint, size } = await sighted(url, key, kept);
@@ -64,7 +64,7 @@ export function addWitnessCommand(program: Command): void {
     });
 }
 
-/** A file that holds anything else is never overwritten. */
+/** Reads the saved checkpoint. Throws if the file holds anything else, so that it is never overwritten. */
 function keptIn(file: string, key: VerifierKey): TreeHead | undefined {
   if (!existsSync(file)) return undefined;
   const stats = statSync(file);
@@ -87,7 +87,7 @@ async function sighted(url: string, key: VerifierKey, kept: TreeHead | undefined
   }
 }
 
-/** Keeps the conflicting checkpoint beside the earlier one. Failing to write it must not hide the alarm. */
+/** Saves the conflicting checkpoint next to the earlier one. If that fails, the alarm is still raised. */
 function alarm(said: string, keep: string, checkpoint: string): Failure {
   const conflict = `${keep}.conflict-${sha256(Buffer.from(checkpoint)).toString('hex').slice(0, 8)}`;
   try {

@@ -36,7 +36,7 @@ import { standingProcesses } from './membership/standing.process.ts';
 import { TokenController } from './people/token.controller.ts';
 import { Disclosures, Names, Standing } from './services/index.ts';
 
-/** One for all routes that ask who has a name. */
+/** Creates the one index of names that all routes share. */
 const namesakesOf = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
   new Namesakes(
     (sealed) => secrets.open(sealed),

@@ -1,4 +1,4 @@
-// What the community refuses, by name.
+// The rejections of the community's commands.
 import { defineRejections } from '#kernel';
 
 export const communityRejections = defineRejections({

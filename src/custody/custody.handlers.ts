@@ -54,7 +54,10 @@ import { answering, lapsing, offering } from './lots/transfer.ts';
 import { GiveUpOwnership, KeepTrust, ListHoldings } from './trust/trust.commands.ts';
 import { holdingsOf, holdingsStream, listing, trust } from './trust/trust.ts';
 
-/** The holdings, offers and requests that broke a protocol when it took effect. None if it has since been replaced. */
+/**
+ * Finds the holdings, offers and requests that broke a protocol when it took effect. Finds nothing if that version has
+ * since been replaced.
+ */
 async function findingsOf(
   { protocol, charterRevision, enactedAt, after }: ReviewEnactment,
   load: Load,
@@ -75,14 +78,16 @@ async function findingsOf(
   );
 }
 
-/** The lot that a merged one has ended up in. */
+/** Follows a merged lot to the heap that it finally ended up in. Undefined if the lot was never merged. */
 function loadHeapOf(lot: Lot, load: Load): Lot | undefined {
   if (lot.status === 'absent' || lot.mergedInto === undefined) return undefined;
   const heap = load(lotFold, lotStream(lot.mergedInto));
   return loadHeapOf(heap, load) ?? heap;
 }
 
-/** The lot that an account's command is about. For a handover in one step, the lot as it is about to be offered. */
+/**
+ * Loads the lot that an account command refers to. For a one-step handover, returns the lot as it will be once offered.
+ */
 function loadTaken(command: ReserveTaking | NoteOverdue, load: Load): Lot {
   if (!(command instanceof ReserveTaking) || !command.unoffered) return load(lotFold, lotStream(command.lot));
   const { source, ...terms } = command.unoffered;
@@ -99,7 +104,9 @@ export class RequestMaterialHandler extends DeciderHandler(request, RequestMater
   context: loadRequest,
 }) {}
 
-/** Completes a handover. An outsider's acceptance that a protocol forbids is recorded as a siphon attempt, too. */
+/**
+ * Completes a handover. An outsider's acceptance that a protocol forbids is refused and recorded as a siphon attempt.
+ */
 @CommandHandler(AcceptOffer)
 export class AcceptOfferHandler extends DeciderHandler(answering, AcceptOffer, {
   stream: ({ lot }) => lotStream(lot),

@@ -1,4 +1,4 @@
-// Custody's wiring: routes, deciders with their context, views, processes.
+// The Nest modules for custody: routes, command handlers, views and processes.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { notingAttempts, settlingTakings } from './limits/account.process.ts';

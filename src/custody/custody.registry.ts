@@ -1,4 +1,4 @@
-// The capabilities that are built on lots and movements, as worker threads load them.
+// Lists the registries of the custody features, for worker threads to load.
 import { intakeRegistry } from './intake/intake.registry.ts';
 import { correctionsRegistry } from './corrections/corrections.registry.ts';
 import { handoversRegistry } from './handovers/handovers.registry.ts';

@@ -1,4 +1,4 @@
-// Custody: materials, lots, and how they pass from hand to hand.
+// Custody: materials, lots, and their transfers between parties.
 export * from './limits/account.events.ts';
 export * from './limits/account.process.ts';
 export * from './limits/account.ts';

@@ -1,4 +1,4 @@
-// What custody refuses, and the rules that the refusals rest on.
+// Rejections shared by the custody commands.
 import { defineRejections } from '#kernel';
 
 export const custodyRejections = defineRejections({

@@ -1,4 +1,4 @@
-// Governance's wiring: routes, deciders with their context, views, processes.
+// The governance module: its controllers, command handlers, views and processes.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AdmissionController } from './deliberation/admission.controller.ts';

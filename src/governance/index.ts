@@ -1,4 +1,4 @@
-// Governance: proposals, ballots, and how what was passed comes into force.
+// Governance: proposals, ballots, and the enactment of proposals that pass.
 export * from './proposals/admissibility.ts';
 export * from './proposals/binding.queries.ts';
 export * from './deliberation/accepting.ts';

@@ -1,4 +1,4 @@
-// What browsers see where a route has no page: a refusal, or data in words.
+// Renders responses that have no page of their own: rejections, plain data and spreadsheet downloads.
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import {
@@ -30,7 +30,7 @@ export class PlainPages extends BrowserPages {
   async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
     if (rejection.name === 'NoSuchRoute' || rejection.name === 'MethodNotAllowed' || rejection.name === 'RoleRequired')
       await this.guard.recognise(request);
-    // The moment that was asked for may be what is refused.
+    // Drop the query string: the past moment that it asks for may be the cause of the rejection.
     const visit = await this.visits.begin(
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,

@@ -1,4 +1,4 @@
-// What a feature adds to the pages. Each one exports this from its `pages.ts`, and is listed in `features.ts`.
+// The routes, providers and tasks that a feature contributes to the web pages.
 import type { Provider, Type } from '@nestjs/common';
 import type { Task, Urgency, Waiting } from '#personal/my-page';
 import { Visit } from './visit.ts';
@@ -7,8 +7,8 @@ export interface FeaturePages {
   readonly routes: readonly Type[];
   readonly providers?: readonly Provider[];
   /**
-   * The reader's tasks. Called only for somebody signed in, but on every visit to Today, so keep
-   * it cheap. `waiting` holds the lists that `/my-page` publishes; a new feature reads its own view instead.
+   * The reader's tasks. Called for signed-in users on every visit to Today, so keep it cheap.
+   * `waiting` holds the lists that `/my-page` publishes. A new feature should read its own view instead.
    */
   readonly tasks?: (visit: Visit, waiting: Waiting) => readonly Task[] | Promise<readonly Task[]>;
 }

@@ -76,7 +76,7 @@ export async function tasksOf(visit: Visit, waiting: Waiting): Promise<Task[]> {
   return mostPressingFirst(lists.flat());
 }
 
-/** Gives the JSON of `/my-page` the tasks that Today shows. */
+/** Supplies the `/my-page` API with the same tasks that Today shows. */
 @Injectable()
 export class FeatureTasks implements TaskSource {
   constructor(private readonly visits: Visits) {}

@@ -1,4 +1,4 @@
-// What somebody has sent by a form: it is carried out, and leads on when pages show what came of it.
+// Runs the command of a submitted form, then redirects once the views show its result.
 import { Injectable } from '@nestjs/common';
 import { Commands, LogReader, Obligations, SeeOther, type Acknowledgement, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
@@ -7,13 +7,13 @@ import { isOutdated } from './kit/editing.tsx';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
 
-/** How long a form waits for what follows from it, such as the count after a vote is closed. In ms. */
+/** How long a form waits for follow-up processing, such as the count after a vote closes. */
 const CONSEQUENCES = 3_000;
 
-/** The page to go on with. For something new, it is found from the acknowledgement. */
+/** The redirect target, or a function that derives it from the acknowledgement when something new was created. */
 type Next = string | ((done: Acknowledgement) => string);
 
-/** The id for the next choice that is sent with the same form. */
+/** The command id for the next choice submitted from the same form. */
 const idAfter = (commandId: string): string => derivedId(commandId, 'chosen again');
 
 @Injectable()
@@ -25,7 +25,10 @@ export class Forms {
     private readonly visits: Visits,
   ) {}
 
-  /** Somebody who goes back and sends the form with other values is asked whether they mean a second act. @throws Rejection */
+  /**
+   * Runs the command and redirects. A user who goes back and resubmits with other values must confirm a second action.
+   * @throws Rejection
+   */
   async carryOut(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     const done = await this.commands.run(command, acting);
     await this.obligations.settled(done.position, CONSEQUENCES);
@@ -34,8 +37,8 @@ export class Forms {
   }
 
   /**
-   * For a choice that replaces the one before, such as a ballot: going back and choosing again needs no question.
-   * Only the form's latest choice counts as a double tap, so yes, no and yes again ends as yes.
+   * For a choice that replaces the previous one, such as a ballot, so resubmitting needs no confirmation. Only a repeat
+   * of the latest choice counts as a double tap: yes, no, yes ends as yes.
    */
   async choose(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     let latest = acting.commandId;
@@ -49,8 +52,9 @@ export class Forms {
   }
 
   /**
-   * For a form with `<Editing>`. It compares the edited values, because their stream also changes for other reasons.
-   * @param saved what the form edits, as of the visit @throws Rejection StreamChanged if that has changed meanwhile
+   * For a form with `<EditGuard>`. Compares the edited values, since their stream also changes for other reasons.
+   * @param saved the values that the form edits, as of this visit
+   * @throws Rejection StreamChanged if those values changed after the form was opened
    */
   edit(
     command: object,
@@ -58,7 +62,7 @@ export class Forms {
     to: Next,
     { visit, saved }: { visit: Visit; saved: unknown },
   ): Promise<SeeOther> {
-    // An outdated form gets a condition that cannot hold. A double tap is recognised before conditions are checked.
+    // Give an outdated form a precondition that must fail. Double taps still succeed: they are detected earlier.
     const ifPosition = isOutdated(visit, saved) ? 0 : visit.position;
     return this.choose(command, { ...acting, ifPosition }, to);
   }

@@ -1,7 +1,6 @@
-// Everybody in the order of their names, for lists and searches.
-//
-// Names are encrypted in the views, so this index lives in memory only. It holds every name that anybody ever had, and so
-// serves any position of the log. An entry is listed only if decrypting the person's name as of that position gives it again.
+// An index of people sorted by name, for lists and searches.
+// Names are encrypted in the views, so the index lives only in memory. It holds every name that anybody ever had, so it
+// works for any log position. An entry is listed only if it matches the person's decrypted name at that position.
 import { Logger } from '@nestjs/common';
 import type { CommunityTables, communityView, Open } from '#community';
 import { searchable, searchFor, type Searchable } from '#engine/kernel/search';
@@ -12,7 +11,7 @@ type Community = Snapshot<typeof communityView.tables>;
 
 export interface Listed {
   readonly person: string;
-  /** undefined if it was erased. Such people come last, and no search finds them. */
+  /** Undefined if the name was erased. These people sort last, and no search finds them. */
   readonly name: string | undefined;
 }
 
@@ -22,15 +21,15 @@ interface Entry extends Listed {
 
 export interface PeopleAsked {
   readonly search?: string | undefined;
-  /** The last person of the page before. */
+  /** The paging cursor: the last person on the previous page. */
   readonly after?: string | undefined;
   readonly limit: number;
   readonly keep: (person: string) => boolean;
 }
 
-/** Names decrypted, people looked up and entries compared before other requests get a turn: a millisecond or two each. */
+/** How much work to do before yielding to other requests. Each amount takes a millisecond or two. */
 const [OPENED, LOOKED_UP, COMPARED] = [25, 50, 10_000];
-/** New entries that are sorted in at once. */
+/** The number of new entries to merge into the index at a time. */
 const BATCH = 1_000;
 
 const entryOf = (person: string, name: string | undefined): Entry => ({ person, name, terms: searchable(name ?? '') });
@@ -43,7 +42,7 @@ function compare(a: Listed, b: Listed): number {
   return byName || (a.person < b.person ? -1 : Number(a.person > b.person));
 }
 
-/** How many of the entries sort before this one, or with it. */
+/** Counts the entries that sort before or equal to `one`, by binary search. */
 function countUpTo(entries: readonly Entry[], one: Listed): number {
   let [low, high] = [0, entries.length];
   while (low < high) {
@@ -65,7 +64,7 @@ function merged(entries: readonly Entry[], added: readonly Entry[]): Entry[] {
   return ([] as Entry[]).concat(...parts, entries.slice(from));
 }
 
-/** An erasure arrives as a name that no longer opens. The person's earlier names must leave memory too. */
+/** An erasure appears as a name that can no longer be decrypted. The person's earlier names must be dropped too. */
 function withoutErased(entries: readonly Entry[], added: readonly Entry[]): readonly Entry[] {
   const erased = new Set(added.filter(({ name }) => name === undefined).map(({ person }) => person));
   return erased.size === 0 ? entries : entries.filter(({ person }) => !erased.has(person));
@@ -74,9 +73,9 @@ function withoutErased(entries: readonly Entry[], added: readonly Entry[]): read
 export class NameIndex {
   private readonly logger = new Logger(NameIndex.name);
   private readonly open: Open;
-  /** Replaced and never changed, so that a search under way keeps its place. */
+  /** Always replaced, never mutated, so that a running search keeps its place. */
   private entries: readonly Entry[] = [];
-  /** The key of the last naming in `entries`, and the position up to which none is missing. */
+  /** `last` is the key of the last `naming` row indexed. The index is complete up to `position`. */
   private last: string | undefined;
   private position = 0;
   private reading: Promise<unknown> = Promise.resolve();
@@ -91,7 +90,7 @@ export class NameIndex {
     return inTurns(this.walk(community.tables, asked));
   }
 
-  /** Decrypts the names that are new. One caller reads at a time, and the others wait for it. */
+  /** Decrypts and indexes new names. Only one caller does so at a time; the others wait. */
   async catchUp(community: Community): Promise<void> {
     if (community.position <= this.position) return;
     const read = this.reading.then(() => inTurns(this.readOn(community)));
@@ -99,7 +98,7 @@ export class NameIndex {
     await read;
   }
 
-  /** Stops reading, so that the service can shut down. */
+  /** Stops any indexing in progress, so that the service can shut down. */
   close(): void {
     this.isClosed = true;
   }
@@ -142,8 +141,8 @@ export class NameIndex {
   }
 
   /**
-   * Moves somebody whose name was erased since it was read, or whose lost key was restored.
-   * @returns whether the entries being walked lack the person's right place
+   * Re-sorts a person whose name was erased after it was indexed, or whose lost key was restored.
+   * @returns true if `walked` has no entry for the person in the right place, so the search must restart
    */
   private refile(stale: Entry, name: string | undefined, walked: readonly Entry[]): boolean {
     const right = entryOf(stale.person, name);
@@ -161,7 +160,9 @@ export class NameIndex {
     return sealed === undefined ? undefined : this.opened(sealed);
   }
 
-  /** One lost or damaged key must not stop every search. The service's output says what to restore. */
+  /**
+   * Logs a lost or damaged key instead of throwing, so that it cannot break every search. The log says what to restore.
+   */
   private opened(sealed: string): string | undefined {
     try {
       return this.open(sealed);

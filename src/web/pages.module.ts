@@ -1,4 +1,4 @@
-// The pages' wiring. Their data is that of the modules: they have none of their own.
+// The Nest module for the web pages. They store no data of their own, and read the other modules' views.
 import { Global, Module } from '@nestjs/common';
 import { BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page';

@@ -1,4 +1,4 @@
-// Puts a page into its frame.
+// Renders a page's content inside the site's frame.
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
 import { assetPath, ExampleCast, Html } from '#http';

@@ -1,4 +1,5 @@
-// Pages name a moment in local time, as `at`. An address without a page is answered by the API's route, which only knows `asOf`.
+// Translates the pages' `at` parameter (a local time) into `asOf`, for URLs that have no page and fall through to the
+// API.
 import { Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance, FastifyRequest, preHandlerHookHandler } from 'fastify';

@@ -1,15 +1,6 @@
-// Routes of pages. A page is a method that takes a visit; a form names the page that shows it again when it is refused.
-//
-//   @Controller()
-//   export class ProposalPages {
-//     @Page('proposals/:proposal')
-//     async proposal(@Visiting() visit: Visit): Promise<Html> { … return this.pages.show(visit, { title, section: 'decisions', main }); }
-//
-//     @Form('proposals/:proposal/ballot', 'proposal')
-//     vote(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting): Promise<SeeOther> {
-//       return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
-//     }
-//   }
+// Decorators for page routes. A `@Page` method takes a `@Visiting()` visit and returns HTML.
+// A `@Form` names the page method that shows it again if it is rejected: `@Form('proposals/:proposal/ballot',
+// 'proposal')`.
 import {
   applyDecorators,
   createParamDecorator,
@@ -43,14 +34,14 @@ const requested = createParamDecorator((_: unknown, context: ExecutionContext) =
 
 export const Visiting = (): ParameterDecorator => requested(BeginVisit);
 
-/** A page is open to everybody: what it shows depends on who looks. */
+/** Page routes are public. Each page decides what to show, depending on the viewer. */
 export const Page = (path: string): MethodDecorator => applyDecorators(PageRoute(path), Public()) as MethodDecorator;
 
 const SHOWN_AGAIN = 'biolithic:shown-again';
 
 type PageMethod = (visit: Visit) => Promise<Html>;
 
-/** A refused form comes back on its page, with what was typed and what to mend. */
+/** Re-renders a rejected form's page, with the user's input and the errors. */
 @Injectable()
 class ShowAgain implements NestInterceptor {
   constructor(
@@ -73,7 +64,7 @@ class ShowAgain implements NestInterceptor {
     return shown.call(controller, visit);
   }
 
-  /** The request as if it had asked for the page: links on it lead to its own address, not to the form's. */
+  /** Copies the request with the page's URL, so that links on the page lead there and not to the form's action. */
   private at(context: ExecutionContext, page: PageMethod): FastifyRequest {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     const params = request.params as Readonly<Record<string, string>>;
@@ -85,11 +76,11 @@ class ShowAgain implements NestInterceptor {
   }
 }
 
-/** @param page name of the controller's method that shows the form */
+/** @param page the name of the controller method that shows the form */
 export const Form = (path: string, page: string): MethodDecorator =>
   applyDecorators(FormRoute(path), SetMetadata(SHOWN_AGAIN, page), UseInterceptors(ShowAgain)) as MethodDecorator;
 
-/** A form of the type `multipart/form-data`, whose last field is a file: the method has it by `@SentFile()`. */
+/** A `multipart/form-data` form whose last field is a file. The method receives the file through `@SentFile()`. */
 export const FileForm = (path: string, page: string): MethodDecorator =>
   applyDecorators(
     FormRoute(path, 'file'),

@@ -1,4 +1,4 @@
-// Numbers, days and quantities as people say them, in the reader's language and the community's time.
+// Formats numbers, dates and lists in the reader's language and the community's time zone.
 import type { NoticeLanguage } from '#community';
 import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '#kernel';
 
@@ -20,10 +20,10 @@ const STYLES = {
   key: { year: 'numeric', month: '2-digit', day: '2-digit' },
 } as const satisfies Readonly<Record<string, Style>>;
 
-/** English as it is written where a day comes before its month. */
+/** British English, which puts the day before the month. */
 const LOCALES: Readonly<Record<NoticeLanguage, string>> = { en: 'en-GB', de: 'de-DE', pt: 'pt-PT' };
 
-// Formats take much longer to make than to use.
+// Cached because creating a formatter is much slower than using one.
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function formatOf(locale: string, timeZone: string, style: keyof typeof STYLES): Intl.DateTimeFormat {
@@ -36,7 +36,7 @@ function formatOf(locale: string, timeZone: string, style: keyof typeof STYLES):
 
 const numbers = new Map<string, Intl.NumberFormat>();
 
-/** `digits`: that matter, at most; without them all are shown. */
+/** `digits` is the maximum number of significant digits. Without it, Intl's default applies. */
 function numbersOf(locale: string, digits?: number): Intl.NumberFormat {
   const key = `${locale} ${digits}`;
   const format =
@@ -45,7 +45,7 @@ function numbersOf(locale: string, digits?: number): Intl.NumberFormat {
   return format;
 }
 
-/** What is left until a moment: the largest unit, and the next one. */
+/** The time remaining, in days, hours and minutes. */
 export interface Left {
   readonly days: number;
   readonly hours: number;
@@ -64,7 +64,7 @@ export function leftOf(ms: number): Left {
 export class Speech {
   readonly language: NoticeLanguage;
   readonly timeZone: string;
-  /** Server's time, or the moment that is read. */
+  /** The server's time, or the past moment being viewed, in epoch ms. */
   readonly now: number;
   private readonly locale: string;
   private thisYear: string | undefined;
@@ -80,16 +80,16 @@ export class Speech {
     return numbersOf(this.locale).format(n);
   }
 
-  /** An exact decimal with up to so many figures that matter. */
+  /** Formats a decimal, rounded to at most `digits` significant digits. */
   decimal(amount: string | number, digits = 3): string {
     const n = Number(amount);
-    // Whole numbers are never rounded; more digits than a number has are none to keep a format for.
+    // Never round the integer part. 21 is the most significant digits that Intl allows.
     return numbersOf(this.locale, Math.min(21, Math.max(digits, String(Math.trunc(n)).length))).format(n);
   }
 
   /** `Sunday 24 September 2147`. */
   full = (at: Instant | number): string => this.format(at, 'full');
-  /** `Friday 29 September`, with the year where it is another one. */
+  /** `Friday 29 September`, with the year unless it is the current one. */
   date = (at: Instant | number): string => this.format(at, this.isThisYear(at) ? 'date' : 'full');
   /** `29 September`. */
   day = (at: Instant | number): string => this.format(at, 'day') + this.yearOf(at);
@@ -97,17 +97,17 @@ export class Speech {
   short = (at: Instant | number): string =>
     this.language === 'pt' ? `${this.dayOfMonth(at)} ${this.month(at)}` : this.format(at, 'short');
   month = (at: Instant | number): string => this.format(at, 'month');
-  /** `29`, where the month stands beside. */
+  /** `29`, for places where the month is shown separately. */
   dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
   year = (at: Instant | number): string => this.format(at, 'year');
-  /** `14:00`; `02:30 UTC+02:00` in the hour that comes twice. */
+  /** `14:00`, or `02:30 UTC+02:00` in the hour that repeats when the clocks go back. */
   time = (at: Instant | number): string => this.format(at, 'time') + offsetIfAmbiguous(inMs(at), this.timeZone);
   /** `Friday 29 September, 14:00`. */
   moment = (at: Instant | number): string => `${this.date(at)}, ${this.time(at)}`;
   /** `29 September, 14:00`. */
   dayAndTime = (at: Instant | number): string => `${this.day(at)}, ${this.time(at)}`;
 
-  /** The same for a deadline: midnight is 24:00 of the day before, so that nobody comes a day late. */
+  /** Formats for deadlines. Midnight is shown as 24:00 of the day before, so that nobody comes a day late. */
   readonly end = {
     day: (at: Instant | number): string => this.day(this.lastDay(at)),
     date: (at: Instant | number): string => this.date(this.lastDay(at)),
@@ -117,11 +117,11 @@ export class Speech {
     daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDay(at)),
   };
 
-  /** `2147-09-24T13:00`, as fields for a moment have it. */
+  /** `2147-09-24T13:00`, the format of `datetime-local` inputs. */
   local = (at: Instant | number): string =>
     `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.format(at, 'time')}`;
 
-  /** How many midnights lie between now and a moment: 0 today, 1 tomorrow, −1 yesterday. */
+  /** The number of calendar days from now: 0 for today, 1 for tomorrow, −1 for yesterday. */
   daysFromNow(at: Instant | number): number {
     const midnight = (ms: number): number => {
       const [day, month, year] = formatOf('en-GB', this.timeZone, 'key').format(ms).split('/').map(Number) as [
@@ -143,7 +143,7 @@ export class Speech {
 
   private format(at: Instant | number, style: keyof typeof STYLES, locale = this.locale): string {
     const text = formatOf(locale, this.timeZone, style).format(inMs(at));
-    // British English alone has four letters for one month, and now and then a comma after the weekday.
+    // Tidy up Intl's British English, which writes `Sept` and sometimes puts a comma after the weekday.
     return this.language === 'en' ? text.replace(/Sept\b/, 'Sep').replace(/^(\p{L}+), /u, '$1 ') : text;
   }
 
@@ -156,8 +156,8 @@ export class Speech {
 const inMs = (at: Instant | number): number => (typeof at === 'number' ? at : msOf(at));
 
 /**
- * The instant of a local date and time (`2147-09-24T13:00`, or a day alone, which is its end) in a zone; undefined for what is none.
- * In the hour that comes twice it is the first one.
+ * Converts a local time such as `2147-09-24T13:00` to epoch ms, or returns undefined if it is invalid. A date alone
+ * means 23:59 on that day. In the hour that repeats when the clocks go back, it picks one of the two instants.
  */
 export function instantOfLocal(text: string, timeZone: string): number | undefined {
   const [, day, time = '23:59'] = /^([12]\d{3}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(?::\d{2})?)?$/.exec(text) ?? [];

@@ -1,4 +1,4 @@
-// A visit: who looks at a page, at which moment, in which language. All that a page shows is as of one position of the log.
+// A visit is the context of one page request: viewer, language and moment. The whole page is read at one log position.
 import type { FastifyRequest } from 'fastify';
 import {
   communityShown,
@@ -18,7 +18,7 @@ import type { Listed, NameIndex, PeopleAsked } from './name-index.ts';
 import { Speech } from './speech.ts';
 import { WORDS, type Words } from './words/index.ts';
 
-/** A form that was refused, and comes back with what was typed. */
+/** A rejected form, with the input to show again. */
 export interface RefusedForm {
   readonly rejection: Rejection;
   readonly typed: ReadonlyMap<string, string>;
@@ -29,35 +29,35 @@ export interface VisitFacts {
   readonly viewer: Viewer;
   readonly position: number;
   readonly isPast: boolean;
-  /** ms */
+  /** In epoch ms. */
   readonly now: number;
   readonly people: CommunityTables;
-  /** That the reader has chosen for letters and pages. */
+  /** The language that the reader has chosen for emails and pages. */
   readonly language: string | null;
   readonly refused: RefusedForm | undefined;
-  /** The sign-in by whose cookie the reader comes. */
+  /** The id of the sign-in that the reader's cookie belongs to. */
   readonly signIn?: string | undefined;
   readonly evidenceLimit: number;
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
-  /** Replaces the names that the reader knows. */
+  /** Overrides the look-up of people's and parties' names. */
   readonly nameOf?: (id: string) => string;
-  /** Replaces the names in the catalogue. */
+  /** Overrides the look-up of material names in the catalogue. */
   readonly materialName?: ((code: string) => string | undefined) | undefined;
   readonly read: <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
 }
 
 export class Visit {
   readonly viewer: Viewer;
-  /** Of the log, which everything on the page is as of. */
+  /** The log position at which everything on the page is read. */
   readonly position: number;
-  /** Whether a moment that has passed is read: then nothing can be changed. */
+  /** True when viewing a past moment. The page is then read-only. */
   readonly isPast: boolean;
-  /** When that is. */
+  /** The current time, or the past moment being viewed. */
   readonly now: Instant;
-  /** undefined before the founding. */
+  /** Undefined until the community is founded. */
   readonly community: CommunityShown | undefined;
-  /** Tables of the community's view: members, parties, roles. */
+  /** The community view's tables: members, parties and roles. */
   readonly people: CommunityTables;
   readonly words: Words;
   readonly say: Speech;
@@ -86,7 +86,7 @@ export class Visit {
     this.words = WORDS[spoken];
     this.say = new Speech(spoken, this.community?.timeZone ?? 'UTC', now);
     this.path = request.url.split('?', 1)[0] as string;
-    // Of a name that comes twice, the first.
+    // If a query parameter is repeated, use its first value.
     this.query = Object.fromEntries(
       Object.entries(request.query as Record<string, string | string[]>).map(([name, value]) => [
         name,
@@ -97,27 +97,27 @@ export class Visit {
     this.refused = refused;
   }
 
-  /** The same visit, reading its views at an earlier position. People keep the names that they have at this one. */
+  /** A copy of this visit that reads its views at an earlier position. People keep their names from this visit. */
   at(position: number): Visit {
     return new Visit({ ...this.facts, position });
   }
 
-  /** The same visit with other names, for text that leaves the service or comes from another. */
+  /** A copy of this visit that uses other names, for text that is exported or comes from another community. */
   naming(nameOf: (id: string) => string, materialName?: VisitFacts['materialName']): Visit {
     return new Visit({ ...this.facts, nameOf, materialName });
   }
 
-  /** The same moment and language as somebody who is not signed in sees it, for text that leaves the service. */
+  /** A copy of this visit without a signed-in viewer, for text that leaves the service. */
   asVisitor(): Visit {
     return new Visit({ ...this.facts, viewer: PUBLIC, signIn: undefined });
   }
 
-  /** Where the reader has reached the service: `https://commons.example`. */
+  /** The origin that the reader used to reach the service, such as `https://commons.example`. */
   get origin(): string {
     return `${this.facts.request.protocol}://${this.facts.request.host}`;
   }
 
-  /** The sign-in of the browser that asks; undefined for who comes with a token. */
+  /** The id of the browser's sign-in. Undefined for a caller who uses a token. */
   get signedInBy(): string | undefined {
     return this.facts.signIn;
   }
@@ -126,7 +126,7 @@ export class Visit {
     return cookieIn(this.facts.request, name);
   }
 
-  /** A field of the form that this request brought, whether or not it was refused. */
+  /** A field of the form submitted with this request, whether or not the form was rejected. */
   sent(name: string): string | undefined {
     return typedIn(this.facts.request).find(([field]) => field === name)?.[1];
   }
@@ -136,7 +136,7 @@ export class Visit {
     return this.facts.evidenceLimit;
   }
 
-  /** Another view, as of the visit's position. Proposals about a person come with the name, if the reader may know it. */
+  /** Reads a view at the visit's position. Proposals about a person include the name, if the reader may see it. */
   async read<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
     const tables = await this.facts.read(view, this.position);
     if (view.name === protocolStatus.name || view.name === materialCustody.name) await this.readNames();
@@ -144,44 +144,47 @@ export class Visit {
     return withNames(tables as GovernanceTables, (person) => this.nameOf(person), this.say.language) as ReaderOf<T>;
   }
 
-  /** Clauses hold codes, and these two views know the names. A page does not fail for want of a name. */
+  /**
+   * Loads the two views that map the codes in clauses to names. Errors are ignored: a missing name must not break a
+   * page.
+   */
   private async readNames(): Promise<void> {
     const ifThere = <T extends Tables>(view: View<T>) => this.facts.read(view, this.position).catch(() => undefined);
     this.custody ??= await ifThere(materialCustody);
     this.governance ??= await ifThere(protocolStatus);
   }
 
-  /** A material's name, once the page has read proposals or lots. */
+  /** A material's name. Only available after the page has read `protocolStatus` or `materialCustody`. */
   materialName(code: string): string | undefined {
     return this.facts.materialName?.(code) ?? this.custody?.material.get(code)?.name;
   }
 
-  /** A protocol's latest title, likewise. */
+  /** A protocol's latest title. Only available after the page has read `protocolStatus` or `materialCustody`. */
   protocolTitle(code: string): string | undefined {
     return this.governance && ruleNamed(this.governance, code)?.title;
   }
 
-  /** Opens a sealed text; undefined when its key was destroyed. */
+  /** Decrypts a text. Returns undefined if its key was destroyed. */
   open = (sealed: string): string | undefined => this.facts.open(sealed);
 
-  /** Name of a party or a person, as far as the reader may know it. */
+  /** The name of a party or a person, or undefined if the reader may not see it. */
   nameOf(id: string): string | undefined {
     if (this.facts.nameOf) return this.facts.nameOf(id);
     if (!this.names.has(id)) this.names.set(id, nameOfAnybody(this.people, id, this.viewer, this.open));
     return this.names.get(id);
   }
 
-  /** The same, with a word for who is not named. */
+  /** Like `nameOf`, but falls back to a generic word for a member. */
   name(id: string): string {
     return this.nameOf(id) ?? this.words.people.member;
   }
 
-  /** The same, to begin a sentence with. */
+  /** Like `name`, but capitalises the fallback for the start of a sentence. */
   nameFirst(id: string): string {
     return this.nameOf(id) ?? this.words.people.member.replace(/^./, (letter) => letter.toUpperCase());
   }
 
-  /** People in the order of their names, as far as the reader may know these. */
+  /** Lists the people whose names the reader may see, sorted by name. */
   async peopleNamed({ keep, ...asked }: PeopleAsked): Promise<Listed[]> {
     const isKept = (person: string): boolean => maySee(this.viewer, ['community', { person }]) && keep(person);
     const community = { position: this.position, tables: this.people };
@@ -190,14 +193,14 @@ export class Visit {
     return found;
   }
 
-  /** `4.3 tonnes`. */
+  /** Formats a quantity, such as `4.3 tonnes`. From 1,000 kg on, it switches to tonnes. */
   amount({ amount, unit }: Quantity): string {
     const isHeavy = unit === 'KGM' && Number(amount) >= 1000;
     const [shown, as] = isHeavy ? [Number(amount) / 1000, 'TNE' as const] : [Number(amount), unit];
     return this.words.units[as](this.say.decimal(shown), shown !== 1);
   }
 
-  /** `tomorrow, 13:00`, or the day. */
+  /** Formats a time as `tomorrow, 13:00` if it is yesterday, today or tomorrow, and otherwise with its date. */
   when(at: Instant, say: Speech['end'] = this.say): string {
     const { today, tomorrow, yesterday } = this.words.time;
     const near = new Map([
@@ -208,24 +211,24 @@ export class Visit {
     return near ? near(say.time(at)) : say.moment(at);
   }
 
-  /** The same for a deadline: `today, 24:00`. */
+  /** Like `when`, but shows midnight as the end of the day: `today, 24:00`. */
   deadline(at: Instant): string {
     return this.when(at, this.say.end);
   }
 
-  /** An address as of the moment that is read. */
+  /** Adds `asOf` to a link when viewing the past, so that the reader stays at the same moment. */
   to(path: string): string {
     return this.isPast ? `${path}${path.includes('?') ? '&' : '?'}asOf=${this.position}` : path;
   }
 
-  /** Where somebody signs in who wants to go on with this page. */
+  /** The sign-in URL that returns the user to this page afterwards. */
   get signInPath(): string {
     return this.path === '/' || this.path.startsWith('/sign-in')
       ? '/sign-in'
       : `/sign-in?to=${encodeURIComponent(this.facts.request.url)}`;
   }
 
-  /** ms until an instant; negative when it has passed. */
+  /** The ms until an instant. Negative if it has passed. */
   until(at: Instant): number {
     return msOf(at) - this.say.now;
   }

@@ -1,4 +1,4 @@
-// Begins visits: resolves the moment that is read and who reads.
+// Creates the visit for a request: works out who is viewing, and at which moment.
 import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { communityView, PUBLIC, SELF } from '#community';
@@ -20,7 +20,7 @@ import { NameIndex } from './name-index.ts';
 import { instantOfLocal } from './speech.ts';
 import { Visit, type VisitFacts } from './visit.ts';
 
-/** What the guard has said of the caller; a visitor where it never came to that. */
+/** The caller as identified by the access guard, or an anonymous visitor if the guard never ran. */
 function seenBy(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
   try {
     const { viewer, identity } = callerOf(request);
@@ -42,7 +42,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly evidenceLimit: EvidenceLimit,
   ) {}
 
-  /** A city's names take a while to decrypt, so that starts before anybody asks. If it fails, the first list tries again. */
+  /** Decrypting a city's names takes a while, so start at boot. If that fails, the first search tries again. */
   onApplicationBootstrap(): void {
     void this.views
       .read(communityView)
@@ -54,7 +54,10 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     this.names.close();
   }
 
-  /** @param refused the refusal of the form that the request brought @throws Rejection InvalidAsOf, InstantInFuture */
+  /**
+   * @param refused the rejection of the form that this request submitted
+   * @throws Rejection InvalidAsOf, InstantInFuture
+   */
   async begin(request: FastifyRequest, refused?: Rejection): Promise<Visit> {
     const reading = request.method === 'POST' ? {} : readingOf(request);
     const present = await this.views.read(
@@ -76,7 +79,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     });
   }
 
-  /** For a JSON route: the visit that the caller would have had at the moment that the route reads. */
+  /** Creates a visit for a JSON route, at the position and time that the route is reading. */
   async beside(request: FastifyRequest, position: number, now: Instant): Promise<Visit> {
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
     return this.visit({ request, position, people, isPast: false, now: msOf(now), refused: undefined });
@@ -99,14 +102,17 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     });
   }
 
-  /** The moment that somebody has picked, in the community's time, ms: what lies ahead is now. */
+  /**
+   * The moment in the `at` parameter, in epoch ms. It is given in the community's time zone. A future moment is
+   * ignored.
+   */
   private chosen(request: FastifyRequest, timeZone = 'UTC'): number | undefined {
     const { at } = request.query as { readonly at?: string };
     const moment = at === undefined ? undefined : instantOfLocal(at, timeZone);
     return moment === undefined || moment >= this.clock.now() ? undefined : moment;
   }
 
-  /** Waits until pages show what a command did. */
+  /** Waits until the views that every page reads have caught up with a command. */
   async shown({ position }: { readonly position: number }): Promise<void> {
     await Promise.all([
       this.views.read(communityView, { waitFor: position }),

@@ -1,4 +1,4 @@
-// A protocol file and its matches, as they are checked on the way in. Matching changes nothing: `DraftProposal` does.
+// Validates a protocol file and its matches. Matching saves nothing; the draft is saved with `DraftProposal`.
 import { Equals, IsIn, IsObject, IsUUID, Matches as HasPattern } from 'class-validator';
 import { PARTY_KINDS, type Clause, type PartyKind } from '#community';
 import { IsWasteCode } from '#custody/commands';

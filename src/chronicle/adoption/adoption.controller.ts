@@ -1,4 +1,4 @@
-// Routes for giving a protocol to other communities, and for turning theirs into a draft of ours.
+// Routes for sharing a protocol with other communities, and for turning their protocols into our drafts.
 import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import type { FastifyReply } from 'fastify';
@@ -65,7 +65,7 @@ export class AdoptionController {
     const tables = { people, governance, texts, custody, defence };
     const file = sharedProtocol(tables, protocol, this.site.url) ?? notFound('protocol', protocol);
     void reply.header('content-disposition', `attachment; filename="${protocol}.protocol.json"`);
-    // With a media type, browsers get the file too, instead of a page about it.
+    // Setting a media type makes browsers download the file instead of getting an HTML page.
     return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');
   }
 

@@ -1,4 +1,5 @@
-// The wiring for adopting protocols from other communities. An adoption is an ordinary proposal, so it has no events or views.
+// The Nest module for adopting other communities' protocols. An adoption is an ordinary proposal, so it has no events
+// or views.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AdoptionController } from './adoption.controller.ts';

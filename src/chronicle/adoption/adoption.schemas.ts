@@ -1,4 +1,4 @@
-// What the routes for adopting protocols answer.
+// Response schemas of the routes for adopting protocols.
 import { CLAUSES, StatedOrigin } from '#governance/commands';
 import { orNull, listOf, objectOf } from '#http';
 import { StatedFileMaterial, StatedFileParty } from './adoption.commands.ts';

@@ -1,4 +1,4 @@
-// What other modules may use of adopting protocols from other communities.
+// Public exports for adopting protocols from other communities.
 export { matched, namedIn, type LeftOut, type Match, type Matched } from './matching.ts';
 export { isModel, modelProtocols } from './models.ts';
 export { latestText, originIn, originOf } from './origin.ts';

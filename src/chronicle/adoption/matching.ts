@@ -1,11 +1,13 @@
-// Carries another community's clauses over to our materials and parties, and lists whatever could not come along.
+// Rewrites another community's clauses with our materials and parties, and lists what had to be left out.
 import { materialsIn, partiesIn, type Clause } from '#community';
 import type { ProposedText, SingleMeasure } from '#governance';
 import { isUuid } from '#kernel';
 import type { ProtocolFile } from './protocol-file.ts';
 import { adoptionRejections } from './rejections.ts';
 
-/** One of their materials or parties, and the one of ours that takes its place. Without `ours`, it is left out. */
+/**
+ * Maps one of the other community's materials or parties to one of ours. If `ours` is omitted, the item is left out.
+ */
 export interface Match {
   readonly theirs: string;
   readonly ours?: string | undefined;
@@ -16,14 +18,14 @@ export interface Matches {
   readonly parties: readonly Match[];
 }
 
-/** What one clause has lost. Materials and parties go by their codes and ids in the file. */
+/** The parts dropped from one clause. Materials and parties are listed by their codes and ids in the file. */
 export interface LeftOut {
   readonly clause: string;
-  /** Nothing was left for the clause to apply to. */
+  /** True if the whole clause was dropped, because it no longer applied to anything. */
   readonly whole: boolean;
   readonly materials: readonly string[];
   readonly parties: readonly string[];
-  /** Codes of their other protocols, on which exemptions depended. */
+  /** Codes of the other community's protocols that the clause's exemptions depended on. */
   readonly protocols: readonly string[];
 }
 
@@ -32,14 +34,14 @@ export interface Matched {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** undefined leaves it out. */
+/** Maps an id to its replacement, or to undefined to drop it. */
 type Replace = (id: string) => string | undefined;
 
 const replaced = (ids: readonly string[], replace: Replace): string[] => [
   ...new Set(ids.flatMap((id) => replace(id) ?? [])),
 ];
 
-/** The clause with other parties in the place of those that it names. */
+/** Returns a copy of the clause with every party id replaced. */
 export function withParties(clause: Clause, replace: Replace): Clause {
   const each = <T extends { readonly party: string }>(rights: readonly T[]): T[] =>
     rights.flatMap((right) => replaced([right.party], replace).map((party) => ({ ...right, party })));
@@ -71,7 +73,7 @@ export function withParties(clause: Clause, replace: Replace): Clause {
   }
 }
 
-/** A mandate depends on another of their protocols, which we do not have. */
+/** Mandates are dropped because they depend on other protocols of that community, which we do not have. */
 function withoutMandates(clause: Clause): Clause {
   if (clause.kind !== 'untouchable') return clause;
   const { mandates: _mandates, ...rest } = clause;
@@ -104,7 +106,7 @@ function carriedOver(theirs: Clause, material: Replace, party: Replace): { ours:
   return { ours, lost };
 }
 
-/** @throws Rejection unless each has exactly one match: nothing is left out by oversight */
+/** @throws Rejection unless every id in `named` has exactly one match, so that nothing is dropped by accident */
 function replacing(named: readonly string[], matches: readonly Match[]): Replace {
   const unmatched = named.filter((id) => matches.filter(({ theirs }) => theirs === id).length !== 1);
   if (unmatched.length > 0) throw adoptionRejections.MatchMissing({ unmatched });
@@ -117,7 +119,7 @@ export function matched(file: ProtocolFile, matches: Matches): Matched {
   const named = namedIn(file);
   const material = replacing(named.materials, matches.materials);
   const party = replacing(named.parties, matches.parties);
-  // One party in two places could be barred and exempt at once, or have two shares.
+  // If one of our parties replaced two of theirs, it could be both barred and exempt, or get two shares.
   const parties = named.parties.flatMap((id) => party(id) ?? []);
   if (new Set(parties).size < parties.length) throw adoptionRejections.PartyMatchedTwice();
 

@@ -66,7 +66,7 @@ const MODELS: readonly Model[] = [
   },
 ];
 
-/** Stands where an origin names its community. */
+/** Used as the community's name in the origin of a model protocol. */
 const AUTHOR = 'Biolithic model protocols';
 
 export const isModel = ({ community }: ProtocolOrigin): boolean => community === AUTHOR;

@@ -1,4 +1,5 @@
-// Where a protocol came from. An amendment need not repeat the origin, so it is looked for in the earlier texts too.
+// Finds the community a protocol was adopted from. An amendment need not repeat the origin, so earlier texts are
+// searched too.
 import type { ProtocolOrigin } from '#community';
 import { protocolTextKey, type Measure, type ProtocolTextRow, type TextTables } from '#governance';
 
@@ -10,7 +11,7 @@ export const latestText = (
 export const originIn = (measure: Measure): ProtocolOrigin | undefined =>
   measure.kind === 'adopt-protocol' ? measure.origin : undefined;
 
-/** The origin that a proposal last named in public. */
+/** The origin in the proposal's newest public revision that names one. */
 function originProposed({ revision }: TextTables, proposal: string): ProtocolOrigin | undefined {
   return [...revision.scan({ proposal })]
     .filter(({ shown }) => shown === 'public')
@@ -19,7 +20,10 @@ function originProposed({ revision }: TextTables, proposal: string): ProtocolOri
     .find((origin) => origin !== undefined);
 }
 
-/** A repeal ends the search: whatever is enacted under the same code afterwards is a new protocol. */
+/**
+ * Searches the protocol's texts, newest first. Stops at a repeal, because a text enacted after a repeal is a new
+ * protocol.
+ */
 export function originOf(texts: TextTables, protocol: string): ProtocolOrigin | undefined {
   let text = latestText(texts, protocol);
   while (text) {

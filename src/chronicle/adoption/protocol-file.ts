@@ -1,4 +1,4 @@
-// A protocol as a file for other communities. It holds only what anybody may read, and never names a facility.
+// Exports a protocol as a file for other communities. The file holds only public data and never names a facility.
 import {
   communityShown,
   materialsIn,
@@ -26,7 +26,7 @@ export interface FileMaterial {
 }
 
 export interface FileParty {
-  /** Stands for the party in this file's clauses, and means nothing anywhere else. */
+  /** A placeholder id that is used in this file's clauses and nowhere else. */
   readonly party: string;
   readonly kind: PartyKind;
   readonly name?: string;
@@ -44,7 +44,7 @@ export interface ProtocolFile {
   readonly record?: object;
 }
 
-/** How the protocol has fared. Adopting carries none of it over, so later versions can add to it. */
+/** The protocol's track record. Adoption ignores it, so later versions can safely add fields. */
 export interface ProtocolRecord {
   readonly enactedAt: Instant;
   readonly until: Instant | null;
@@ -56,11 +56,14 @@ export interface ProtocolRecord {
 
 export type SharedProtocol = ProtocolFile & { readonly record: ProtocolRecord };
 
-/** An expiry date belongs to the other community's vote, so ours starts without one. */
+/**
+ * Whether the protocol has an expiry date in the other community. That date was part of their vote, so our draft has
+ * none.
+ */
 export const expires = ({ record }: ProtocolFile): boolean =>
   typeof (record as Partial<ProtocolRecord> | undefined)?.until === 'string';
 
-/** All at one position of the log. */
+/** The tables needed to export a protocol, all read at the same log position. */
 export interface SharingTables {
   readonly people: CommunityTables;
   readonly governance: GovernanceTables;
@@ -69,10 +72,13 @@ export interface SharingTables {
   readonly defence: ReaderOf<typeof defenceLog.tables>;
 }
 
-/** The path of a protocol's page for other towns. */
+/** The path of the page that shares a protocol with other communities. */
 export const sharePath = (protocol: string): string => `/protocols/${protocol}/share`;
 
-/** A real id could be looked up here. The stand-in is a UUID all the same, so that the clauses stay valid. */
+/**
+ * Hides a party's real id, which could be looked up on this service. The placeholder is a UUID so that the clauses stay
+ * valid.
+ */
 const standIn = (index: number): string => `00000000-0000-4000-8000-${String(index + 1).padStart(12, '0')}`;
 
 function partyShown({ party }: CommunityTables, id: string, index: number, areNamesPublic: boolean): FileParty {
@@ -86,7 +92,7 @@ function materialShown(custody: CustodyTables, material: string): FileMaterial {
   return { material, name, ...(wasteCode !== null && { wasteCode }) };
 }
 
-/** null where the protocol was chosen from several options. */
+/** The result of the vote that enacted the text, or null if the text was chosen from several options. */
 function voteOn({ proposal }: GovernanceTables, text: ProtocolTextRow): ProtocolRecord['vote'] {
   const row = proposal.get(text.proposal);
   const certificate = row?.certificate as Certificate | null | undefined;
@@ -110,7 +116,10 @@ function effectOf({ attempts, deniedOffer }: SharingTables['defence'], protocol:
   };
 }
 
-/** The protocol's latest text, also if it is no longer in force. @param site this service's address */
+/**
+ * Exports the protocol's latest text, even if it is no longer in force.
+ * @param site this service's URL
+ */
 export function sharedProtocol(tables: SharingTables, protocol: string, site: string): SharedProtocol | undefined {
   const { people, governance, texts, custody, defence } = tables;
   const [community, text] = [communityShown(people), latestText(texts, protocol)];

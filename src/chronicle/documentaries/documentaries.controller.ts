@@ -1,4 +1,4 @@
-// Routes for documentaries. The download is made of pages, so its route is in pages/documentaries.
+// Routes for documentaries. The download consists of rendered pages, so its route lives with the pages.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import {
   Acting,

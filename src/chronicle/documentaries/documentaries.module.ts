@@ -1,4 +1,4 @@
-// The wiring for documentaries.
+// The Nest module for documentaries.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DocumentariesController } from './documentaries.controller.ts';

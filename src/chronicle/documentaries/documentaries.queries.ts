@@ -1,4 +1,4 @@
-// Reading documentaries. They are everybody's, but a withdrawn one is gone from past moments too.
+// Queries on documentaries. They are public, but a withdrawn one is hidden even when reading at a past position.
 import { paging, type PageOf } from '#community';
 import type { Page } from '#runtime';
 import type { DocumentaryRow, DocumentaryTables } from './documentaries.view.ts';
@@ -11,7 +11,7 @@ export function documentaryById(tables: DocumentaryTables, present: DocumentaryT
   return row as DocumentaryRow;
 }
 
-/** Newest first. */
+/** A page of documentaries, newest first, excluding any that have since been withdrawn. */
 export function documentariesIn(
   tables: DocumentaryTables,
   present: DocumentaryTables,

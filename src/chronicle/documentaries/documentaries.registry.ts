@@ -1,4 +1,4 @@
-// What worker threads need for documentaries.
+// Registers the events and the view of documentaries, for worker threads.
 import type { Registered } from '#runtime';
 import { documentariesView } from './documentaries.view.ts';
 import { documentaryEvents } from './documentary.events.ts';

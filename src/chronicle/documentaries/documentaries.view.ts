@@ -1,4 +1,4 @@
-// The documentaries that are published. A withdrawn one has no row.
+// The view of published documentaries. A withdrawn one has no row.
 import { instantOf } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
 import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';

@@ -6,7 +6,7 @@ import { MOST_CHAPTERS } from './rejections.ts';
 const DAY = /^[12]\d{3}-\d{2}-\d{2}$/;
 const AS_A_DAY = { message: '$property must be a day, such as 2147-12-31' };
 
-/** `@IsISO8601` would describe the property as an instant in the API's document. */
+/** Checks that the date exists. `@IsISO8601` is avoided because the OpenAPI document would then show a date-time. */
 const IsInCalendar = (): PropertyDecorator =>
   ValidateBy({ name: 'isInCalendar', validator: { validate: (day) => isISO8601(day, { strict: true }) } }, AS_A_DAY);
 

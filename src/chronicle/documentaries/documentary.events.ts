@@ -1,4 +1,5 @@
-// The events of a documentary. Visitors read the view instead, so that a withdrawal reaches all that they can see.
+// The events of a documentary. Visitors can read only the view, not these events, so withdrawing one hides it from them
+// completely.
 import { describeEvents, type Event } from '#kernel';
 
 export const documentaryStream = (id: string): string => `documentary-${id}`;
@@ -12,9 +13,9 @@ export interface Period {
 export interface Contents {
   readonly title: string;
   readonly introduction?: string;
-  /** Ids, in the order of the chapters. */
+  /** Story ids, in chapter order. */
   readonly stories: readonly string[];
-  /** With a period, it is also a report of that time's decisions and tonnage. */
+  /** If set, the documentary also reports the decisions and tonnage of this period. */
   readonly period?: Period;
 }
 

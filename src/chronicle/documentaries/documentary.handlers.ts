@@ -1,4 +1,4 @@
-// The streams that each command on a documentary reads and writes.
+// Command handlers for documentaries.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act, Fold } from '#kernel';

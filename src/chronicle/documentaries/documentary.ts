@@ -1,4 +1,4 @@
-// A documentary as its events leave it, and who may publish, change and withdraw one.
+// The state of a documentary, and the deciders for publishing, changing and withdrawing one.
 import { accept, decider, defined, refuse, type Act, type Decision, type Fold, type Rejection } from '#kernel';
 import { mediaRejections } from '../media/index.ts';
 import type { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';

@@ -1,4 +1,4 @@
-// What other modules may use of documentaries. The download's format is in bundle/.
+// Public exports of documentaries. The download format has its own index.
 export * from './documentaries.queries.ts';
 export { documentariesRegistry } from './documentaries.registry.ts';
 export * from './documentaries.view.ts';

@@ -2,9 +2,14 @@
 import { defineRejections } from '#kernel';
 
 export const MOST_CHAPTERS = 50;
-/** In one report. Each may cost the thread that makes proofs a block of the log. */
+/**
+ * The maximum number of votes in one report. Proving each vote may make the proof worker read a whole block of the log.
+ */
 export const MOST_VOTES = 500;
-/** Of pictures, sound and film, in bytes. A plain zip and a FAT32 stick both end at 4 GiB. */
+/**
+ * The maximum total size of pictures, sound and film, in bytes. Plain zip files and FAT32 sticks are both limited to 4
+ * GiB.
+ */
 export const MOST_MEDIA = 3 * 1024 ** 3;
 
 export const documentaryRejections = defineRejections({

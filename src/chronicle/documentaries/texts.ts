@@ -1,4 +1,4 @@
-// Documentaries and annual reports, on the site and as they are downloaded.
+// Texts for documentaries and annual reports, both on the site and in downloads.
 import { count } from '#web/words/en/grammar.ts';
 
 export const documentaries = {

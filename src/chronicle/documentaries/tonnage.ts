@@ -1,4 +1,4 @@
-// What moved in a period: the totals at its end, less those at its start.
+// Computes how much material moved in a period, as the totals at its end minus those at its start.
 import { add, negated } from '#kernel';
 import { MASSES, type Masses, type Totals } from '../stories/index.ts';
 
@@ -9,7 +9,7 @@ const less = (end: Masses, start: Masses | undefined): Masses => ({
   inStock: end.inStock,
 });
 
-/** `inStock` is as of the end. Materials that neither moved nor are in stock are left out. */
+/** `inStock` is the stock at the end of the period. Materials that neither moved nor are in stock are left out. */
 export function totalsBetween(start: Totals, end: Totals): Totals {
   const before = new Map(start.materials.map((one) => [one.material, one]));
   const materials = end.materials

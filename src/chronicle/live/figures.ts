@@ -1,4 +1,4 @@
-// The figures of a live page. They cover the whole community, so they say nothing of where material is.
+// The figures on a live page. They cover the whole community, so they do not reveal where any material is.
 import { callsView, callsWhere } from '#defence/calls-for-help';
 import { add, negated, type Instant, type Quantity } from '#kernel';
 import { totalsOf, type ReadView } from '../stories/index.ts';
@@ -9,11 +9,11 @@ export interface LiveFigures {
   readonly refusals: number;
   readonly deniedOffers: number;
   readonly takenIn: Quantity;
-  /** People who arrived after its calls for help. */
+  /** How many people arrived in response to the gathering's or incident's calls for help. */
   readonly helpers: number;
 }
 
-/** What happened between two readings of the log. */
+/** Computes the figures for the period between two log positions. */
 export async function figuresOf(page: string, from: Instant, start: ReadView, end: ReadView): Promise<LiveFigures> {
   const [before, since, calls] = await Promise.all([totalsOf(start), totalsOf(end), end(callsView)]);
   const needs = callsWhere(calls, from, { subject: page }).rows.flatMap((call) => call.needs);

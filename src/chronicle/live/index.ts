@@ -1,4 +1,4 @@
-// What other modules may use of live pages.
+// Public exports of live pages.
 export type { LiveFigures } from './figures.ts';
 export * from './live.events.ts';
 export { liveRegistry } from './live.registry.ts';

@@ -1,7 +1,8 @@
-// The events of a live page. Only those who write see them: the feed and the record know nothing of delays.
+// The events of a live page. Only chroniclers and stewards see them, because the event feed and the record would bypass
+// the page's delay.
 import { describeEvents, type Audience, type Event } from '#kernel';
 
-/** A gathering or an incident has one live page, which goes by the same id. */
+/** A gathering or an incident has at most one live page, which shares its id. */
 export const liveStream = (page: string): string => `live-${page}`;
 
 export const LIVE_OCCASIONS = ['gathering', 'incident'] as const;
@@ -17,7 +18,7 @@ interface Heading extends OfPage {
 }
 
 export type LiveEvent =
-  /** Also when a page that was ended goes on. */
+  /** Also emitted when an ended page is reopened. */
   | Event<'LivePageOpened', Heading & { readonly occasion: LiveOccasion }>
   | Event<'LivePageChanged', Heading>
   | Event<'LivePageEnded', OfPage>

@@ -1,4 +1,4 @@
-// The streams that each command on a live page reads and writes.
+// Command handlers for live pages.
 import { CommandHandler } from '@nestjs/cqrs';
 import { gatheringFold, gatheringStream } from '#defence/gatherings';
 import { DeciderHandler } from '#http';

@@ -1,4 +1,4 @@
-// The wiring for live pages.
+// The Nest module for live pages.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { LiveController } from './live.controller.ts';

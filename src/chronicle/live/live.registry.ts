@@ -1,4 +1,4 @@
-// What worker threads need for live pages.
+// Registers the events and the view of live pages, for worker threads.
 import type { Registered } from '#runtime';
 import { liveEvents } from './live.events.ts';
 import { liveView } from './live.view.ts';

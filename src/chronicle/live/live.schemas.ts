@@ -1,4 +1,4 @@
-// Live pages as the API describes them.
+// Response schemas for live pages.
 import { orNull, textOrNull, objectOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { shownMedium } from '../media/services/index.ts';

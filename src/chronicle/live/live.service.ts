@@ -1,4 +1,5 @@
-// What the public sees of live pages. A delayed page is the log as it was so many minutes before the moment that is read.
+// Builds the public version of a live page. A page with a delay is read from the log as it was that many minutes
+// earlier.
 import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { communityShown, communityView, eachShown, paging, PUBLIC, publicityOf, type PageOf } from '#community';
@@ -15,13 +16,13 @@ import type { LiveOccasion } from './live.events.ts';
 import { liveView } from './live.view.ts';
 import { liveRejections } from './rejections.ts';
 
-/** `starting`: it has been open for less than its delay. */
+/** A page is `starting` until it has been open for as long as its delay. */
 export const LIVE_STATES = ['starting', 'on', 'ended'] as const;
 
 export interface LiveHeading {
   readonly key: string;
   readonly occasion: LiveOccasion;
-  /** The gathering's. An incident's would say where it is. */
+  /** The gathering's title. Null for an incident, whose title would reveal its location. */
   readonly title: string | null;
   readonly state: (typeof LIVE_STATES)[number];
   readonly sentence: string | null;
@@ -39,11 +40,11 @@ export interface LiveReport extends LiveHeading {
   readonly figures: LiveFigures | null;
   /** Newest first. */
   readonly lines: Page<LiveLine>;
-  /** Changes whenever anything else here does. */
+  /** A hash that changes whenever any other field does. */
   readonly edition: string;
 }
 
-/** The moment that is read. A page's visit is one. */
+/** The log position and time to read at. A page's `Visit` fits this type. */
 interface Moment {
   readonly position: number;
   readonly now: Instant;
@@ -51,9 +52,9 @@ interface Moment {
 
 interface Released {
   readonly heading: LiveHeading;
-  /** The public sees the log up to here. */
+  /** The last log position that the public may see, given the delay. */
   readonly position: number;
-  /** The same, but no later than the page's end. */
+  /** The position up to which figures are counted: `position`, or the page's end if that is earlier. */
   readonly countedTo: number;
 }
 
@@ -68,7 +69,7 @@ export class LiveReports {
     private readonly library: MediaLibrary,
   ) {}
 
-  /** The most recently opened first, without those that are still starting. */
+  /** Lists live pages, the most recently opened first, excluding those that are still starting. */
   async list(moment: Moment, asked: PageOf = {}): Promise<Page<LiveHeading>> {
     const { page } = await this.at(moment.position)(liveView);
     const opened = page.list({ order: 'newest', ...paging(asked) });
@@ -87,7 +88,10 @@ export class LiveReports {
     return { ...shown, edition: hash('sha256', JSON.stringify(shown), 'base64url').slice(0, 16) };
   }
 
-  /** Those posted up to a position, whatever the delay. A line that was taken down is gone from past moments, too. */
+  /**
+   * The lines posted up to `position`, without applying the delay. Lines that were taken down are hidden at past
+   * positions too.
+   */
   async lines(
     page: string,
     position: number,
@@ -130,7 +134,7 @@ export class LiveReports {
     };
   }
 
-  /** Today's rule decides, also for past moments. */
+  /** Figures are shown only if the current charter makes totals public, even when reading a past position. */
   private async figures({ heading: { key, state }, countedTo }: Released): Promise<LiveFigures | null> {
     const { tables: people } = await this.views.read(communityView, PRESENT);
     if (state === 'starting' || !publicityOf(communityShown(people)).totals) return null;

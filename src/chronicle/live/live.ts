@@ -1,4 +1,4 @@
-// A live page as its events leave it, and what its writers may do.
+// The state of a live page, and the deciders for opening, posting on and editing one.
 import {
   accept,
   after,
@@ -29,7 +29,7 @@ interface Line {
 interface LivePage {
   readonly status: 'absent' | 'on' | 'ended';
   readonly delayMinutes: number;
-  /** Those that are up. */
+  /** The lines that have not been taken down. */
   readonly lines: readonly Line[];
 }
 
@@ -71,7 +71,7 @@ const pathOf = (page: string, line: string): string => `/live/${page}#${line}`;
 const photoOf = (page: string, { line, at, medium }: Line, minutes: number): MediaPlaced[] =>
   medium === undefined ? [] : [mediaPlaced(pathOf(page, line), [medium], after(at, { minutes }))];
 
-/** A new delay also applies to recent lines, so their photos move with them. */
+/** Reschedules the photos of recent lines, because a new delay applies to those lines too. */
 function photosMoved(state: LivePage, { page, delayMinutes }: ChangeLivePage, now: Instant): MediaPlaced[] {
   if (delayMinutes === state.delayMinutes) return [];
   const minutes = Math.max(delayMinutes, state.delayMinutes);
@@ -137,7 +137,7 @@ export const editing = decider<Happening, LivePage>()({
       return obstacle ? refuse(obstacle) : accept({ type: 'LivePageEnded', data: { page } });
     },
 
-    /** Also after the page has ended. */
+    /** Allowed even after the page has ended. */
     TakeDownLiveLine({ page, line }: TakeDownLiveLine, state, { mayWrite, now }: Reporting): Decision<Happening> {
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
       const up = state.lines.find((one) => one.line === line);

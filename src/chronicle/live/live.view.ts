@@ -1,4 +1,4 @@
-// Live pages and their lines as they were written. The delay is applied when they are read.
+// The view of live pages and their lines, without the delay. The delay is applied when reading.
 import { instantOf } from '#kernel';
 import { temporal, view } from '#runtime';
 import type { LiveEvent } from './live.events.ts';

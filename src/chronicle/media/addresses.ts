@@ -1,4 +1,4 @@
-// Where a medium's file is served, and the link with which it is withdrawn.
+// URLs for serving a medium's file and for withdrawing it.
 import { INVITATION_KEY } from '#community';
 import { isSameCode, signedCode } from '#kernel';
 import type { Secrets } from '#runtime';
@@ -22,7 +22,7 @@ const ENDINGS: Readonly<Record<string, string>> = {
 
 export const endingOf = (mediaType: string): string => ENDINGS[mediaType] ?? 'bin';
 
-/** Derived with a key of the service, so nothing in the log gives it away. 96 bits, in hex. */
+/** A 96-bit hex code. It is signed with a service key, so it cannot be derived from the log. */
 const withdrawalCode = (keys: Keys, medium: string): string =>
   Buffer.from(signedCode(keys.key(INVITATION_KEY), 'withdraw-medium', medium), 'base64url').toString('hex', 0, 12);
 

@@ -1,9 +1,10 @@
-// The Range header (RFC 9110, section 14), with which players seek. Safari plays nothing without it.
+// Parses the Range header (RFC 9110, section 14), which players use to seek. Safari plays nothing without range
+// support.
 import type { ByteRange } from '#runtime';
 import { mediaRejections } from './rejections.ts';
 
 /**
- * @returns undefined for the whole file, which is also the answer to several ranges or a header that makes no sense
+ * @returns undefined if the whole file should be sent, which includes multiple ranges and malformed headers
  * @throws Rejection RangeBeyondFile
  */
 export function rangeOf(header: string | undefined, size: number): ByteRange | undefined {

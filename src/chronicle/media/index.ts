@@ -1,4 +1,4 @@
-// What other modules may use of published pictures, sound and film, and of who may write for the public.
+// Public exports of media (published pictures, sound and film), and of the rules on who may publish.
 export * from './addresses.ts';
 export * from './media.events.ts';
 export * from './media.queries.ts';

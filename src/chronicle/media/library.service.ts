@@ -1,4 +1,4 @@
-// Hands out and withdraws media. It always reads the present: what is withdrawn now is gone from past views too.
+// Serves and withdraws media. It always reads the current state, so a withdrawn medium is hidden at past positions too.
 import type { Readable } from 'node:stream';
 import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { communityShown, communityView, publicityOf } from '#community';
@@ -25,7 +25,10 @@ export class MediaLibrary implements OnApplicationBootstrap {
     void this.removeWithdrawn().catch((error: unknown) => new Logger(MediaLibrary.name).warn(String(error)));
   }
 
-  /** Has an entry for every id. Pass `PUBLIC` for anything that is shared or exported. */
+  /**
+   * Looks up media, returning an entry for every id. Pass `PUBLIC` as the viewer for anything that is shared or
+   * exported.
+   */
   async find(media: readonly string[], viewer: Viewer): Promise<ReadonlyMap<string, ShownMedium>> {
     if (media.length === 0) return new Map();
     const [{ tables }, { tables: people }] = await Promise.all([
@@ -38,7 +41,8 @@ export class MediaLibrary implements OnApplicationBootstrap {
       now: instantOf(this.clock.now()),
     };
     const shown = (medium: string): ShownMedium =>
-      // The store knows of a withdrawal even if the view lags, or the log was restored from before it.
+      // Ask the file store too: it knows of a withdrawal even if the view lags or the log was restored from an earlier
+      // backup.
       tables.medium.get(medium) && this.files.isRemoved(medium)
         ? { medium, state: 'withdrawn' }
         : mediumShown(tables, medium, looking);
@@ -49,12 +53,18 @@ export class MediaLibrary implements OnApplicationBootstrap {
     return (await this.find([medium], viewer)).get(medium) as ShownMedium;
   }
 
-  /** Only for a medium that `find` calls available. @throws Rejection MediaStoreUnavailable */
+  /**
+   * Call this only for a medium that `find` reports as available.
+   * @throws Rejection MediaStoreUnavailable
+   */
   content(medium: string, range?: ByteRange): Promise<Readable> {
     return this.files.read(medium, range).catch(storeUnavailable);
   }
 
-  /** The log does not say who withdrew, even if they are signed in. @throws Rejection */
+  /**
+   * Withdraws a medium and deletes its file. The withdrawal is recorded anonymously, even if the person is signed in.
+   * @throws Rejection
+   */
   async withdraw(command: WithdrawMedium, acting: Acting): Promise<Acknowledgement> {
     const done = await this.commands.run(command, acting.as(NOBODY));
     await this.files.remove(command.medium).catch(storeUnavailable);

@@ -88,7 +88,7 @@ export class MediaController {
     if (!description) throw mediaRejections.NoSuchMedium();
     const { tables: people } = await this.views.read(communityView);
     const link = mayWrite({ people, viewer }) && { withdrawal: this.site.url + withdrawalPath(this.secrets, medium) };
-    // Chroniclers may have corrected the description before publishing, so only they read earlier ones.
+    // Only writers get the description as of a past position, because it may have been corrected before publication.
     return timedAnswer(position, { ...shown, ...(link && { description, consent, ...link }) });
   }
 
@@ -105,7 +105,7 @@ export class MediaController {
   ): Promise<StreamableFile | undefined> {
     const { mediaType: type, size } = mustBeAvailable(await this.library.findOne(medium, viewer));
     const etag = `"${medium}"`;
-    // Browsers must ask again each time, so that a withdrawal reaches them.
+    // Browsers must revalidate every time, so that they stop showing a withdrawn file.
     const caching = { etag, 'cache-control': 'private, no-cache', 'accept-ranges': 'bytes' };
     if (headers['if-none-match']?.includes(etag)) return void reply.code(304).headers(caching);
     const range = rangeOf(headers.range, size);

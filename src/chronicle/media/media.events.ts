@@ -1,4 +1,5 @@
-// The events of a picture, a sound or a film. None is public: a description can name somebody who later withdraws.
+// The events of a picture, sound or film. None is public, because a description can name somebody who later withdraws
+// consent.
 import { describeEvents, type Event, type Instant } from '#kernel';
 
 /** A medium's id is the SHA-256 of the published file, so one withdrawal covers every page that shows it. */
@@ -7,7 +8,7 @@ export const mediumStream = (medium: string): string => `medium-${medium}`;
 export const MEDIUM_KINDS = ['picture', 'sound', 'film'] as const;
 export type MediumKind = (typeof MEDIUM_KINDS)[number];
 
-/** `agreed`: everybody who can be recognised agreed. `nobody`: nobody can be recognised. */
+/** `agreed` means that everybody recognisable gave consent. `nobody` means that nobody is recognisable. */
 export const CONSENTS = ['agreed', 'nobody'] as const;
 export type Consent = (typeof CONSENTS)[number];
 
@@ -16,7 +17,7 @@ export interface MediumFile {
   readonly mediaType: string;
   /** In bytes. */
   readonly size: number;
-  /** Of a picture, in pixels. */
+  /** In pixels. Set only for pictures. */
   readonly width?: number;
   readonly height?: number;
 }
@@ -28,8 +29,8 @@ interface OfMedium {
 }
 
 /**
- * The page at the path `on` shows exactly these media, to the public from the instant `from`. A story or a live page
- * appends it to its own stream, so that its text and its pictures are published together.
+ * Says that the page at path `on` shows exactly these media, publicly from the time `from`. A story or live page
+ * appends this event to its own stream, so that its text and pictures are published together.
  */
 export type MediaPlaced = Event<
   'MediaPlaced',
@@ -48,7 +49,7 @@ export const mediaEvents = describeEvents<MediumEvent | MediaPlaced>({
   MediaPlaced: { wire: 'media.media-placed.v1', visibility: 'community' },
 });
 
-/** Replaces what was placed `on` that path before. An empty list takes everything down. */
+/** Builds an event that replaces all the media on the page at path `on`. An empty list removes them all. */
 export const mediaPlaced = (on: string, media: readonly string[], from: Instant): MediaPlaced => ({
   type: 'MediaPlaced',
   data: { on, media: [...new Set(media)], from },

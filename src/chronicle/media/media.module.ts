@@ -1,4 +1,4 @@
-// The wiring for published pictures, sound and film.
+// The Nest module for published pictures, sound and film.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { MediaLibrary } from './library.service.ts';

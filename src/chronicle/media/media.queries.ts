@@ -1,4 +1,4 @@
-// What a reader gets of a picture, a sound or a film.
+// Decides whether a reader may see a picture, sound or film.
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { Consent, MediumFile } from './media.events.ts';
@@ -17,13 +17,13 @@ export interface AvailableMedium extends MediumFile {
 
 export type ShownMedium =
   | AvailableMedium
-  /** `withheld`: unknown, not published, or the charter no longer allows it. */
+  /** `withheld` means that the medium is unknown, is unpublished, or is no longer allowed by the charter. */
   | { readonly medium: string; readonly state: 'withdrawn' | 'withheld' };
 
 export interface Looking {
-  /** Writers also see what is not published. */
+  /** Writers can also see unpublished media. */
   readonly isWriter: boolean;
-  /** By the charter. */
+  /** Whether the charter allows publishing pictures. */
   readonly arePicturesPublic: boolean;
   readonly now: Instant;
 }

@@ -1,4 +1,4 @@
-// What worker threads need for published pictures, sound and film.
+// Registers the events and the view of media, for worker threads.
 import type { Registered } from '#runtime';
 import { mediaEvents } from './media.events.ts';
 import { mediaView } from './media.view.ts';

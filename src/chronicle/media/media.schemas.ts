@@ -1,4 +1,4 @@
-// Media as the API describes them.
+// Response schemas for media.
 import { objectOf } from '#http';
 import { CONSENTS, MEDIUM_KINDS } from './media.events.ts';
 import type { AvailableMedium, ShownMedium } from './media.queries.ts';
@@ -36,7 +36,7 @@ export const availableMedium = objectOf<
   { ...pixels, withdrawal: { type: 'string', description: 'For chroniclers: the link to hand to the people in it.' } },
 );
 
-/** For answers that embed a medium. */
+/** For responses that embed a medium. */
 export const shownMedium = objectOf<AvailableMedium, Exclude<keyof AvailableMedium, keyof ShownMedium>>(
   {
     medium: id,

@@ -1,9 +1,9 @@
-// Pictures, sound and film, and the pages that show them.
+// The view of pictures, sound and film, and of the pages that show them.
 import type { Instant } from '#kernel';
 import { temporal, view } from '#runtime';
 import type { MediaPlaced, MediumEvent } from './media.events.ts';
 
-/** By the path of each page that shows a medium: from when the public sees it there. */
+/** When a medium becomes public on each page that shows it, keyed by the page's path. */
 export type Places = Readonly<Record<string, Instant>>;
 
 export const mediaView = view<MediumEvent | MediaPlaced>()({
@@ -20,7 +20,7 @@ export const mediaView = view<MediumEvent | MediaPlaced>()({
       },
       [['isWithdrawn']],
     ),
-    /** By path. */
+    /** The media on each page, keyed by the page's path. */
     place: temporal({ media: 'json' }),
   },
   project: {

@@ -1,4 +1,5 @@
-// A picture, a sound or a film: added, described with its consent, and perhaps withdrawn for good.
+// Deciders for a picture, sound or film: adding it, describing it and recording consent, and withdrawing it
+// permanently.
 import type { LoadNow } from '#community';
 import { accept, decider, refuse, type Decision, type Fold, type Rejection } from '#kernel';
 import { mediumStream, type MediumEvent } from './media.events.ts';
@@ -23,8 +24,8 @@ export function obstacleToAdding({ mayWrite, publicity }: Writing): Rejection | 
 }
 
 /**
- * For the context of a command that names media. A withdrawn one is no obstacle: a story that had it can still be
- * corrected, and shows a sentence in its place.
+ * Checks that every medium exists and has a description. Withdrawn media pass, so that a story that used one can still
+ * be corrected; the story shows a notice in its place.
  */
 export function obstacleToShowing(media: readonly string[], load: LoadNow): Rejection | undefined {
   for (const medium of media) {

@@ -1,4 +1,4 @@
-// Makes the published copy of a picture: upright, small enough for a phone, and encoded anew from its pixels alone.
+// Makes the published copy of a picture: rotated upright, scaled down for phones, and re-encoded from its pixels alone.
 import { withoutMetadata } from '#community';
 import type { PreparedFile } from './media.events.ts';
 import { mediaRejections as rejections, MOST_MEGAPIXELS } from './rejections.ts';
@@ -28,13 +28,16 @@ function sizeOfWebp(webp: Buffer): Size {
   return [(bits & 0x3fff) + 1, ((bits >> 14) & 0x3fff) + 1];
 }
 
-/** From the header, because a small file can decode to gigabytes. @throws RangeError if the header is cut short */
+/**
+ * Reads the dimensions from the header without decoding, because a small file can decode to gigabytes.
+ * @throws RangeError if the header is truncated
+ */
 function sizeOf(type: string, bytes: Buffer): Size {
   if (type === 'image/png') return [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
   return type === 'image/jpeg' ? sizeOfJpeg(bytes) : sizeOfWebp(bytes);
 }
 
-/** Turns the errors of a decoder into a refusal. */
+/** Turns a decoder's errors into a MediumNotSupported rejection. */
 async function unlessDamaged<T>(read: () => T | Promise<T>): Promise<T> {
   try {
     return await read();
@@ -44,7 +47,7 @@ async function unlessDamaged<T>(read: () => T | Promise<T>): Promise<T> {
 }
 
 /**
- * A JPEG stays one. Others become WebP, which keeps transparency. The library works in Node's thread pool.
+ * JPEGs stay JPEGs. Other formats become WebP, which keeps transparency. The image library runs in Node's thread pool.
  * @returns undefined if the file is not a complete JPEG, PNG or WebP
  * @throws Rejection PictureTooLarge, MediumNotSupported
  */

@@ -1,5 +1,5 @@
-// Recognises sound and film by their content. Nothing is converted, but in MP4 and MOV files the boxes in which phones note
-// their position are blanked. A route that a camera records as a track of its own stays in the file.
+// Detects sound and film formats from their content. Nothing is transcoded, but the MP4 and MOV boxes where phones
+// store their location are blanked. A GPS route that a camera records as a separate track is not removed.
 import type { PreparedFile } from './media.events.ts';
 import { mediaRejections as rejections } from './rejections.ts';
 
@@ -11,17 +11,17 @@ interface Box {
   readonly content: Buffer;
 }
 
-/** No real file has this many boxes side by side, and walking through millions would stall the service. */
+/** No real file has this many boxes at one level, and walking through millions would stall the service. */
 const MOST_BOXES = 20_000;
 
-/** @throws Rejection MediumNotSupported, if a box is cut short */
+/** @throws Rejection MediumNotSupported if a box is truncated */
 function boxesIn(bytes: Buffer): Box[] {
   const boxes: Box[] = [];
   for (let at = 0; at + 8 <= bytes.length;) {
     const stated = bytes.readUInt32BE(at);
     const isLong = stated === 1 && at + 16 <= bytes.length;
     const header = isLong ? 16 : 8;
-    // A size of zero means: to the end.
+    // A size of zero means that the box runs to the end.
     const size = isLong ? Number(bytes.readBigUInt64BE(at + 8)) : stated || bytes.length - at;
     if (size < header || at + size > bytes.length || boxes.length === MOST_BOXES) throw rejections.MediumNotSupported();
     const whole = bytes.subarray(at, at + size);
@@ -34,7 +34,10 @@ function boxesIn(bytes: Buffer): Box[] {
 const inside = (boxes: readonly Box[], name: string): Box[] =>
   boxes.filter((box) => box.name === name).flatMap(({ content }) => boxesIn(content));
 
-/** User data, tags, XMP, and Samsung's trailer. Padding may hold what an editor has left of them. */
+/**
+ * Boxes to blank: user data, tags, XMP and Samsung's trailer. Padding is included because editors can leave old
+ * metadata in it.
+ */
 const NOTES = new Set(['udta', 'meta', 'uuid', 'sefd', 'free', 'skip']);
 
 /** Changes the file in place. Every box keeps its size, so the offsets of the frames stay right. */
@@ -58,7 +61,10 @@ function prepareMp4(bytes: Buffer): PreparedFile | undefined {
 
 const HEIC_BRANDS = /^(hei[cxms]|hev[cx]|m[is]f1)$/;
 
-/** @returns undefined for any other file @throws Rejection HeicNotSupported, MediumNotSupported */
+/**
+ * @returns undefined unless the file is a supported sound or film
+ * @throws Rejection HeicNotSupported, MediumNotSupported
+ */
 export function prepareRecording(bytes: Buffer): PreparedFile | undefined {
   const head = textAt(bytes, 0, 4096);
   const sound = (mediaType: string): PreparedFile => ({ kind: 'sound', mediaType, bytes });
@@ -70,6 +76,6 @@ export function prepareRecording(bytes: Buffer): PreparedFile | undefined {
     return /V_(VP[89]|AV1|MPEG)/.test(head) ? { kind: 'film', mediaType: 'video/webm', bytes } : sound('audio/webm');
   if (head.startsWith('OggS')) return sound('audio/ogg');
   if (head.startsWith('RIFF') && head.startsWith('WAVE', 8)) return sound('audio/wav');
-  // A tag, or the header of a layer III frame.
+  // An MP3 file starts with an ID3 tag or a layer III frame header.
   return head.startsWith('ID3') || /^\xff[\xe2\xe3\xf2\xf3\xfa\xfb]/.test(head) ? sound('audio/mpeg') : undefined;
 }

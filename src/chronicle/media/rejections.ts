@@ -1,10 +1,13 @@
-// Why somebody may not write for the public, or a file is not published.
+// Size limits for media, and the reasons for refusing a writer or a file.
 import { defineRejections } from '#kernel';
 
-/** A 64-megapixel camera has slightly more than its name says. */
+/** Allows for 64-megapixel cameras, which produce slightly more than 64 million pixels. */
 export const MOST_MEGAPIXELS = 65;
 
-/** Uploads are held in memory, so they are bounded however large evidence may be. In bytes. */
+/**
+ * The upload limit in bytes. Uploads are held in memory, so it is capped at 256 MiB even if the evidence limit is
+ * higher.
+ */
 export const largestMedium = (evidenceLimit: number): number => Math.min(evidenceLimit, 256 * 1024 * 1024);
 
 export const mediaRejections = defineRejections({
@@ -36,7 +39,7 @@ export const mediaRejections = defineRejections({
   MediaStoreUnavailable: [503, 'pictures and recordings cannot be stored or read right now', 'Try again later.'],
 });
 
-/** Turns an error of the file system into a refusal. */
+/** Rethrows a file system error as a MediaStoreUnavailable rejection. */
 export function storeUnavailable(error: NodeJS.ErrnoException): never {
   throw error.code === undefined ? error : mediaRejections.MediaStoreUnavailable({ why: error.code, retryAfter: 5 });
 }

@@ -1,4 +1,4 @@
-// Takes an upload, makes its published copy and stores that. The original is kept nowhere.
+// Receives an upload and stores a publishable copy. The original is never stored.
 import type { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
 import { communityShown, communityView, publicityOf } from '#community';
@@ -23,7 +23,7 @@ async function receive(content: Readable, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {
-    // Destroying the request would cut off the answer.
+    // Leave the request open when the loop ends early, or our response would be cut off.
     for await (const chunk of content.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       if ((size += chunk.length) > limit) break;
       chunks.push(chunk);
@@ -38,7 +38,7 @@ async function receive(content: Readable, limit: number): Promise<Buffer> {
 
 @Injectable()
 export class MediaUploads {
-  /** Pictures are decoded one at a time: a large one takes hundreds of megabytes. */
+  /** A queue that decodes one picture at a time, because a large one takes hundreds of megabytes. */
   private decoding: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -50,7 +50,7 @@ export class MediaUploads {
 
   /** @throws Rejection */
   async add(content: Readable, acting: Acting, viewer: Viewer): Promise<AddedMedium> {
-    // Before a byte is read. The decision judges again.
+    // Check before reading the upload. The decider checks again.
     const { tables: people } = await this.views.read(communityView, PRESENT);
     const publicity = publicityOf(communityShown(people));
     const obstacle = obstacleToAdding({ mayWrite: mayWrite({ people, viewer }), publicity });

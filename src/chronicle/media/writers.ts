@@ -14,14 +14,14 @@ import {
 } from '#community';
 import type { Act, Viewer } from '#kernel';
 
-/** What a decision about something public needs to know. */
+/** The context that a decider needs before publishing anything. */
 export interface Writing {
-  /** If not, refuse with `NotAChronicler`. */
+  /** If false, the decider refuses with `NotAChronicler`. */
   readonly mayWrite: boolean;
   readonly publicity: Publicity;
 }
 
-/** For a handler's context. A suspended chronicler does not count. */
+/** Loads the actor's right to publish, for a handler's context. Suspended chroniclers do not count. */
 export function writingOf(load: LoadNow, { actor }: Pick<Act, 'actor'>): Writing {
   const standingOf = (person: string) => load(membership, memberStream(person));
   const hasChronicler = (): boolean =>
@@ -37,13 +37,13 @@ export function writingOf(load: LoadNow, { actor }: Pick<Act, 'actor'>): Writing
 const holdersOf = (people: CommunityTables, role: string): string[] =>
   [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
 
-/** The PersonIds of everybody who may write. */
+/** The ids of everybody who may write for the public. */
 export function writersIn(people: CommunityTables): string[] {
   const chroniclers = holdersOf(people, 'chronicler');
   return chroniclers.length > 0 ? chroniclers : holdersOf(people, 'steward');
 }
 
-/** For pages and reads: `mayWrite(visit)`. */
+/** The same check for pages and queries, using the community view. Pages call it as `mayWrite(visit)`. */
 export const mayWrite = ({ people, viewer }: { readonly people: CommunityTables; readonly viewer: Viewer }): boolean =>
   viewer.roles.includes('chronicler') ||
   (viewer.roles.includes('steward') && holdersOf(people, 'chronicler').length === 0);

@@ -1,4 +1,4 @@
-// The route that neighbours read.
+// The route that serves our bulletin to neighbouring communities.
 import { Controller, Get } from '@nestjs/common';
 import { communityShown, communityView } from '#community';
 import { mandatesView, protocolStatus } from '#governance';

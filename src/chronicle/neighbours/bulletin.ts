@@ -1,12 +1,14 @@
-// The bulletin: what one community tells its neighbours, and what of a neighbour's is believed.
+// The bulletin of news that communities share with their neighbours, and a strict parser for a neighbour's bulletin.
 import { INSTANT, instantOf, readInstant, type Instant } from '#kernel';
 import { outboundRejections } from '#outbound';
 
-/** Of each kind. */
+/** The maximum number of items in each of a bulletin's lists. */
 export const MOST_ITEMS = 5;
 
 export interface Headline {
-  /** A protocol's code, or a story's id. Links are made from it, so that none can lead off the neighbour's site. */
+  /**
+   * A protocol's code or a story's id. We build links from the id, so that they can only point to the neighbour's site.
+   */
   readonly id: string;
   readonly title: string;
   readonly at: Instant;
@@ -26,10 +28,10 @@ export interface Bulletin {
   readonly rallies: readonly Rally[];
 }
 
-/** More than any name, title or place that a Biolithic service accepts. */
+/** Longer than any name, title or place that a Biolithic service accepts. */
 const LONGEST_TEXT = 1_000;
 const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
-/** Control characters, and those that turn the direction of the text around them. */
+/** Control characters, and Unicode characters that change the text direction. */
 const UNPRINTABLE = /[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu;
 
 function nonsense(): never {
@@ -66,7 +68,10 @@ const rallyIn = ({ title, place, until }: Fields): Rally => ({
   until: instantIn(until),
 });
 
-/** Ignores what it does not know, since a neighbour may run a later version. @throws Rejection SiteNotUnderstood */
+/**
+ * Ignores unknown fields, since the neighbour may run a newer version.
+ * @throws Rejection SiteNotUnderstood
+ */
 export function bulletinIn(json: unknown): Bulletin {
   const { name, rules, stories, rallies } = fieldsIn(json);
   return {

@@ -1,4 +1,4 @@
-// What other modules may use of neighbouring communities.
+// Public exports of neighbouring communities.
 export { neighboursRegistry } from './neighbours.registry.ts';
 export type { Headline } from './bulletin.ts';
 export { mayChooseNeighbours } from './neighbour.ts';

@@ -5,7 +5,10 @@ import { Doc, IsText } from '#validation';
 import type { Bulletin } from './bulletin.ts';
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
-/** What a steward sends. The service asks that address who is there, and makes an `AddNeighbour` of the answer. */
+/**
+ * A steward sends this. The service fetches the community's name and key from the address, and builds an `AddNeighbour`
+ * from them.
+ */
 export class NeighbourAddress {
   @Doc('The address of any of the community’s pages. Without a scheme, HTTPS is assumed.')
   @IsText(2_000)
@@ -27,11 +30,11 @@ export class RemoveNeighbour {
 export interface Seen {
   readonly verdict: Verdict;
   readonly checkpoint: Checkpoint;
-  /** The note that it was compared with. */
+  /** The earlier signed note that the checkpoint was compared with. */
   readonly compared: string | undefined;
 }
 
-/** Only the service sends it. */
+/** Sent only by the service itself. */
 export class RecordNeighbourVisit {
   readonly neighbour!: string;
   readonly seen?: Seen | undefined;

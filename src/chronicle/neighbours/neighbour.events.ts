@@ -1,4 +1,5 @@
-// The events of a neighbour. They are public: a witness is of use only if others can hear it.
+// The events of a neighbour. They are public, because witnessing a neighbour's log is useful only if others can see the
+// result.
 import { derivedId, describeEvents, type Event } from '#kernel';
 import type { Bulletin } from './bulletin.ts';
 
@@ -6,10 +7,13 @@ export const neighbourStream = (id: string): string => `neighbour-${id}`;
 
 const NEIGHBOURS = '0f6f4b5e-52a1-4c0b-9d47-6b1f0c8e2a93';
 
-/** A community is known by its key. One that moves, or is removed and added again, keeps its past. */
+/**
+ * The id is derived from the community's public key, so a neighbour keeps its history if it moves or is removed and
+ * added again.
+ */
 export const neighbourIdOf = (key: string): string => derivedId(NEIGHBOURS, key);
 
-/** Why a visit failed: no answer, an answer that makes no sense, or a checkpoint that another key signed. */
+/** Why a visit failed: no response, an invalid response, or a checkpoint signed with a different key. */
 export const TROUBLES = ['silent', 'nonsense', 'other-key'] as const;
 export type Trouble = (typeof TROUBLES)[number];
 
@@ -22,7 +26,7 @@ export interface Checkpoint {
   readonly size: number;
 }
 
-/** Two checkpoints that the neighbour signed, of which the second does not continue the first. */
+/** Two checkpoints signed by the neighbour, where the later one does not extend the earlier one's history. */
 export interface Conflict {
   readonly breach: (typeof BREACHES)[number];
   readonly before: Checkpoint;

@@ -1,4 +1,4 @@
-// The streams that each command on a neighbour reads and writes.
+// Command handlers for neighbours.
 import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, viewerOf } from '#community';
 import { DeciderHandler } from '#http';

@@ -1,4 +1,4 @@
-// A neighbour as its events leave it, who may add and remove one, and what of a visit goes on record.
+// The state of a neighbour, and the deciders for adding or removing one and for recording a visit.
 import { isDeepStrictEqual } from 'node:util';
 import { communityRejections } from '#community';
 import {
@@ -19,10 +19,10 @@ import { neighbourIdOf, type Checkpoint, type NeighbourEvent, type Trouble } fro
 import { neighbourRejections as rejections } from './rejections.ts';
 
 export interface Neighbour {
-  /** Absent before it is added, and after it is removed. */
+  /** Undefined before the neighbour is added and after it is removed. */
   readonly listed?: { readonly address: string; readonly name: string; readonly publicKey: string } | undefined;
   readonly bulletin?: Bulletin;
-  /** What the next checkpoint must continue. */
+  /** The last recorded checkpoint, which the next one must extend. */
   readonly kept?: Checkpoint;
   readonly keptAt?: Instant;
   readonly trouble?: Trouble | undefined;
@@ -39,7 +39,7 @@ function evolve(state: Neighbour, { type, data, time }: Recorded<NeighbourEvent>
       return { ...state, bulletin: data.bulletin };
     case 'NeighbourWitnessed':
       return { ...state, kept: data.checkpoint, keptAt: instantOf(time) };
-    // Witnessing goes on from the new history, so that one rewriting is told once, and a second one is caught.
+    // Adopt the new history, so that each rewrite is reported once and a later one is still caught.
     case 'NeighbourHistoryChanged':
       return { ...state, kept: data.after, keptAt: instantOf(time) };
     case 'NeighbourMissed':
@@ -89,10 +89,10 @@ type Named = NonNullable<ReturnType<typeof namedIn>>;
 
 const isToday = (at: Instant | undefined, now: Instant): boolean => at?.slice(0, 10) === now.slice(0, 10);
 
-/** A changed history is recorded at once. One that has only grown is recorded once a day. */
+/** A rewritten or shortened history is recorded at once. Normal growth is recorded at most once a day. */
 function ofHistory({ seen }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
   const { kept, keptAt } = state;
-  // Another replica may have kept a later checkpoint in the meantime.
+  // Skip a stale comparison: another replica may have recorded a later checkpoint in the meantime.
   if (!seen || seen.compared !== kept?.note) return [];
   const { verdict, checkpoint } = seen;
   if (kept && (verdict === 'rewritten' || verdict === 'shortened'))
@@ -101,7 +101,7 @@ function ofHistory({ seen }: RecordNeighbourVisit, state: Neighbour, named: Name
   return isNew ? [{ type: 'NeighbourWitnessed', data: { neighbour: named.neighbour, checkpoint } }] : [];
 }
 
-/** A neighbour that comes and goes is missed once a day at most. */
+/** A failed visit is recorded at most once a day, so that a flaky neighbour does not fill the log. */
 function ofTrouble({ trouble }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
   if (trouble === state.trouble) return [];
   if (trouble === undefined) return [{ type: 'NeighbourReachedAgain', data: named }];

@@ -1,5 +1,5 @@
-// Adds neighbours, and visits them every hour. Visits are not obligations: one that finds nothing leaves no event,
-// and nothing else waits for one.
+// Adds neighbours and visits them every hour. Visits run on a timer rather than as a process, because an uneventful
+// visit records no event and nothing waits for one.
 import { randomUUID } from 'node:crypto';
 import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { communityRejections } from '#community';
@@ -15,7 +15,7 @@ import { neighboursView } from './neighbours.view.ts';
 import { visit, whoIsAt } from './visit.ts';
 
 const EVERY = msOfDuration({ hours: 1 });
-/** The first round after a start leaves the service time to catch up. */
+/** Delays the first round of visits, so that the service can catch up after starting. */
 const FIRST_AFTER = msOfDuration({ minutes: 1 });
 
 @Injectable()
@@ -39,9 +39,12 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
     clearTimeout(this.timer);
   }
 
-  /** Pays the first visit too, so that the page has something to show. @throws Rejection */
+  /**
+   * Adds a neighbour and visits it at once, so that its page has something to show.
+   * @throws Rejection
+   */
   async add({ address }: NeighbourAddress, acting: Acting, viewer: Viewer): Promise<NeighbourAnswer> {
-    // Nobody else may make the service contact an address.
+    // Check before fetching: only stewards may make the service contact an address.
     if (!mayChooseNeighbours(viewer)) throw communityRejections.StewardRequired();
     const command = Object.assign(new AddNeighbour(), await whoIsAt(this.outbound, address));
     const done = new NeighbourAnswer(await this.commands.run(command, acting), neighbourIdOf(command.publicKey));
@@ -49,7 +52,7 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
     return done;
   }
 
-  /** All at once, so that a slow neighbour delays no other. */
+  /** Visits all neighbours in parallel, so that a slow one does not delay the others. */
   async visitAll(): Promise<void> {
     const { tables } = await this.views.read(neighboursView, { waitFor: this.log.head().position });
     await Promise.all(Array.from(tables.neighbour.scan({ isListed: true }), ({ key }) => this.visitOne(key)));
@@ -62,13 +65,13 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
     }, ms).unref();
   }
 
-  /** Never fails: the next round makes up for it. */
+  /** Never throws. Errors are logged, and the next round tries again. */
   private async visitOne(neighbour: string): Promise<void> {
     try {
       const { listed, kept } = this.executor.folds.load(neighbourFold, neighbourStream(neighbour)).state;
       if (!listed) return;
       const findings = await visit(this.outbound, listed, kept);
-      // A request that our own shutdown cut short says nothing about the neighbour.
+      // Record nothing during shutdown: a request that we aborted is not the neighbour's fault.
       if (this.outbound.isClosed) return;
       const command = Object.assign(new RecordNeighbourVisit(), { neighbour, ...findings });
       await this.executor.execute({ command, actor: SYSTEM_ACTOR, commandId: randomUUID() });

@@ -1,4 +1,4 @@
-// The wiring for neighbouring communities.
+// The Nest module for neighbouring communities.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { BulletinController } from './bulletin.controller.ts';

@@ -1,4 +1,4 @@
-// Reading neighbours.
+// Queries on neighbours.
 import { eachShown, paging, type PageOf } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -15,7 +15,7 @@ export type NeighbourSeen = Row &
   Bulletin & {
     readonly checkpoint: Checkpoint | null;
     readonly trouble: Trouble | null;
-    /** The latest ones, newest first. */
+    /** The most recent conflicts, newest first. */
     readonly conflicts: readonly ConflictFound[];
   };
 
@@ -25,7 +25,7 @@ function seen({ conflict }: Tables, row: Row): NeighbourSeen {
   return { ...row, conflicts } as NeighbourSeen;
 }
 
-/** Also finds one that was removed. */
+/** Also finds neighbours that were removed. */
 export function neighbourById(tables: Tables, id: string): NeighbourSeen | undefined {
   const row = tables.neighbour.get(id);
   return row && seen(tables, row);

@@ -1,4 +1,4 @@
-// What worker threads need for neighbouring communities.
+// Registers the events and the view of neighbours, for worker threads.
 import type { Registered } from '#runtime';
 import { neighbourEvents } from './neighbour.events.ts';
 import { neighboursView } from './neighbours.view.ts';

@@ -1,4 +1,4 @@
-// Neighbours and the bulletin as the API describes them.
+// Response schemas for neighbours and the bulletin.
 import { IsUUID } from 'class-validator';
 import { Acknowledgement, objectOf, rowOf } from '#http';
 import { Doc } from '#validation';

@@ -1,10 +1,10 @@
-// Neighbours with their latest news, and every time that one of them changed its history.
+// The view of neighbours, with their latest news and any conflicts found in their history.
 import { instantOf } from '#kernel';
 import { facts, temporal, view } from '#runtime';
 import type { NeighbourEvent } from './neighbour.events.ts';
 
 const tables = {
-  /** Removed ones stay, so that they have their news and their checkpoint if they are added again. */
+  /** Removed neighbours keep their row, so that their news and checkpoint survive if they are added again. */
   neighbour: temporal(
     {
       isListed: 'boolean',

@@ -1,4 +1,5 @@
-// Asks another community who it is, what is new, and whether its history has only grown. Nothing it says is trusted.
+// Fetches another community's identity, news and checkpoint, and checks that its history has only grown. Its responses
+// are untrusted.
 import { isUuid, Rejection } from '#kernel';
 import { outboundRejections, webAddress, type Outbound } from '#outbound';
 import {
@@ -15,7 +16,7 @@ import { bulletinIn, fieldsIn, type Bulletin } from './bulletin.ts';
 import type { AddNeighbour, RecordNeighbourVisit, Seen } from './neighbour.commands.ts';
 import type { Checkpoint, Trouble } from './neighbour.events.ts';
 
-/** A checkpoint has about 250 characters, and goes into our own log. */
+/** A real checkpoint has about 250 characters. The size is limited because we store it in our own log. */
 const LONGEST_NOTE = 2_000;
 
 type Site = Pick<AddNeighbour, 'address' | 'publicKey'>;
@@ -35,7 +36,10 @@ function communityKeyIn(json: unknown): string {
   throw outboundRejections.SiteNotUnderstood();
 }
 
-/** Its key is taken on trust this once. @throws Rejection one of `OUTBOUND_REJECTIONS` */
+/**
+ * Fetches a community's name and public key. The key is trusted on first use.
+ * @throws Rejection one of `OUTBOUND_REJECTIONS`
+ */
 export async function whoIsAt(outbound: Outbound, typed: string): Promise<AddNeighbour> {
   const address = webAddress(typed).origin;
   const publicKey = communityKeyIn(await outbound.json(`${address}/record/key`));
@@ -50,7 +54,7 @@ async function witnessed(outbound: Outbound, { address, publicKey }: Site, kept?
   return { verdict, checkpoint: { note, size }, compared: kept?.note };
 }
 
-/** @throws the error, if it is our own fault */
+/** Classifies a failed visit. Rethrows errors that are our own fault. */
 function troubleIn(error: unknown): Trouble {
   if (error instanceof NotProven) return error.flaw === 'other-key' ? 'other-key' : 'nonsense';
   if (error instanceof LogNotReached) return 'silent';
@@ -60,7 +64,10 @@ function troubleIn(error: unknown): Trouble {
 
 type Findings = Omit<RecordNeighbourVisit, 'neighbour'>;
 
-/** The history comes first: a broken bulletin must not hide a rewriting, and no news is taken from a stranger. */
+/**
+ * Checks the history before fetching the bulletin, so that a broken bulletin cannot hide a rewrite and no news is
+ * accepted from an impostor.
+ */
 export async function visit(outbound: Outbound, site: Site, kept?: Checkpoint): Promise<Findings> {
   let seen: Seen | undefined;
   try {

@@ -1,4 +1,4 @@
-// What other modules may use of stories.
+// Public exports of stories.
 export * from './quotes.ts';
 export * from './stories.queries.ts';
 export { storiesRegistry } from './stories.registry.ts';

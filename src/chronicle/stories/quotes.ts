@@ -1,4 +1,5 @@
-// What a quote shows. It is always what a visitor may know, whoever reads it, so authors see what they publish.
+// Resolves a quote to the facts it shows. These are always limited to public information, so authors see exactly what
+// they will publish.
 import { casesView } from '#history/cases';
 import { communityView, PUBLIC, type Clause, type NoticeLanguage, type Outcome, type Publicity } from '#community';
 import { materialCustody, type DecidingBarrier, type DecidingClause } from '#custody';
@@ -51,22 +52,25 @@ export interface QuotedTotal {
 
 export interface QuotedRefusal {
   readonly kind: 'refusal';
-  /** A sale or another offer was refused, not a request. */
+  /** True if a sale or other offer was refused, and false if it was a request. */
   readonly isOffer: boolean;
   readonly at: Instant;
-  /** Who would have got it. Null unless it is an outside party, and the charter releases their names. */
+  /**
+   * The party that would have received the material. Null unless it is an outside party and the charter makes their
+   * names public.
+   */
   readonly partyName: string | null;
   readonly materialName: string;
   readonly quantity: Quantity;
-  /** The protocols and barriers that refused it. */
+  /** The protocols and barriers behind the refusal. */
   readonly rules: readonly { readonly title: string; readonly path: string }[];
-  /** What the judges found, if somebody brought a case against the refusal. */
+  /** The judges' ruling, if somebody brought a case against the refusal. */
   readonly finding: Finding | null;
 }
 
 export type Quoted = QuotedVote | QuotedProtocol | QuotedTotal | QuotedRefusal;
 
-/** Votes and protocols are public anyway. */
+/** Votes and protocols can always be quoted. Totals and refusals can be only if the charter makes totals public. */
 export const isReleased = ({ kind }: Pick<Reference, 'kind'>, { totals }: Publicity): boolean =>
   totals || kind === 'vote' || kind === 'protocol';
 
@@ -98,7 +102,7 @@ async function protocol({ subject }: Reference, read: ReadView): Promise<QuotedP
   return { kind: 'protocol', title, prose, clauses, proposal, enactedAt, clausesSuspended };
 }
 
-/** A story's quotes share their readers, so each moment is added up once. */
+/** Caches totals per reader. Quotes at the same position share a reader, so each position is summed only once. */
 const addedUp = new WeakMap<ReadView, Promise<Totals>>();
 
 async function total({ subject, material }: Reference, read: ReadView): Promise<QuotedTotal | undefined> {
@@ -149,7 +153,9 @@ async function refusal(
   };
 }
 
-/** Undefined if it is not released, or if there is nothing to quote at the moment that `read` is bound to. */
+/**
+ * Returns undefined if the charter does not make the quote public, or there is nothing to quote at `read`'s position.
+ */
 export async function quoted(
   reference: Reference,
   read: ReadView,

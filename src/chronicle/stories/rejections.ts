@@ -1,7 +1,7 @@
 // Why a command on a story, or a read of totals, is refused.
 import { defineRejections } from '#kernel';
 
-/** Quotes and media together. */
+/** The maximum number of quotes and media in one story, counted together. */
 export const MOST_ITEMS = 40;
 
 export const storyRejections = defineRejections({

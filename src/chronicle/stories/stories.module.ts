@@ -1,4 +1,4 @@
-// The wiring for stories.
+// The Nest module for stories.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { StoriesController } from './stories.controller.ts';

@@ -1,4 +1,4 @@
-// Reading stories. Published ones are everybody's; drafts are for chroniclers, stewards and auditors.
+// Queries on stories. Published stories are public; drafts are for chroniclers, stewards and auditors.
 import { paging, type PageOf } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
@@ -14,13 +14,13 @@ export type PublishedStory = RowIn<'story'> & { readonly corrections: readonly C
 
 export const publishedStory = ({ story }: StoryTables, id: string) => story.get(id) as PublishedStory | undefined;
 
-/** The most recently published first. */
+/** A page of stories, the most recently published first. */
 export const publishedStories = ({ story }: StoryTables, page: PageOf = {}) =>
   story.list({ order: 'newest', ...paging(page) }) as Page<PublishedStory>;
 
 export const readsDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
 
-/** A published story without changes is its own draft, ready to be corrected. */
+/** If a published story has no draft, its published version is returned as the starting point for a correction. */
 export function storyDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {
   if (!readsDrafts(viewer)) return undefined;
   const [draft, published] = [tables.draft.get(id) as StoryDraft | undefined, publishedStory(tables, id)];
@@ -29,6 +29,6 @@ export function storyDraft(tables: StoryTables, viewer: Viewer, id: string): Sto
   return { key, since, title, text, claim, quotes, media, savedAt: corrections.at(-1)?.at ?? publishedAt };
 }
 
-/** The most recently changed first. */
+/** The drafts that the viewer may read, the most recently changed first. */
 export const storyDrafts = ({ draft }: StoryTables, viewer: Viewer): StoryDraft[] =>
   readsDrafts(viewer) ? ([...draft.scan()] as StoryDraft[]).toSorted((a, b) => b.since - a.since) : [];

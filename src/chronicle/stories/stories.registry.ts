@@ -1,4 +1,4 @@
-// What worker threads need for stories.
+// Registers the events and the view of stories, for worker threads.
 import type { Registered } from '#runtime';
 import { storiesView } from './stories.view.ts';
 import { storyEvents } from './story.events.ts';

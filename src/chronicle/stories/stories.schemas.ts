@@ -1,4 +1,4 @@
-// Stories and totals as the API describes them.
+// Response schemas for stories and totals.
 import { CLAUSES } from '#governance/commands';
 import { FINDINGS } from '#governance';
 import { listOf, textOrNull, objectOf, rowOf } from '#http';

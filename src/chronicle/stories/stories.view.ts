@@ -1,4 +1,4 @@
-// Stories. Drafts have a table of their own, so that nothing that reads the published ones can come across them.
+// The view of stories. Drafts have their own table, so that queries for published stories cannot leak them.
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type Row, type RowsOf } from '#runtime';
 import { without, type Items, type StoryEvent, type Wording } from './story.events.ts';
@@ -6,7 +6,7 @@ import { without, type Items, type StoryEvent, type Wording } from './story.even
 export interface Correction {
   readonly note: string;
   readonly at: Instant;
-  /** The story as it read before is the one as of the position before this. */
+  /** The correction's log position. Read the story at the position before it to get the previous version. */
   readonly position: number;
 }
 

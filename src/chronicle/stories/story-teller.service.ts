@@ -1,4 +1,4 @@
-// Fills a story's references with what they point at. Today's charter decides what is released, for past moments too.
+// Resolves a story's quotes and media. The current charter decides what is public, even when reading a past position.
 import { Injectable } from '@nestjs/common';
 import { communityShown, communityView, PUBLIC, publicityOf, type NoticeLanguage, type Publicity } from '#community';
 import { LogReader, timeOfPosition, Views } from '#http';
@@ -13,11 +13,14 @@ import type { Items, Quote } from './story.events.ts';
 import { totalsOf, type ReadView, type Totals } from './totals.ts';
 
 export interface ToldQuote extends Quote {
-  /** The time of its position. */
+  /** The time of the quoted position. */
   readonly at: Instant;
-  /** Null while the charter does not release it. */
+  /** The facts at the quoted position. Null if the charter does not make them public. */
   readonly original: Quoted | null;
-  /** The same thing at the moment that is read. Null as well if it is gone, as a repealed protocol is. */
+  /**
+   * The same facts at the position being read. Null if they are not public or no longer exist, as with a repealed
+   * protocol.
+   */
   readonly latest: Quoted | null;
 }
 
@@ -49,7 +52,7 @@ export class StoryTeller {
     return totalsOf(this.readerAt(position));
   }
 
-  /** @param viewer only for a draft, whose media are not public yet */
+  /** @param viewer needed only for a draft, whose media are not public yet */
   async tell<S extends Items>(
     story: S,
     position: number,

@@ -1,4 +1,4 @@
-// The events of a story. Only publishing and correcting are public, and each holds the whole story as it then reads.
+// The events of a story. Only publications and corrections are public, and each contains the story's full content.
 import { describeEvents, type Audience, type Event } from '#kernel';
 
 export const storyStream = (id: string): string => `story-${id}`;
@@ -6,7 +6,7 @@ export const storyStream = (id: string): string => `story-${id}`;
 export const QUOTE_KINDS = ['vote', 'protocol', 'total', 'refusal'] as const;
 export type QuoteKind = (typeof QUOTE_KINDS)[number];
 
-/** Points at something on record, at one moment. It never holds a figure. */
+/** A reference to something in the record at one log position. It never stores the figure itself. */
 export interface Reference {
   readonly kind: QuoteKind;
   /** A proposal's id, a protocol's code, the name of a total, or a refused request's id. */
@@ -17,7 +17,9 @@ export interface Reference {
 }
 
 export interface Quote extends Reference {
-  /** `[1]` in the text stands for number 1. Quotes and media share the numbers, and none is used twice. */
+  /**
+   * The marker `[1]` in the text refers to number 1. Quotes and media share one sequence, and numbers are never reused.
+   */
   readonly number: number;
 }
 
@@ -26,7 +28,7 @@ export interface StoryMedium {
   readonly medium: string;
 }
 
-/** What somebody outside has said, as the author reports it. */
+/** A claim by an outsider, as the author reports it. */
 export interface Claim {
   readonly by: string;
   readonly text: string;
@@ -64,7 +66,7 @@ export type StoryEvent =
   | Event<'StoryMediumAdded', OfStory & StoryMedium>
   | Event<'StoryItemRemoved', OfStory & { readonly number: number }>
   | Event<'StoryDraftDiscarded', OfStory>
-  /** The byline is encrypted, so that it goes when its author is erased. */
+  /** The byline is encrypted, so that erasing its author also removes it. */
   | Event<'StoryPublished', OfStory & Content & { readonly byline?: string }>
   | Event<'StoryCorrected', OfStory & Content & { readonly note: string }>;
 

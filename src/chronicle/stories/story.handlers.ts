@@ -1,4 +1,4 @@
-// The streams that each command on a story reads and writes.
+// Command handlers for stories.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';

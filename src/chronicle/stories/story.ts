@@ -1,5 +1,5 @@
-// A story as its events leave it, and what its writers may do. Changes to a published story wait in a draft until
-// they are published as a correction.
+// The state of a story, and the deciders for writing and publishing one. Changes to a published story stay in a draft
+// until they are published as a correction.
 import {
   accept,
   contentHash,
@@ -31,7 +31,7 @@ interface Story {
   /** Unpublished work: the whole story, or a correction. */
   readonly draft?: Content;
   readonly published?: Content;
-  /** The highest number that a quote or medium has had. */
+  /** The highest quote or medium number assigned so far. */
   readonly lastNumber: number;
   /** The position of the latest change. */
   readonly since: number;
@@ -85,7 +85,7 @@ const obstacleToMore = ({ quotes, media }: Content): Rejection | undefined =>
   quotes.length + media.length < MOST_ITEMS ? undefined : rejections.StoryFull();
 
 interface Quoting extends Writing {
-  /** Whether the record has what is quoted, at the quote's moment. */
+  /** Whether the quoted subject exists at the quote's position. */
   readonly isOnRecord: boolean;
 }
 
@@ -142,7 +142,7 @@ function obstacleToPublishing(state: Story, content: Content, since = state.sinc
   return content.claim && content.quotes.length === 0 ? rejections.ClaimWithoutQuote() : undefined;
 }
 
-/** Makes the story's media public together with it, and takes down those that a correction has removed. */
+/** Publishes the story's media together with the story, and unpublishes any that a correction has removed. */
 function placing(story: string, { media }: Content, { published }: Story, { now }: Act): MediaPlaced[] {
   if (media.length === 0 && !published?.media.length) return [];
   const ids = media.map(({ medium }) => medium);

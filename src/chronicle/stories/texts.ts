@@ -1,4 +1,4 @@
-// Stories, the quotes in them, and totals.
+// Texts for stories, their quotes, and totals.
 export const stories = {
   title: 'Stories',
   by: (name: string, day: string) => `By ${name}, ${day}`,

@@ -1,4 +1,5 @@
-// The community's totals at one moment. They name no party, person or place, and count only what was weighed.
+// The community's totals at one log position. They name no party, person or place, and the masses include only material
+// measured by weight.
 import { communityView, type CommunityTables } from '#community';
 import { materialCustody } from '#custody';
 import { ledgerView } from '#custody/ledger';
@@ -15,7 +16,9 @@ export type Mass = (typeof MASSES)[number];
 export const TOTALS = [...MASSES, 'refusals', 'deniedOffers'] as const;
 export type Total = (typeof TOTALS)[number];
 
-/** In kilograms. All but `inStock` count from the founding on, so a period's figure is the difference of two moments. */
+/**
+ * In kilograms. All but `inStock` are cumulative since the founding, so subtract two readings to get a period's figure.
+ */
 export type Masses = Readonly<Record<Mass, Quantity>>;
 
 export interface MaterialTotals extends Masses {
@@ -26,7 +29,7 @@ export interface MaterialTotals extends Masses {
 export interface Totals extends Masses {
   /** Requests that a protocol or a barrier has refused. */
   readonly refusals: number;
-  /** Sales and other offers that one of them has refused. */
+  /** Sales and other offers that a protocol or a barrier has refused. */
   readonly deniedOffers: number;
   readonly materials: readonly MaterialTotals[];
 }
@@ -35,11 +38,11 @@ const kilograms = (amount: string): Quantity => ({ amount, unit: 'KGM' });
 const ZERO = kilograms('0');
 const NOTHING: Masses = { takenIn: ZERO, made: ZERO, handedOut: ZERO, inStock: ZERO };
 
-/** Carriers and external parties. Members and facilities belong to the community. */
+/** True for carriers and external parties. Members and facilities belong to the community. */
 export const isOutsideParty = ({ party }: CommunityTables, id: string): boolean =>
   (party.get(id)?.kind ?? 'facility') !== 'facility';
 
-/** It does not ask who is reading: check that the charter releases totals before showing them to a visitor. */
+/** Does no access control. Check that the charter makes totals public before showing them to a visitor. */
 export async function totalsOf(read: ReadView): Promise<Totals> {
   const [people, custody, ledger, defence] = await Promise.all([
     read(communityView),
@@ -75,7 +78,10 @@ export async function totalsOf(read: ReadView): Promise<Totals> {
   };
 }
 
-/** A mass, or a number of refusals. Undefined for a material without totals, and for refusals of one material. */
+/**
+ * Picks a mass or a count of refusals. Undefined if the material has no totals, or if refusals are requested for one
+ * material.
+ */
 export function figureIn(totals: Totals, total: Total, material?: string): Quantity | number | undefined {
   if (material === undefined) return totals[total];
   const mass = MASSES.find((one) => one === total);

@@ -1,44 +1,47 @@
-// One line of a play file: who does what, what is expected of it, and what is kept of the answer.
+// Parses play files. Each line says who sends which request, what response to expect, and which parts of it to save.
 import { hash } from 'node:crypto';
 import { EXIT, Failure } from '../failure.ts';
 
 export const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 
-/** A line as it is written; `{name}` in texts stands for what was saved under that name, `{name+90d}` for that much later, `{{` for a brace. */
+/**
+ * One line of a play file. In texts, `{name}` is a saved value, `{name+90d}` is a saved time plus 90 days, and `{{` is
+ * a brace.
+ */
 export interface PlayLine {
-  /** Who sends: a name bound earlier. Absent: nobody, without a token. */
+  /** The sender, by a name bound earlier. If omitted, the request is sent without a token. */
   readonly as?: string;
-  /** PartyId in whose name, as a rule `{party}`. */
+  /** The id of the party that the sender acts for, usually written `{party}`. */
   readonly for?: string;
   /** Method and path: `POST /lots/{silk}/offers`. */
   readonly send?: string;
   readonly body?: unknown;
-  /** A file's content in place of a body. */
+  /** A file to send instead of a JSON body. */
   readonly file?: { readonly type: string; readonly text?: string; readonly base64?: string };
-  /** The body's `choice` is sealed for the vote before it is sent, as it is in a sealed vote. */
+  /** Seals the body's `choice` before sending it, as a sealed vote requires. */
   readonly sealed?: true;
-  /** Instant that the simulated clock is moved to before anything is sent. */
+  /** Moves the simulated clock to this time first. */
   readonly at?: string;
-  /** Status or name of the rejection; absent: any success. */
+  /** The expected status or rejection name. If omitted, any success will do. */
   readonly expect?: number | string;
-  /** What the answer must contain: objects may have more properties, arrays match element by element. */
+  /** What the response must contain. Objects may have extra properties; arrays must match element by element. */
   readonly answer?: unknown;
-  /** Send again until it is as expected, for at most so many seconds. */
+  /** Retries for up to this many seconds until the response is as expected. */
   readonly within?: number;
-  /** Names to keep parts of the answer under: `{ "silk": "id" }`, `{ "first": "rows.0.key" }`. */
+  /** Saves parts of the response under names: `{ "silk": "id" }`, `{ "first": "rows.0.key" }`. */
   readonly save?: Readonly<Record<string, string>>;
-  /** The answer's `person` and `token` are this name's from now on. */
+  /** Binds this name to the `person` and `token` in the response. */
   readonly binds?: string;
-  /** This name is who founds the community. */
+  /** Binds this name to the community's founder. */
   readonly founder?: string;
-  /** Said when the line has been played. */
+  /** Text to print after the line has been played. */
   readonly tell?: string;
 }
 
 export interface PlacedLine extends PlayLine {
-  /** `year.jsonl:17`. */
+  /** File and line number, such as `year.jsonl:17`. */
   readonly place: string;
-  /** Idempotency-Key: the same whenever this line of this file is played, wherever it has moved within the file. */
+  /** The Idempotency-Key. It is the same each time the line is played, even if the line moves within the file. */
   readonly key: string;
 }
 
@@ -74,7 +77,7 @@ const BALLOT = /^PUT \/proposals\/[^/]+\/ballot$/;
 
 const NAME = /^[a-z0-9][a-z0-9-]*$/;
 
-/** Idempotency keys of all lines of play files begin so. */
+/** The prefix of every idempotency key made for a play file. */
 const KEY_PREFIX = 'play-';
 
 function isText(value: unknown): value is string {
@@ -86,8 +89,8 @@ export function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 /**
- * Reads a play file; empty lines and lines that begin with `#` say nothing.
- * @throws Failure PlayFileInvalid that names file and line
+ * Parses a play file, skipping empty lines and lines that begin with `#`.
+ * @throws Failure PlayFileInvalid, naming the file and line
  */
 export function parsePlay(text: string, file: string): PlacedLine[] {
   const seen = new Map<string, number>();
@@ -102,7 +105,7 @@ export function parsePlay(text: string, file: string): PlacedLine[] {
   });
 }
 
-/** Key of something that playing this file makes the service do. */
+/** Derives a stable idempotency key for one request of a play file. */
 export const keyOf = (file: string, what: string): string =>
   KEY_PREFIX + hash('sha256', `${file}\n${what}`, 'hex').slice(0, 40);
 
@@ -149,6 +152,6 @@ function checked(source: string, place: string): PlayLine {
   return played;
 }
 
-/** Whether any line needs the simulated clock. */
+/** The first line that needs the simulated clock, if any. */
 export const firstTimed = (lines: readonly PlacedLine[]): PlacedLine | undefined =>
   lines.find(({ at }) => at !== undefined);

@@ -1,4 +1,5 @@
-// Names: what a play file kept of earlier answers, put in place of `{name}`; for an instant also `{name+90d}`, that much later.
+// A play file's variables: values saved from earlier responses, which replace `{name}`. `{name+90d}` adds 90 days to a
+// time.
 import { after, type Duration } from '#kernel';
 import { isObject } from './line.ts';
 
@@ -26,7 +27,10 @@ export class Names {
     return this.values.get(name);
   }
 
-  /** Puts values in place of names, at any depth. A text that is nothing but `{name}` becomes the value itself. @throws UnknownName */
+  /**
+   * Replaces `{name}` at any depth. A string that is only `{name}` becomes the saved value, with its type. @throws
+   * UnknownName
+   */
   resolve(value: unknown): unknown {
     if (typeof value === 'string') return this.resolveText(value);
     if (Array.isArray(value)) return value.map((one) => this.resolve(one));
@@ -34,7 +38,7 @@ export class Names {
     return value;
   }
 
-  /** For texts that stay texts, such as paths. */
+  /** Replaces `{name}` in a string that must stay a string, such as a path. */
   text(template: string, encode: (value: string) => string = (value) => value): string {
     return template.replace(REFERENCE, (_, name?: string, amount?: string, unit?: string) => {
       if (name === undefined) return '{';
@@ -49,7 +53,7 @@ export class Names {
   }
 }
 
-/** A part of an answer by its path: `id`, `events.0.type`. undefined where there is none. */
+/** Reads a part of a response by a path such as `id` or `events.0.type`. Returns undefined if it is missing. */
 export function partOf(answer: unknown, path: string): unknown {
   let at: unknown = answer;
   for (const step of path.split('.')) {
@@ -59,7 +63,7 @@ export function partOf(answer: unknown, path: string): unknown {
   return at;
 }
 
-/** Where an answer is not as expected, as a sentence; undefined when it contains all that is expected. */
+/** Describes the first mismatch, or returns undefined if the response contains everything expected. */
 export function difference(expected: unknown, found: unknown, path = ''): string | undefined {
   if (Array.isArray(expected) && Array.isArray(found)) {
     if (expected.length !== found.length)

@@ -1,4 +1,4 @@
-// The player: sends a file's lines to a running service, one after the other, and stops at the first unexpected answer.
+// Sends a play file's lines to a running service in order, and stops at the first unexpected response.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isUuid, systemClock } from '#kernel';
 import { sealBallot, type Sealing } from '#governance';
@@ -8,22 +8,22 @@ import { problemText, type Reply, type ServiceClient } from '../service-client.t
 import { firstTimed, isObject, keyOf, type PlacedLine } from './line.ts';
 import { difference, Names, partOf, UnknownName } from './names.ts';
 
-/** Pause between tries of a line that may be expected later, ms. */
+/** The pause between retries of a line that has `within`, in ms. */
 const TRY_AGAIN = 100;
 
 export interface Played {
   readonly sent: number;
-  /** Refused as expected. */
+  /** How many requests were refused, as expected. */
   readonly refused: number;
 }
 
 export interface PlayerParts {
   readonly service: ServiceClient;
-  /** Absent: tokens are those given, and no clock is moved. */
+  /** Without an operator, only the given tokens can be used and the clock cannot be moved. */
   readonly operator?: Operator | undefined;
-  /** Name under which keys are made; a file played under its own name repeats nothing. */
+  /** The file name that idempotency keys are derived from. Replaying under the same name repeats nothing. */
   readonly file: string;
-  /** Tokens given by name. */
+  /** Tokens supplied by the user, by the name of their holder. */
   readonly tokens?: ReadonlyMap<string, string>;
   readonly onPlayed?: (line: PlacedLine, index: number, names: Names) => void;
 }
@@ -40,7 +40,7 @@ export class Player {
     this.tokens = new Map(parts.tokens);
   }
 
-  /** @throws Failure that names file and line */
+  /** @throws Failure whose message names the file and line */
   async play(lines: readonly PlacedLine[]): Promise<Played> {
     await this.checkClock(lines);
     let [sent, refused] = [0, 0];
@@ -60,7 +60,7 @@ export class Player {
     return { sent, refused };
   }
 
-  /** Reads as somebody of the file, names put in. @throws Failure */
+  /** Sends a GET as one of the file's people, replacing `{name}` in the path. @throws Failure */
   async read<T>(as: string, template: string): Promise<T> {
     const path = this.seen(this.names.text(template, encodeURIComponent));
     return this.parts.service.ask<T>({ method: 'GET', path, token: await this.tokenOf(as) });
@@ -117,10 +117,10 @@ export class Player {
     }
   }
 
-  /** An interrupted file is played again from its beginning: what has passed has passed. */
+  /** An interrupted file is replayed from the start, so skip times that have already passed. */
   private async passTime(to: string): Promise<void> {
     if (this.clock !== undefined && Date.parse(this.clock) >= Date.parse(to)) return;
-    // A line sees what fell due before it, too.
+    // Later reads must also see what fell due while the clock moved.
     this.position = Math.max(this.position, (await this.parts.operator?.moveClock(to)) ?? 0);
     this.clock = to;
   }
@@ -154,7 +154,7 @@ export class Player {
     return reply;
   }
 
-  /** A ballot as nobody can read it before the close. It is another one whenever it is made. */
+  /** Seals a ballot so that nobody can read it before the close. The result is different each time. */
   private async sealed(
     as: string,
     path: string,
@@ -169,7 +169,7 @@ export class Player {
     };
   }
 
-  /** A read sees what was done before it, however far the views have come. */
+  /** Adds `waitFor` to a path, so that a read sees all earlier commands even if the views lag. */
   private seen(path: string): string {
     return this.position === 0 || /[?&]waitFor=/.test(path)
       ? path
@@ -185,7 +185,7 @@ export class Player {
     return this.renewed(name, '');
   }
 
-  /** Tokens expire; the operator gives a new one to who is linked. */
+  /** Gets a new token for a linked person from the operator, for example after the old one has expired. */
   private async renewed(name: string, expired: string): Promise<string> {
     const { operator, file } = this.parts;
     if (!operator)
@@ -203,7 +203,7 @@ export class Player {
     const success = status >= 200 && status < 300;
     const problem = isObject(body) && !success ? body : {};
     const found = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
-    // Played again, a ballot is sealed anew: what was cast under the line's key stands.
+    // On a replay the ballot is sealed again, so its body differs. The ballot already cast under this key still counts.
     if (sealed && found === 'IdempotencyKeyReused') return undefined;
     const fits = expect === undefined ? success : typeof expect === 'number' ? status === expect : found === expect;
     if (!fits) {

@@ -1,4 +1,4 @@
-// A service of its own for a story: a child process with a simulated clock on a fresh store, gone when the story is over.
+// Runs a temporary service for the story: a child process with a simulated clock and an empty data directory.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -9,12 +9,12 @@ import { fileURLToPath } from 'node:url';
 import { readConfig, type Config } from '#app/config.ts';
 import { EXIT, Failure } from '../failure.ts';
 
-/** How long the service may take to listen, ms. */
+/** How long the service may take to start listening, in ms. */
 const START_WITHIN = 30_000;
 
 export class ChildService {
   readonly url: string;
-  /** As the command line reads it beside the service. */
+  /** The configuration that other commands need to find this service's data. */
   readonly config: Config;
   private readonly child: ChildProcess;
 
@@ -24,11 +24,14 @@ export class ChildService {
     this.url = url;
   }
 
-  /** @param eventLog connection string of an EventStoreDB; without it the log is a local one @throws Failure ServiceNotStarted */
+  /**
+   * @param eventLog an EventStoreDB connection string; by default a local log is used
+   * @throws Failure ServiceNotStarted
+   */
   static async start(eventLog?: string): Promise<ChildService> {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-story-'));
     const cli = fileURLToPath(new URL('../../cli.js', import.meta.url));
-    // Each story has streams of its own.
+    // A unique namespace keeps each run's streams apart.
     const place = ['--data', data, '--namespace', `story-${randomUUID()}`];
     const options = [
       ...place,
@@ -44,11 +47,12 @@ export class ChildService {
       'error',
       ...(eventLog === undefined ? [] : sharing(data)),
     ];
-    // Settings of the surrounding shell are for the user's own service.
+    // Ignore the shell's BIOLITHIC_ variables, which are meant for the user's own service.
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('BIOLITHIC_')));
-    // Lists of processes do not show the password that it may have.
+    // Pass it as a variable, so that a password in it does not appear in process lists.
     if (eventLog !== undefined) env['BIOLITHIC_EVENT_LOG'] = eventLog;
-    // By the flags that this process has from bin/biolithic. In a group of its own, so that Ctrl-C reaches it through its parent and in order.
+    // The child gets the same Node flags as this process. It is detached, so that Ctrl-C reaches only the parent, which
+    // then stops it.
     const child = spawn(process.execPath, [...process.execArgv, cli, 'start', ...options], {
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
@@ -63,7 +67,7 @@ export class ChildService {
     }
   }
 
-  /** Stops it cleanly. @throws Failure ServiceFailed when it did not end well */
+  /** Stops the service cleanly. @throws Failure ServiceFailed if it exited with an error */
   async stop(): Promise<void> {
     if (this.child.exitCode === null && this.child.signalCode === null) {
       const exited = once(this.child, 'exit');
@@ -78,14 +82,14 @@ export class ChildService {
       );
   }
 
-  /** Whatever happened: nothing of it stays. */
+  /** Kills the service and deletes its data. */
   discard(): void {
     this.child.kill('SIGKILL');
     rmSync(this.config.data, { recursive: true, force: true });
   }
 }
 
-/** What replicas have in common, although there is one alone. */
+/** EventStoreDB requires shared keys and evidence, even with a single replica. */
 const sharing = (data: string): string[] => [
   '--shared',
   '--secrets',

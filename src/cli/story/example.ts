@@ -1,4 +1,4 @@
-// The example's data: the story, played once into a directory of its own, and who of its people visitors can be.
+// Creates the example's data by playing the story once, and lists the people that visitors can sign in as.
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,15 +14,15 @@ import { ServiceClient } from '../service-client.ts';
 import { note, Progress } from '../terminal.ts';
 import { readStory, YEAR } from './files.ts';
 
-/** Says what the directory is. */
+/** This file marks a directory as holding the example. */
 const FILE = 'example.json';
 
 export interface Example extends ExampleCast {
-  /** Hash of the story that was played: where there is another one by now, the example is made anew. */
+  /** The hash of the story that was played. If the story has changed since, the example is recreated. */
   readonly story: string;
 }
 
-/** A part as the story has it: names of the play file. */
+/** A character as the story defines it, with the play file's variable names in place of ids. */
 interface StoryPart extends Pick<ExamplePart, 'key' | 'party'> {
   readonly name: string;
   readonly fullName: string;
@@ -32,7 +32,10 @@ const PARTS = 'parts.json';
 
 const storyHash = (): string => hash('sha256', readStory(YEAR) + readStory(PARTS));
 
-/** The example in a directory; undefined where there is none yet, or one of another story. @throws ConfigError where there is something else */
+/**
+ * Reads the example in a directory. Returns undefined if there is none, or it is from another story.
+ * @throws ConfigError if the directory holds something else
+ */
 export function exampleIn(directory: string): Example | undefined {
   const file = join(directory, FILE);
   if (existsSync(file)) {
@@ -47,7 +50,10 @@ export function exampleIn(directory: string): Example | undefined {
   return undefined;
 }
 
-/** Plays the story beside the directory and puts it there when it is whole. @throws LogLocked while another process makes it, or serves it */
+/**
+ * Plays the story into a temporary directory, then moves that into place.
+ * @throws LogLocked if another process is creating or serving the example
+ */
 export async function makeExample(directory: string): Promise<Example> {
   const making = `${directory}.making`;
   assertIdle(directory);

@@ -1,4 +1,4 @@
-// The story's files, which story/write.ts has written.
+// Locates and reads the story's generated files.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 

@@ -1,4 +1,4 @@
-// Three questions of the past, put to the service as it stands at the end of the year.
+// Asks the service three questions about the past, once the story's year has been played.
 import { outcomeOf, type DecisionRule } from '#community';
 import { Failure } from '../failure.ts';
 import type { Player } from '../play/player.ts';

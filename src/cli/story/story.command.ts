@@ -1,4 +1,4 @@
-// `story`: a year of a community on a service of its own, told, asked about, and built again from its log.
+// The `story` command: plays a community's year on a temporary service, queries its past, and rebuilds its views.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -21,11 +21,8 @@ import { askOfThePast } from './questions.ts';
 export function addStoryCommand(program: Command): void {
   program
     .command('story')
-    .description('Play a year of a community on a service of its own, ask of its past, and build its views again')
-    .option(
-      '--event-log <URL>',
-      'EventStoreDB to play it on, esdb://…, under a name of its own; by default a local log',
-    )
+    .description('Play a year in an example community on a temporary service, query its past, and rebuild its views')
+    .option('--event-log <URL>', 'play it on this EventStoreDB (esdb://…), in a new namespace, instead of a local log')
     .action(async ({ eventLog }: { readonly eventLog?: string }) => {
       const started = systemClock.monotonic();
       const lines = parsePlay(readStory(YEAR), YEAR);
@@ -68,7 +65,7 @@ async function tell({ url, config }: ChildService, lines: readonly PlacedLine[])
   await askOfThePast(player);
 }
 
-/** Compares what the service left with the log, throws it away, builds it anew, and compares again. */
+/** Verifies the service's views against the log, then deletes them, rebuilds them and verifies them again. */
 async function rebuildAndCompare({ config }: ChildService): Promise<void> {
   say('\nEvery view as the service kept it over the year, compared row by row with what the log alone makes of it:\n');
   sayVerified(await verifyHere(config, undefined, () => {}));

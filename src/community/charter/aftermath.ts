@@ -1,10 +1,15 @@
-// Rules of the time between a certificate and its enactment: contest, timelock, veto and disputes. Each is off where the charter does not say it.
+// Rules for the time between certifying a vote and enacting it: contest period, timelock, veto and disputes. Each is
+// off unless the charter sets it.
 import { msOfDuration, type Duration } from '#kernel';
 import { faultOf, type DecisionRule } from './decision-rule.ts';
 
 /**
- * breaks-charter: against the charter as it is · harm-to-persons · irreversible-harm: to the commons, beyond repair · flawed-procedure: how it came about ·
- * unlawful: against law that binds the community.
+ * The grounds for a veto:
+ * - breaks-charter: it violates the current charter
+ * - harm-to-persons: it would harm people
+ * - irreversible-harm: it would damage the commons beyond repair
+ * - flawed-procedure: it was not decided properly
+ * - unlawful: it breaks a law that binds the community
  */
 export const VETO_GROUNDS = [
   'breaks-charter',
@@ -16,35 +21,38 @@ export const VETO_GROUNDS = [
 export type VetoGround = (typeof VETO_GROUNDS)[number];
 
 export interface VetoRule {
-  /** So many of them stop a proposal; 0: there is no veto. */
+  /** The number of guardians needed to veto a proposal. 0 disables vetoes. */
   readonly guardians: number;
-  /** On these grounds and no others. */
+  /** The only grounds that guardians may give. */
   readonly grounds: readonly VetoGround[];
-  /** How long they have; enactment waits for it. */
+  /** How long guardians have to veto. Enactment waits until then. */
   readonly window: Duration;
-  /** The rule by which the roll overrides them. */
+  /** The decision rule for a vote to override a veto. */
   readonly override: DecisionRule;
 }
 
 export interface DisputeRule {
-  /** Drawn by lot for each dispute; 0: there are none. */
+  /** The number of arbiters drawn at random for each dispute. 0 disables disputes. */
   readonly arbiters: number;
-  /** How long they have; enactment waits for it. */
+  /** How long arbiters have to rule. Enactment waits for them. */
   readonly ruling: Duration;
 }
 
-/** Times by class of proposal; a class that is not named has none. */
+/** A waiting time for each class of proposal. A missing class has no wait. */
 export type TimesByClass = { readonly ordinary?: Duration; readonly charter?: Duration };
 
 export interface ContestTimes extends TimesByClass {
-  /** After a close vote of whatever class, at the least, where there are disputes. Not where votes are open for less: who decides within hours does not wait for days. */
+  /**
+   * The minimum contest period after a close result, for any class. It applies only if disputes are enabled and the
+   * voting period is at least this long: a community that votes within hours should not wait for days.
+   */
   readonly close?: Duration;
 }
 
 export interface AftermathRules {
-  /** After a certificate: how long it can be disputed, with enactment waiting. */
+  /** How long a certified result can be disputed. Enactment waits until then. */
   readonly contest?: ContestTimes;
-  /** Between the end of the contest and enactment. */
+  /** The delay between the end of the contest period and enactment. */
   readonly timelock?: TimesByClass;
   readonly veto?: VetoRule;
   readonly disputes?: DisputeRule;
@@ -62,7 +70,7 @@ const within = (duration: Duration, least: number, most: number): boolean => {
 
 const isCount = (value: number, most: number): boolean => Number.isSafeInteger(value) && value >= 0 && value <= most;
 
-/** What is wrong with these rules as a sentence; undefined when a community can live under them. */
+/** Returns a sentence that says what is wrong with these rules, or undefined if they are valid. */
 export function faultOfAftermath({ contest = {}, timelock = {}, veto, disputes }: AftermathRules): string | undefined {
   for (const [name, times] of Object.entries({ contest, timelock })) {
     if (
@@ -84,7 +92,7 @@ export function faultOfAftermath({ contest = {}, timelock = {}, veto, disputes }
   return within(disputes.ruling, 1_000, LONGEST_WAIT) ? undefined : 'arbiters have between 1 second and 90 days';
 }
 
-/** The rules said in one way, so that two that say the same are equal. */
+/** Normalises the rules, so that equivalent rules compare as equal. */
 export function aftermathInOneWay(
   { contest = {}, timelock = {}, veto, disputes }: AftermathRules,
   decision: (rule: DecisionRule) => unknown,

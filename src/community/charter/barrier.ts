@@ -1,24 +1,29 @@
-// Barriers: by order of a vote, goods do not leave the community's hands for a time. Those that are raised stand in the charter, on which every
-// movement is decided.
+// Barriers: a vote can stop materials from leaving the community for a time. Raised barriers are stored in the charter,
+// because every movement is checked against it.
 import type { Event, Instant, Recorded } from '#kernel';
 import type { Unratified } from './emergency.ts';
 
-/** What a barrier keeps in, and from whom. */
+/** Which materials a barrier covers, and which parties may not receive them. */
 export interface BarrierScope {
-  /** Codes of the community's catalogue. */
+  /** Material codes from the community's catalogue. */
   readonly materials: readonly string[] | 'all';
-  /** PartyIds of registered parties, or every party outside the community. */
+  /** Ids of registered parties, or every party outside the community. */
   readonly parties: readonly string[] | 'all-external';
-  /** PartyIds that it lets through. */
+  /** Ids of the parties that are exempt. */
   readonly exceptions: readonly string[];
 }
 
-/** Goods that a carrier has when it is raised: they may still be handed over, or only come back. */
+/**
+ * What happens to goods already with a carrier when a barrier is raised: they may be delivered, or must be returned.
+ */
 export const TRANSITS = ['finish', 'return'] as const;
 export type Transit = (typeof TRANSITS)[number];
 
 export type BarrierEvent =
-  /** `proposal`: what the barrier goes by. That is the proposal which raised it, or, where there is a `by`, no proposal at all, but that guardian's order. */
+  /**
+   * `proposal` is the barrier's id. It is the id of the proposal that raised it or, if `by` is set, of that guardian's
+   * order.
+   */
   | Event<
       'BarrierRaised',
       Unratified & {
@@ -32,7 +37,10 @@ export type BarrierEvent =
         readonly charterRevision: number;
       }
     >
-  /** `until`: lifted in an emergency, it stands again from then on, unless an ordinary vote ratifies that. */
+  /**
+   * `until` is set if an emergency session lifted the barrier. It returns at that time unless an ordinary vote ratifies
+   * the lifting.
+   */
   | Event<
       'BarrierLifted',
       {
@@ -42,9 +50,9 @@ export type BarrierEvent =
         readonly charterRevision: number;
       }
     >
-  /** The time for which it was lifted is over. */
+  /** A temporary lifting has expired, so the barrier applies again. */
   | Event<'BarrierRestored', { readonly barrier: string; readonly charterRevision: number }>
-  /** Its time was over. */
+  /** The barrier has expired. */
   | Event<'BarrierEnded', { readonly barrier: string; readonly charterRevision: number }>;
 
 export const barrierEvents = {
@@ -61,17 +69,15 @@ export interface Barrier extends Unratified {
   readonly scope: BarrierScope;
   readonly transit: Transit;
   readonly until: Instant;
-  /** Log position from which it stands. */
+  /** Log position at which the barrier was raised. */
   readonly since: number;
-  /** Lifted in an emergency: by which proposal, and until when. */
+  /** Set if an emergency session lifted the barrier: the proposal's id, and when the lifting expires. */
   readonly lifted?: { readonly by: string; readonly until: Instant };
 }
 
-/** Which barrier an event is about. */
 export const barrierOf = (event: BarrierEvent): string =>
   event.type === 'BarrierRaised' ? event.data.proposal : event.data.barrier;
 
-/** The charter's barriers after one of their events. */
 export function barriersAfter(barriers: readonly Barrier[], event: Recorded<BarrierEvent>): readonly Barrier[] {
   const id = barrierOf(event);
   if (event.type === 'BarrierRaised') {
@@ -101,24 +107,25 @@ export function barriersAfter(barriers: readonly Barrier[], event: Recorded<Barr
   });
 }
 
-/** Barriers as they stand at an instant: to the instant, whenever their end is written down. */
+/**
+ * The barriers in force at the given time. It compares timestamps, so it is exact even before an expiry is recorded.
+ */
 export const raisedAt = (barriers: readonly Barrier[], at: Instant): readonly Barrier[] =>
   barriers.filter(({ until, lifted }) => at < until && (!lifted || at >= lifted.until));
 
-/** Goods would come from the community's hands into those of a party outside. */
+/** A movement of goods from the community to an outside party. */
 export interface Crossing {
   readonly material: string;
-  /** PartyId of who would get them. */
+  /** Id of the receiving party. */
   readonly party: string;
-  /** Position from which a carrier has had them; absent where none has. */
+  /** Log position at which a carrier took the goods. Absent if they are not in transit. */
   readonly inTransitSince?: number;
 }
 
-/** The barrier as a sentence for people. */
+/** Describes the barrier in one English sentence. */
 export const wordsOfBarrier = ({ scope: { materials, parties }, title, until }: Barrier): string =>
   `${materials === 'all' ? 'No material' : `Nothing of ${materials.join(', ')}`} leaves the community’s hands for ${parties === 'all-external' ? 'parties outside' : 'the parties it lists'} until ${until} (barrier “${title}”).`;
 
-/** Whether it is about a material. */
 export const keepsIn = ({ scope: { materials } }: Pick<Barrier, 'scope'>, material: string): boolean =>
   materials === 'all' || materials.includes(material);
 

@@ -1,4 +1,4 @@
-// The catalogue of materials: one stream per code. What lots are of and clauses are about.
+// The catalogue of materials, with one stream per material code. Lots and clauses refer to these codes.
 import { describeEvents, type Event, type Fold, type Recorded } from '#kernel';
 import type { ProposedName } from './renaming.ts';
 
@@ -6,7 +6,7 @@ export type MaterialCode = string;
 
 export const materialStream = (material: MaterialCode): string => `material-${material}`;
 
-/** Either a code of the European list of waste (six digits, `*` = hazardous) or a class of product. */
+/** A material has either a European List of Waste code (six digits, `*` = hazardous) or a product class. */
 type MaterialRegistered = Event<
   'MaterialRegistered',
   { readonly material: MaterialCode; readonly name: string } & (

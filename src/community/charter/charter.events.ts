@@ -1,4 +1,4 @@
-// What happens to the charter: one quiet stream.
+// The charter's events. They all go to one stream, which rarely changes.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Sealed } from '#runtime';
 import { barrierEvents, type BarrierEvent } from './barrier.ts';
@@ -8,7 +8,7 @@ import { holdEvents, type HoldEvent } from './hold.ts';
 import type { Order } from './order.ts';
 import type { Rules } from './rules.ts';
 
-/** An invited founder's seat: taken by who accepts the invitation. */
+/** An invitation to become a founder. Whoever accepts it takes that seat. */
 export interface FounderInvitation {
   readonly invitation: string;
   /** SHA-256 of the code, 64 hexadecimal digits. */
@@ -16,7 +16,7 @@ export interface FounderInvitation {
   readonly expiresAt: Instant;
 }
 
-/** Why a clause may be suspended: nothing else is a reason. */
+/** The only grounds on which a clause may be suspended. */
 export const SUSPENSION_GROUNDS = [
   'endangers-people',
   'hits-whom-it-should-not',
@@ -25,22 +25,24 @@ export const SUSPENSION_GROUNDS = [
 ] as const;
 export type SuspensionGround = (typeof SUSPENSION_GROUNDS)[number];
 
-/** Where a protocol comes from that another community had before: by its proposer’s word, which everybody can check there. */
+/** The source of a protocol adopted from another community. The proposer states it, and anyone can check it there. */
 export interface ProtocolOrigin {
-  /** Its name, or its address on the net. */
+  /** The other community's name or web address. */
   readonly community: string;
-  /** Code of the protocol there. */
+  /** The protocol's code in that community. */
   readonly protocol: string;
-  /** Content hash of its text, as the freeze there has stated it. */
+  /** Content hash of the text, as recorded when that community froze it. */
   readonly textHash: string;
-  /** The protocol's public page there. */
+  /** URL of the protocol's public page in that community. */
   readonly address?: string;
 }
 
-/** A part of the charter that can be changed apart from the others. */
+/** A part of the charter that can change independently of the others. */
 export type Touched = 'rules' | `protocol ${string}` | `barrier ${string}`;
 
-/** What holds in communities that were founded before these could be said: for good, whatever is usual later. */
+/**
+ * Defaults for communities founded before these rules existed. They must never change, even if the current defaults do.
+ */
 const UNSAID = {
   charter: { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } },
   lateSwing: { n: 0, d: 1 },
@@ -64,7 +66,7 @@ export type CharterEvent =
   | Event<
       'CommunityFounded',
       {
-        /** The community's id, also as a party. */
+        /** The community's id, which is also its party id. */
         readonly community: string;
         readonly name: string;
         readonly timeZone: string;
@@ -78,7 +80,7 @@ export type CharterEvent =
         readonly foundersAreKeepers?: true;
       }
     >
-  /** The invitation `replaces` was not used in time: its seat is offered anew. */
+  /** A founder's seat is offered again. `replaces` is the earlier invitation, which expired or was lost. */
   | Event<'FounderInvitationReplaced', FounderInvitation & { readonly replaces: string }>
   | Event<'CharterAccepted', { readonly person: string; readonly certificate: 1; readonly invitation?: string }>
   | Event<'CommunityInForce', { readonly community: string; readonly founders: readonly string[] }>
@@ -86,15 +88,15 @@ export type CharterEvent =
       'ProtocolEnacted',
       Unratified & {
         readonly proposal: string;
-        /** Code of the protocol, chosen by who drafted it. */
+        /** The protocol's code, chosen by its author. */
         readonly protocol: string;
         readonly title: string;
         readonly prose: string;
         readonly clauses: readonly Clause[];
         readonly origin?: ProtocolOrigin;
-        /** When it ends by itself. */
+        /** When the protocol expires. */
         readonly until?: Instant;
-        /** Of the charter with this protocol in it. */
+        /** The charter revision that this enactment created. */
         readonly charterRevision: number;
       }
     >
@@ -102,11 +104,13 @@ export type CharterEvent =
       'ProtocolRepealed',
       { readonly proposal: string; readonly protocol: string; readonly charterRevision: number }
     >
-  /** It will end by itself, unless it is renewed. */
+  /** Warns that the protocol will expire unless it is renewed. */
   | Event<'SunsetAnnounced', { readonly proposal: string; readonly protocol: string; readonly until: Instant }>
-  /** Its time was over; `proposal` is the one that had put it in force. */
+  /** The protocol has expired. `proposal` is the one that enacted it. */
   | Event<'ProtocolEnded', { readonly proposal: string; readonly protocol: string; readonly charterRevision: number }>
-  /** A guardian found the clause faulty: it is suspended, for a time. `charterRevision` is the one that its text made. */
+  /**
+   * A guardian has temporarily suspended a faulty clause. `charterRevision` is the revision that enacted its protocol.
+   */
   | Event<
       'ClauseSuspended',
       {
@@ -118,7 +122,7 @@ export type CharterEvent =
         readonly until: Instant;
       }
     >
-  /** A vote has let the suspension stand, for longer. */
+  /** A vote has confirmed the suspension and extended it. */
   | Event<
       'SuspensionRatified',
       {
@@ -129,16 +133,18 @@ export type CharterEvent =
         readonly until: Instant;
       }
     >
-  /** The time is over: where its text is still in force, the clause binds again. */
+  /** The suspension has expired. The clause applies again if its protocol is still in force. */
   | Event<'SuspensionEnded', { readonly protocol: string; readonly clause: string; readonly charterRevision: number }>
-  /** `rules`: all of them, as they are from here on. */
+  /** `rules` is the complete new set of rules. */
   | Event<'RulesChanged', { readonly proposal: string; readonly rules: Rules; readonly charterRevision: number }>
   | Event<'ResolutionAdopted', { readonly proposal: string; readonly title: string; readonly prose: string }>
-  /** What was decided about a person or a party, to be carried out there. The charter itself stays as it is. */
+  /**
+   * A vote's decision about a person or a party, to be carried out on their own stream. The charter does not change.
+   */
   | Event<'MeasureOrdered', { readonly proposal: string; readonly order: Order }>
   /**
-   * What passed was written against a part of the charter that has moved since: nothing is overwritten. `clauses`: those that say something else since;
-   * `by`: the proposal that it is superseded by, where there is nothing left to be done.
+   * A passed proposal was not enacted, because its part of the charter changed after the text was frozen. `clauses`
+   * lists the clauses that changed. `by` is the proposal that superseded it, if nothing is left to enact.
    */
   | Event<
       'EnactmentRefused',

@@ -1,5 +1,5 @@
-// The charter: one quiet stream that says which community this is and which protocols are in force. Enactment and every
-// movement of material are guarded on it.
+// The charter's state: the community's identity, its rules and the protocols in force. It is one stream that rarely
+// changes. Every enactment and every movement of material is guarded on that stream.
 import { canonicalJson, contentHash, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Sealed } from '#runtime';
 import { barrierOf, barriersAfter, raisedAt, type Barrier } from './barrier.ts';
@@ -20,44 +20,47 @@ export interface ProtocolInForce {
   readonly clauses: readonly Clause[];
   /** The proposal whose vote enacted it. */
   readonly proposal: string;
-  /** Charter revision that its enactment made. */
+  /** The charter revision that its enactment created. */
   readonly charterRevision: number;
-  /** Log position from which it binds. */
+  /** Log position at which the protocol came into force. */
   readonly since: number;
-  /** By id: since when each clause has said what it says, in this text and in those before it. */
+  /**
+   * For each clause id, when its current wording came into force. A new text that keeps a clause unchanged keeps its
+   * date.
+   */
   readonly clausesSince: Readonly<Record<string, Instant>>;
-  /** By id: the charter revision with which it came to say so. */
+  /** For each clause id, the charter revision that introduced its current wording. */
   readonly clausesFrom: Readonly<Record<string, number>>;
   readonly until?: Instant;
 }
 
-/** A clause of a text in force was suspended, whether that is over or not. */
+/** A current or past suspension of a clause whose protocol is still in force. */
 export interface Suspension {
   readonly protocol: string;
   readonly clause: string;
   readonly until: Instant;
   readonly over: boolean;
-  /** When it was for the first time. */
+  /** When the clause was first suspended. */
   readonly since: Instant;
-  /** Guardians who have suspended it, each once. */
+  /** The guardians who have suspended this clause. Each may do so only once. */
   readonly by: readonly PersonId[];
-  /** The proposal by whose vote it stands for longer, and until when it did before. */
+  /** Set if a vote extended the suspension: the proposal's id, and the previous end time. */
   readonly ratified?: { readonly by: string; readonly before: Instant };
 }
 
-/** The revision that an enactment made, or the one that it ran into. */
+/** The result of trying to enact a proposal: the revision that it created, or the one that it conflicted with. */
 interface Settled {
   readonly charterRevision: number;
-  /** What had moved, where that kept it from being enacted … */
+  /** The part of the charter that had changed, if that prevented the enactment. */
   readonly refused?: Touched;
   readonly superseded?: true;
   readonly clauses?: readonly string[];
   readonly by?: string;
-  /** … since this revision. */
+  /** If enactment was refused, the revision that the proposal was frozen against. */
   readonly frozenAt?: number;
-  /** What is to be carried out elsewhere. */
+  /** The order to carry out on a person's or a party's stream. */
   readonly ordered?: Order;
-  /** Why it could not be done, by the name of the refusal. */
+  /** The name of the rejection, if the measure could not be carried out. */
   readonly cause?: string;
 }
 
@@ -74,20 +77,20 @@ export type Charter =
       readonly firstFounder: string;
       readonly firstFounderName: Sealed;
       readonly foundersAreKeepers?: true;
-      /** Seats not yet taken by an accepted charter. */
+      /** Founders' seats whose holders have not yet accepted the charter. */
       readonly openSeats: readonly FounderInvitation[];
       /** Founders who accepted the charter, in order. */
       readonly founders: readonly string[];
-      /** 1 at founding, one more with each measure that changes it. */
+      /** Starts at 1, and goes up with each measure that changes the charter. */
       readonly revision: number;
-      /** By proposal: how the charter dealt with it last. */
+      /** The latest enactment result for each proposal id. */
       readonly settled: Readonly<Record<string, Settled>>;
-      /** Of clauses of the texts in force. */
+      /** Suspensions of clauses in the protocols in force. */
       readonly suspensions: readonly Suspension[];
       readonly holds?: readonly Hold[];
-      /** The revision at which a part last changed; what is not here never has since the founding. */
+      /** The revision at which each part last changed. A missing part has not changed since the founding. */
       readonly moved: Readonly<Partial<Record<Touched, number>>>;
-      /** The proposal that changed it then; none where it ended by itself. */
+      /** The proposal that last changed each part. Missing if the part simply expired. */
       readonly movers: Readonly<Partial<Record<Touched, string>>>;
     });
 
@@ -95,14 +98,12 @@ export type CharterInForce = Extract<Charter, { status: 'forming' | 'in-force' }
 
 export const isInForce = (state: Charter): state is CharterInForce => state.status === 'in-force';
 
-/** The text in force under a protocol's code. */
 export const inForceAs = (state: Charter, protocol: string): ProtocolInForce | undefined =>
   state.status === 'absent' ? undefined : state.protocols.find((one) => one.protocol === protocol);
 
-/** Whether a suspension keeps its clause from binding at an instant. */
 const isStanding = ({ over, until }: Suspension, at: Instant): boolean => !over && at < until;
 
-/** The protocols in force as they bind at an instant. */
+/** The protocols in force, each with the clauses that are suspended at the given time. */
 export const bindingsOf = (state: Charter, at: Instant): readonly Binding[] =>
   state.status === 'absent'
     ? []
@@ -115,15 +116,15 @@ export const bindingsOf = (state: Charter, at: Instant): readonly Binding[] =>
           : { protocol, title, clauses, since, suspended };
       });
 
-/** Whether there is a barrier that a vote can lift: one that stands, or will again. */
+/** A vote can lift any barrier that has not expired, even one that is temporarily lifted already. */
 export const isLiftable = (state: Charter, barrier: string, at: Instant): boolean =>
   state.status !== 'absent' && state.barriers.some((one) => one.barrier === barrier && at < one.until);
 
-/** The barriers that stand at an instant. */
+/** The barriers in force at the given time. */
 export const barriersRaised = (state: Charter, at: Instant): readonly Barrier[] =>
   state.status === 'absent' ? [] : raisedAt(state.barriers, at);
 
-/** The clauses in force about a material, of whatever protocols. */
+/** The clauses that cover a material, across all protocols in force. */
 export const clausesOn = (state: Charter, material: string): readonly Clause[] =>
   state.status === 'absent'
     ? []
@@ -136,13 +137,13 @@ export const quotasOn = (state: Charter, material: string): readonly Quota[] =>
 export const lastMoved = (state: Charter, touched: Touched): number =>
   state.status === 'absent' ? 0 : (state.moved[touched] ?? 0);
 
-/** Clauses of a protocol in force that say what they say only since after an instant, in ms. */
+/** Ids of a protocol's clauses whose wording changed after `time`, which is in ms. */
 export const clausesMovedSince = (state: Charter, protocol: string, time: number): readonly string[] =>
   Object.entries(inForceAs(state, protocol)?.clausesSince ?? {}).flatMap(([clause, since]) =>
     msOf(since) > time ? clause : [],
   );
 
-/** The suspension that keeps a clause from binding at an instant; undefined where none does. */
+/** The clause's active suspension at the given time, if any. */
 export const suspensionOf = (
   { suspensions }: Pick<CharterInForce, 'suspensions'>,
   { protocol, clause }: Pick<Suspension, 'protocol' | 'clause'>,
@@ -150,7 +151,7 @@ export const suspensionOf = (
 ): Suspension | undefined =>
   suspensions.find((one) => one.protocol === protocol && one.clause === clause && isStanding(one, at));
 
-/** The proposal that last changed a part; undefined where none has, or it ended by itself. */
+/** The proposal that last changed a part. Undefined if none has, or if the part simply expired. */
 export const lastMoverOf = (state: Charter, touched: Touched): string | undefined =>
   state.status === 'absent' ? undefined : state.movers[touched];
 
@@ -171,7 +172,6 @@ const settledAs = (state: Present, proposal: string, settled: Settled): Present 
   settled: { ...state.settled, [proposal]: settled },
 });
 
-/** The charter after a proposal changed a part of it. */
 const movedBy = (state: Present, proposal: string, touched: Touched, charterRevision: number): Present =>
   settledAs(partMoved(state, touched, charterRevision, proposal), proposal, { charterRevision });
 
@@ -181,7 +181,7 @@ const without = (state: Present, protocol: string): Present => ({
   suspensions: state.suspensions.filter((one) => one.protocol !== protocol),
 });
 
-/** A clause that is taken over as it was has been in force all along. */
+/** Works out when each clause came into force. An unchanged clause keeps its original date and revision. */
 function sinceWhen(
   state: Present,
   { data: { protocol, clauses, charterRevision }, time }: Recorded<Extract<CharterEvent, { type: 'ProtocolEnacted' }>>,
@@ -228,8 +228,9 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
 }
 
 /**
- * Whether an emergency lifts a barrier for a time, or something ends that one had decided. Neither the beginning nor the end of what it decides moves a part
- * of the charter: else a few could make a vote of all on the same part be held anew.
+ * Whether the event temporarily lifts a barrier, or ends something that an emergency session decided. Emergency
+ * decisions never mark a part of the charter as changed. Otherwise a few people could force a full vote on the same
+ * part to be repeated.
  */
 const passes = ({ emergencies }: Present, event: CharterEvent): boolean =>
   (event.type === 'BarrierLifted' && event.data.until !== undefined) ||
@@ -329,7 +330,7 @@ function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type:
         charterRevision: state.revision,
       });
       const text = kept.protocols.find((one) => one.proposal === decision);
-      // From here on it is a text like any other, from the revision that it made.
+      // Once ratified, the protocol counts as an ordinary change, made at the revision that enacted it.
       return text
         ? { ...partMoved(kept, `protocol ${text.protocol}`, text.charterRevision, decision), revision: state.revision }
         : kept;

@@ -1,4 +1,4 @@
-// What protocols and measures say. Lists come in as they are to be read.
+// Texts that describe clauses and measures. Lists are passed in already formatted.
 
 const ROLES = {
   member: 'member',
@@ -36,7 +36,7 @@ export const clauses = {
     `Whoever holds or gets ${materials} reports every ${time}: ${report}.`,
   exempt: (parties: string) => `This does not apply to ${parties}.`,
   overdue: 'Whoever is late with a report gets no more until they have filed it.',
-  /** Kinds of measures that are neither words nor protocols. */
+  /** Sentences that describe the effects of measures, other than a protocol's clauses. */
   measure: {
     repeal: (title: string) => `“${title}” is repealed, and no longer binds anybody.`,
     term: (day: string) => `The term ends on ${day}.`,

@@ -1,4 +1,5 @@
-// Clauses: what of a protocol the machine holds people to. Versioned data: a part that an older clause does not have is absent.
+// Clauses: the parts of a protocol that the service enforces. They are stored in events, so older clauses lack fields
+// that were added later.
 import { isUuid, type Duration, type Instant, type Quantity, type Role } from '#kernel';
 import type { Fraction } from './decision-rule.ts';
 
@@ -9,34 +10,34 @@ interface Of<Kind extends string> {
 }
 
 interface OnMaterials {
-  /** Codes of the community's catalogue. */
+  /** Material codes from the community's catalogue. */
   readonly materials: readonly string[] | 'all';
 }
 
-/** A clause on who may get the materials. It also binds whatever is made of them. */
+/** A clause that limits who may receive the materials. It also covers products made from them. */
 interface Restriction extends OnMaterials {
-  /** It binds only the materials that it names. */
+  /** If true, products made from the materials are exempt. */
   readonly freesProducts?: boolean;
 }
 
-/** Materials that external parties may not acquire, be it as owner or as custodian. */
+/** Bars external parties from acquiring the materials, whether as owner or as custodian. */
 export interface Untouchable extends Of<'untouchable'>, Restriction {
-  /** PartyIds that it binds, or every party outside the community. */
+  /** Ids of the barred parties, or every party outside the community. */
   readonly parties: readonly string[] | 'all-external';
-  /** PartyIds that this clause, and only this one, leaves free. */
+  /** Ids of the parties exempt from this clause. Other clauses still apply to them. */
   readonly exceptions: readonly string[];
-  /** PartyIds that may take custody under consignment, and never ownership. */
+  /** Ids of the parties that may carry the materials on consignment, but never own them. */
   readonly carriers?: readonly string[];
-  /** A party that is free while another protocol is in force: its mandate. */
+  /** Parties that are exempt for as long as another named protocol is in force. */
   readonly mandates?: readonly Mandate[];
-  /** Parties that may take so much and no more. */
+  /** Parties that may take a limited amount. */
   readonly quotas?: readonly Quota[];
 }
 
-/** What a party, together with its declared affiliates, may take over of a clause's materials within any time of this length. */
+/** The most that a party and its declared affiliates may take of a clause's materials within any rolling `window`. */
 export interface Quota {
   readonly party: string;
-  /** A mass. */
+  /** Always a mass. */
   readonly quantity: Quantity;
   readonly window: Duration;
 }
@@ -47,74 +48,79 @@ export interface Mandate {
   readonly protocol: string;
 }
 
-/** Who may take the materials over: persons with one of these roles. */
+/** Only a person with one of these roles may take custody of the materials. */
 export interface CertifiedKeeper extends Of<'certified-keeper'>, Restriction {
   readonly roles: readonly Role[];
-  /** PartyIds that take over through whom they like. */
+  /** Ids of the parties that may take custody without one of the roles. */
   readonly exceptions?: readonly string[];
 }
 
-/** What passes from hand to hand does so before a second person. */
+/** A second person must confirm every handover of the materials. */
 export interface TwoPerson extends Of<'two-person'>, Restriction {
-  /** What the second person has to be. */
+  /** The role that the second person must hold. */
   readonly second: Role;
 }
 
-/** Longest time with one custodian. Who has had something for longer gets no more of it until that is handed over. */
+/**
+ * Limits how long one custodian may hold the materials. A party over the limit gets no more until it hands them over.
+ */
 export interface Dwell extends Of<'dwell'>, OnMaterials {
   readonly longest: Duration;
-  /** PartyIds with whom it may stay. */
+  /** Ids of the parties that have no time limit. */
   readonly exceptions?: readonly string[];
 }
 
-/** To whom or for what the community gives away what comes in of the materials: at most so much of it each. */
+/** Shares out the incoming materials among parties or purposes. Each may receive at most its share. */
 export interface Allocation extends Of<'allocation'>, OnMaterials {
-  /** `to`: a PartyId, or the code of a purpose that an offer names. */
+  /** `to` is a party's id, or the code of a purpose that an offer names. */
   readonly shares: readonly { readonly to: string; readonly share: Fraction }[];
-  /** What came in during so many days is shared out, today included. */
+  /** Shares are calculated from the intake of this many days, including today. */
   readonly days: number;
 }
 
-/** So many refused requests of a party within a time close materials to it for a time: from the request that closed them. */
+/**
+ * Locks a party out after `attempts` refused requests `within` a period. The lockout runs for `lasting`, from the last
+ * of them.
+ */
 export interface Closure {
   readonly attempts: number;
   readonly within: Duration;
   readonly lasting: Duration;
 }
 
-/** How the materials are closed when somebody tries to get them out. */
+/** Extra restrictions that apply when somebody tries to get the materials out of the community. */
 export interface BarrierResponse extends Of<'barrier-response'>, Restriction {
   readonly closes?: Closure;
-  /** While a barrier keeps the materials in, who takes them over has one of these roles. */
+  /** While a barrier covers the materials, only a person with one of these roles may take custody. */
   readonly hands?: readonly Role[];
 }
 
-/** A report that is due again and again, from who holds or gets the materials. */
+/** Requires a regular report from every party that holds or receives the materials. */
 export interface Reporting extends Of<'reporting'>, OnMaterials {
-  /** What is to be reported, in words. */
+  /** A description of what the report must cover. */
   readonly report: string;
   readonly every: Duration;
-  /** Who is overdue with it gets no more of the materials until it has reported. */
+  /** If true, a party with an overdue report gets no more of the materials until it reports. */
   readonly closes?: boolean;
-  /** PartyIds that need not report. */
+  /** Ids of the parties that need not report. */
   readonly exceptions?: readonly string[];
 }
 
 export type Clause = Untouchable | CertifiedKeeper | TwoPerson | Dwell | Allocation | BarrierResponse | Reporting;
 export type ClauseKind = Clause['kind'];
 
-/** A protocol's clauses as they bind. */
+/** A protocol in force, in the form needed to evaluate its clauses. */
 export interface Binding {
   readonly protocol: string;
   readonly title: string;
   readonly clauses: readonly Clause[];
-  /** By id: since when a clause has said what it says. */
+  /** For each clause id, when its current wording came into force. */
   readonly since?: Readonly<Record<string, Instant>>;
-  /** Ids of those that are suspended. */
+  /** Ids of the suspended clauses. */
   readonly suspended?: readonly string[];
 }
 
-/** PartyIds that a clause names. */
+/** Ids of all the parties that a clause names. */
 export function partiesIn(clause: Clause): readonly string[] {
   switch (clause.kind) {
     case 'untouchable': {
@@ -142,7 +148,7 @@ export const isAbout = ({ materials }: Clause, material: string): boolean =>
 
 export const freesProducts = (clause: Clause): boolean => 'freesProducts' in clause && clause.freesProducts === true;
 
-/** Time limits, reports and shares are about a material as it is, and end when it is used up. */
+/** The kinds of clause that also cover products. Time limits, reports and shares end when the material is used up. */
 const RESTRICTIONS: readonly ClauseKind[] = ['untouchable', 'certified-keeper', 'two-person', 'barrier-response'];
 
 export const bindsProducts = (clause: Clause): boolean => RESTRICTIONS.includes(clause.kind) && !freesProducts(clause);
@@ -158,13 +164,12 @@ export const materialsWithin = ({ material, madeOf = [] }: Composition): readonl
 export const appliesTo = (clause: Clause, { material, madeOf = [] }: Composition): boolean =>
   isAbout(clause, material) || (bindsProducts(clause) && madeOf.some((input) => isAbout(clause, input)));
 
-/** Quotas that clauses give on a material. */
+/** The quotas that the given clauses grant for a material. */
 export const quotasIn = (clauses: readonly Clause[], material: string): readonly Quota[] =>
   clauses.flatMap((clause) =>
     clause.kind === 'untouchable' && isAbout(clause, material) ? (clause.quotas ?? []) : [],
   );
 
-/** Codes of materials that a clause names. */
 export const materialsIn = ({ materials }: Clause): readonly string[] => (materials === 'all' ? [] : materials);
 
 const UNITS = ['days', 'hours', 'minutes', 'seconds'] as const;
@@ -176,7 +181,7 @@ export const lasting = (duration: Duration): string =>
 const listed = (words: readonly string[], last: 'and' | 'or'): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
 
-/** What a clause says, without its place. */
+/** The clause's rule in English, without the protocol's title or the clause's id. */
 function said(clause: Clause): string {
   const materials = clause.materials === 'all' ? 'any material' : clause.materials.join(', ');
   switch (clause.kind) {
@@ -209,6 +214,6 @@ function said(clause: Clause): string {
   }
 }
 
-/** The clause as a sentence for people; parties stay opaque ids. */
+/** Describes a clause in one English sentence, citing its protocol. Parties appear as ids, not names. */
 export const wordsOf = (clause: Clause, title: string): string =>
   `${said(clause)}${freesProducts(clause) ? '; products made of it are exempt' : ''} (“${title}”, clause ${clause.id}).`;

@@ -1,22 +1,25 @@
-// Conflicts: where a new text and the protocols in force undo each other's words. Deny wins, so what one clause means to let through another may
-// keep out; nobody would notice before somebody is refused.
+// Finds conflicts between a proposed protocol and those in force. Any denial wins, so one clause can block what another
+// means to allow. Without this check, nobody would notice until a transfer was refused.
 import type { Role, Instant } from '#kernel';
 import { isAbout, materialsIn, wordsOf, type Binding, type Clause } from './clause.ts';
 import { evaluate, type Acquired, type Movement } from './evaluation.ts';
 
 export interface Conflict {
-  /** Id of the new text's clause. */
+  /** Id of the proposed clause. */
   readonly clause: string;
-  /** The clause in force, and what it says. */
+  /** The protocol in force. `against` is the id of its conflicting clause, and `words` describes that clause. */
   readonly protocol: string;
   readonly against: string;
   readonly words: string;
   /**
-   * denied-here: the new clause lets parties have what the one in force denies them. denied-there: the other way round. other-hands: nobody of one
-   * role alone could take the materials over any more. no-share: who has a share by one of the two has none by the other.
+   * The kind of conflict:
+   * - denied-here: the clause in force bars parties that the proposed clause allows
+   * - denied-there: the proposed clause bars parties that the clause in force allows
+   * - other-hands: the clauses have no role in common, so no single role could take custody
+   * - no-share: a recipient has a share under one clause but none under the other
    */
   readonly how: 'denied-here' | 'denied-there' | 'other-hands' | 'no-share';
-  /** PartyIds, or codes of purposes, that it hits. */
+  /** The affected party ids or purpose codes. */
   readonly hits: readonly string[];
 }
 
@@ -25,7 +28,7 @@ interface Placed {
   readonly clause: Clause;
 }
 
-/** Whom a clause means to let have its materials, and as what. */
+/** The parties that a clause explicitly allows to have its materials, and whether as owner or only as custodian. */
 function meantFor(clause: Clause): readonly { readonly party: string; readonly gets: Acquired }[] {
   if (clause.kind === 'allocation')
     return clause.shares.map(({ to: party }) => ({ party, gets: 'ownership-and-custody' }));
@@ -38,13 +41,13 @@ function meantFor(clause: Clause): readonly { readonly party: string; readonly g
   ];
 }
 
-/** A material that both are about. */
+/** Finds a material that both clauses cover. */
 function shared(a: Clause, b: Clause): string | undefined {
   if (a.materials === 'all') return b.materials === 'all' ? 'anything' : b.materials[0];
   return materialsIn(a).find((material) => isAbout(b, material));
 }
 
-/** Parties that `by` keeps from what `clause` means them to have. */
+/** The parties that the first clause allows but the `blocker` clause bars. */
 function keptFrom(
   { clause }: Placed,
   by: Placed,
@@ -56,7 +59,7 @@ function keptFrom(
   const { quotas = [], mandates = [] } = by.clause;
   const held = { protocol: by.binding.protocol, title: by.binding.title, clauses: [by.clause] };
   return meantFor(clause).flatMap(({ party, gets }) => {
-    // A quota or a mandate lets it through at times.
+    // A party with a quota or a mandate is allowed some of the time, so this is no conflict.
     if ([...quotas, ...mandates].some((one) => one.party === party)) return [];
     const asked: Movement = {
       act: 'acceptance',
@@ -104,7 +107,7 @@ function between(
   ];
 }
 
-/** Conflicts of a text with the protocols in force, but for the one whose place it would take. */
+/** Compares a proposed protocol with every protocol in force, except the one that it would replace. */
 export function conflictsOf(
   proposed: Binding,
   inForce: readonly Binding[],

@@ -1,32 +1,35 @@
-// Decision rules: when a vote has passed. Integer cross-multiplication, no fraction is ever rounded.
+// Decision rules, which say when a vote has passed. Fractions are compared by cross-multiplying, so nothing is rounded.
 
-/** n/d with 0 ≤ n ≤ d, 1 ≤ d ≤ 1,000,000: products with any roll stay exact integers. */
+/** n/d with 0 ≤ n ≤ d and 1 ≤ d ≤ 1,000,000. The limit keeps products with any roll size exact. */
 export interface Fraction {
   readonly n: number;
   readonly d: number;
 }
 
-/** What becomes of as many yes as no under a threshold of at least one half: it passes, or nothing changes and it is told as `Tied`. */
+/** What a tie means when the threshold is "at least half": the proposal passes, or it fails as `Tied`. */
 export const TIE_RULES = ['passes', 'status-quo'] as const;
 export type TieRule = (typeof TIE_RULES)[number];
 
-/** Share of yes among the decisive ballots; `strict` = more than, else at least. `tie` where that is at least one half, and only there. */
+/**
+ * The share of yes among yes and no ballots. `strict` means "more than" instead of "at least". `tie` is set only for
+ * "at least half".
+ */
 export interface Threshold extends Fraction {
   readonly strict: boolean;
   readonly tie?: TieRule;
 }
 
 export interface DecisionRule {
-  /** Share of the roll whose ballots are decisive (yes or no) that makes the vote count. */
+  /** Share of the roll that must vote yes or no for the vote to count. */
   readonly quorum: Fraction;
-  /** Share of the roll with any ballot, abstentions included, that makes the vote count; absent = none is asked for. */
+  /** Share of the roll that must cast any ballot, including abstentions. If absent, there is no minimum. */
   readonly turnout?: Fraction;
   readonly threshold: Threshold;
   /** Share of the whole roll that must say yes. */
   readonly floor: Fraction;
 }
 
-/** So many ballots of yes or no, at least, make a vote count. */
+/** The minimum number of yes or no ballots for a vote to count. */
 export const quorumOf = ({ quorum: { n, d } }: Pick<DecisionRule, 'quorum'>, roll: number): number =>
   Math.ceil((roll * n) / d);
 
@@ -34,7 +37,7 @@ export interface Counts {
   readonly yes: number;
   readonly no: number;
   readonly abstain: number;
-  /** Persons on the roll. */
+  /** The number of people on the roll. */
   readonly roll: number;
 }
 
@@ -56,7 +59,7 @@ const NONE: Fraction = { n: 0, d: 1 };
 
 const isHalf = ({ n, d }: Fraction): boolean => n * 2 === d;
 
-/** What is wrong with a rule as a sentence; undefined when it can decide every vote. */
+/** Returns a sentence that says what is wrong with the rule, or undefined if it can decide every vote. */
 export function faultOf({ quorum, turnout = NONE, threshold, floor }: DecisionRule): string | undefined {
   if (![quorum, turnout, threshold, floor].every(isFraction)) {
     return `quorum, turnout, threshold and floor are fractions n/d of whole numbers with 0 ≤ n ≤ d ≤ ${MOST_IN_A_FRACTION}`;
@@ -71,19 +74,19 @@ export function faultOf({ quorum, turnout = NONE, threshold, floor }: DecisionRu
   return undefined;
 }
 
-/** a/b against n/d, without dividing: negative, zero or positive. b and d positive. */
+/** Compares a/b with n/d without dividing, and returns -1, 0 or 1. Both b and d must be positive. */
 const compareFractions = (a: number, b: number, { n, d }: Fraction): number => {
   const difference = BigInt(a) * BigInt(d) - BigInt(b) * BigInt(n);
   return difference < 0n ? -1 : difference > 0n ? 1 : 0;
 };
 
-/** Whether a part of a whole is at least a share of it. */
+/** Whether `part` is at least the given share of `whole`. */
 export const isShareOf = (part: number, whole: number, share: Fraction): boolean =>
   compareFractions(part, whole, share) >= 0;
 
 const larger = <F extends Fraction>(a: F, b: F): F => (a.n * b.d >= b.n * a.d ? a : b);
 
-/** The rule under which passes what passes under both. */
+/** Combines two rules into one that a proposal passes only if it would pass both. */
 export function stricterOf(a: DecisionRule, b: DecisionRule): DecisionRule {
   const [higher, other] =
     a.threshold.n * b.threshold.d >= b.threshold.n * a.threshold.d
@@ -105,13 +108,13 @@ export function stricterOf(a: DecisionRule, b: DecisionRule): DecisionRule {
   };
 }
 
-/** Whether enough of the roll took part: with decisive ballots, and with any. */
+/** Checks both the quorum (yes and no ballots) and the turnout (all ballots). */
 export const hasQuorum = (
   { quorum, turnout = NONE }: DecisionRule,
   { decisive, any, roll }: { readonly decisive: number; readonly any: number; readonly roll: number },
 ): boolean => compareFractions(decisive, roll, quorum) >= 0 && compareFractions(any, roll, turnout) >= 0;
 
-/** At least one yes, threshold and floor, and the tie rule, in this order. */
+/** A proposal needs at least one yes, and must reach the threshold and the floor. The tie rule is applied last. */
 export function approvalBy(
   { threshold, floor }: DecisionRule,
   { yes, no, roll }: Omit<Counts, 'abstain'>,
@@ -122,7 +125,7 @@ export function approvalBy(
   return yes === no && threshold.tie === 'status-quo' ? 'Tied' : 'passed';
 }
 
-/** Quorum over decisive ballots and over all, then approval. */
+/** Checks the quorum and turnout first, then whether the proposal is approved. */
 export const outcomeOf = (rule: DecisionRule, { yes, no, abstain, roll }: Counts): Outcome =>
   hasQuorum(rule, { decisive: yes + no, any: yes + no + abstain, roll })
     ? approvalBy(rule, { yes, no, roll })

@@ -1,4 +1,4 @@
-// Emergencies: the limits that the charter sets for them, and what they have decided that no ordinary vote has ratified yet.
+// The charter's limits on emergency sessions, and the decisions of theirs that await ratification by an ordinary vote.
 import { after, msOfDuration, type Duration, type Event, type Instant } from '#kernel';
 import type { BarrierScope } from './barrier.ts';
 import type { Clause } from './clause.ts';
@@ -6,19 +6,19 @@ import { faultOf, isFraction, type DecisionRule, type Fraction } from './decisio
 import type { Office } from '../membership/membership.ts';
 
 export interface EmergencyRule {
-  /** Who holds one of these roles convenes and leads a session; empty: there are none. */
+  /** The roles that may convene and chair a session. An empty list disables emergency sessions. */
   readonly conveners: readonly Office[];
-  /** Least time between the call and the session. */
+  /** The minimum time between calling a session and its start. */
   readonly notice: Duration;
   /** How long a vote is open. */
   readonly voting: Duration;
-  /** By those present, with a higher threshold than an ordinary vote. */
+  /** The decision rule, applied to those present. Its threshold must be higher than an ordinary vote's. */
   readonly decision: DecisionRule;
-  /** Share of all who could vote ordinarily that has to be present. */
+  /** Share of the eligible voters that must be present. */
   readonly presence: Fraction;
-  /** How long a decision holds at the most, unless an ordinary vote ratifies it. */
+  /** The longest that a decision lasts unless an ordinary vote ratifies it. */
   readonly effect: Duration;
-  /** Least time from one session to the next. */
+  /** The minimum time between two sessions. */
   readonly every: Duration;
 }
 
@@ -35,7 +35,7 @@ const isHigher = (a: Fraction & { readonly strict: boolean }, b: Fraction & { re
   return mine > other || (mine === other && ((a.strict && !b.strict) || a.n === a.d));
 };
 
-/** What is wrong with the limits as a sentence; undefined when a community can live under them. */
+/** Returns a sentence that says what is wrong with the limits, or undefined if they are valid. */
 export function faultOfEmergency(rule: EmergencyRule | undefined, ordinary: DecisionRule): string | undefined {
   if (!rule || rule.conveners.length === 0) return undefined;
   for (const [name, [least, most]] of Object.entries(BOUNDS)) {
@@ -51,13 +51,13 @@ export function faultOfEmergency(rule: EmergencyRule | undefined, ordinary: Deci
     : 'an emergency asks for a higher threshold than an ordinary vote';
 }
 
-/** The same, of how long decisions hold: `ratifying` is what the vote takes that ratifies one, ms. */
+/** Checks that a decision lasts long enough to be ratified. `ratifying` is how long an ordinary vote takes, in ms. */
 export const faultOfEffect = (rule: EmergencyRule | undefined, ratifying: number): string | undefined =>
   rule && rule.conveners.length > 0 && msOfDuration(rule.effect) < ratifying
     ? `emergency.effect lasts for as long as an ordinary vote takes until it is enacted, here ${ratifying / 1000} seconds: else none could ratify what is decided`
     : undefined;
 
-/** The limits said in one way, so that two that say the same are equal. */
+/** Normalises the limits, so that equivalent limits compare as equal. */
 export const emergencyInOneWay = (
   rule: EmergencyRule | undefined,
   fraction: (of: Fraction) => unknown,
@@ -72,12 +72,15 @@ export const emergencyInOneWay = (
       ]
     : null;
 
-/** Of what was decided in an emergency: until when it stands if an ordinary vote ratifies it. Its own `until` is when it ends if none does. */
+/**
+ * For an emergency decision, `ifRatified` is when it ends if an ordinary vote ratifies it. Otherwise it ends at its own
+ * `until`.
+ */
 export interface Unratified {
   readonly ifRatified?: Instant;
 }
 
-/** When something decided now ends: as it says, but in an emergency not later than its effect lasts. */
+/** When a decision taken now ends: at `until`, or sooner if the emergency limit `effect` runs out first. */
 export const endOf = (
   until: Instant,
   now: Instant,
@@ -88,8 +91,8 @@ export const endOf = (
 };
 
 /**
- * What a decision does, whatever it is called: by it two decisions are about the same matter or not. `closes`: it keeps materials from parties, be it
- * by a barrier or by a clause of any kind.
+ * The practical effect of a decision, used to tell whether two decisions are about the same thing. `closes` means that
+ * it keeps materials from parties, whether by a barrier or by any kind of clause.
  */
 export interface Matter {
   readonly does: 'closes' | 'opens' | 'reports' | 'rallies';
@@ -107,7 +110,7 @@ export const matterOfScope = (does: 'closes' | 'opens', { materials, parties, ex
   exceptions,
 });
 
-/** A clause that names no parties is about everybody. */
+/** A clause that names no parties applies to everybody. */
 export function matterOfClause(clause: Clause): Matter {
   if (!('materials' in clause)) return { does: 'reports', ...WHOLE };
   const parties = 'parties' in clause && typeof clause.parties !== 'string' ? clause.parties : 'all';
@@ -119,16 +122,16 @@ export function matterOfClause(clause: Clause): Matter {
   };
 }
 
-/** What one rally is for cannot be told from another's by its words. */
+/** All rallies count as the same matter, because their free-text purposes cannot be compared. */
 export const RALLYING: Matter = { does: 'rallies', ...WHOLE };
 
-/** Whether two decisions do the same to the same party and material, whoever else they concern. */
+/** Whether two decisions have the same effect on at least one common party and material. */
 export function isSameMatter(a: Matter, b: Matter): boolean {
   if (a.does !== b.does) return false;
   const [materials, others] = [a.materials, b.materials];
   if (materials !== 'all' && others !== 'all' && !materials.some((one) => others.includes(one))) return false;
   const listed = a.parties === 'all' ? b.parties : a.parties;
-  // Of all parties there is always one that neither excepts.
+  // If both cover all parties, there is always some party that neither one exempts.
   if (listed === 'all') return true;
   return listed.some((party) =>
     [a, b].every(
@@ -137,11 +140,11 @@ export function isSameMatter(a: Matter, b: Matter): boolean {
   );
 }
 
-/** What of a decision still stood when it was ratified, and until when it does from there on. */
+/** The part of an emergency decision that was still in effect when it was ratified, with its new end time. */
 export type Stands =
   | { readonly kind: 'protocol'; readonly protocol: string; readonly until: Instant }
   | { readonly kind: 'barrier'; readonly barrier: string; readonly until: Instant }
-  /** The barrier that it had lifted for a time stays lifted. */
+  /** A temporarily lifted barrier is now lifted permanently. */
   | { readonly kind: 'lifting'; readonly barrier: string }
   | { readonly kind: 'rally'; readonly until: Instant };
 
@@ -156,9 +159,12 @@ export type EmergencyEvent =
         readonly until: Instant;
       }
     >
-  /** `decision`: id of the proposal that an emergency session had passed, or of a guardian's order. */
+  /** `decision` is the id of the emergency proposal or of the guardian's order. */
   | Event<'EmergencyRatified', { readonly proposal: string; readonly decision: string; readonly stands?: Stands }>
-  /** Its vote was disputed with right: what of it still held has ended in the same append. `suspended`: a clause that is so for as long as it was before that vote. */
+  /**
+   * A dispute against the emergency vote was upheld. The same append ends whatever was still in effect. `suspended` is
+   * a clause whose suspension goes back to its earlier end time.
+   */
   | Event<
       'EmergencyAnnulled',
       {
@@ -171,7 +177,7 @@ export type EmergencyEvent =
         };
       }
     >
-  /** What passed cannot be done; `cause`: what the refusal is called, were it asked for now. */
+  /** A passed measure cannot be carried out. `cause` names the rejection that it would get if it were proposed now. */
   | Event<'MeasureRefused', { readonly proposal: string; readonly cause: string }>;
 
 export const emergencyEvents = {

@@ -1,4 +1,5 @@
-// Evaluation: what the clauses in force say to something that somebody is about to do. Pure; it names all clauses that deny it.
+// Evaluates an action against the clauses in force, and lists every clause that forbids it. All functions here are
+// pure.
 import {
   add,
   compare,
@@ -26,56 +27,56 @@ import {
   type Untouchable,
 } from './clause.ts';
 
-/** As what a party gets a material: responsible for it, with the right to it, or both. */
+/** What a party acquires: custody (responsibility for the material), ownership (the right to it), or both. */
 export type Acquired = 'custody' | 'ownership' | 'ownership-and-custody';
 
-/** What a party has taken over, or is about to. */
+/** An amount that a party has received or is about to receive. */
 export interface Taking {
   readonly material: string;
   readonly mass: Quantity;
-  /** When it took it over. Absent: it has been reserved, and is on its way. */
+  /** When the party received it. Absent while the amount is reserved and on its way. */
   readonly at?: Instant;
 }
 
-/** By the PartyId that a quota names: what that party and its affiliates have taken. */
+/** For each party id named in a quota, the amounts that the party and its affiliates have taken. */
 export type Takings = Readonly<Record<string, readonly Taking[]>>;
 
-/** What somebody, or a purpose, would take of its shares. */
+/** The recipient of an allocation, and how much of its shares it has used. */
 export interface Allotted {
-  /** A PartyId, or the code of a purpose. */
+  /** A party's id, or the code of a purpose. */
   readonly to: string;
-  /** By `clauseKey`: what there was to be shared out, and what was taken of it already. */
+  /** Keyed by `clauseKey`. `yielded` is the total to share out, and `taken` is what this recipient has had so far. */
   readonly of: Readonly<Record<string, { readonly yielded: Quantity; readonly taken: Quantity }>>;
 }
 
-/** A material is about to come to a party, or is wished to. */
+/** An intake, request, offer or acceptance that would move a material to a party. */
 export interface Movement extends Composition {
   readonly act: 'intake' | 'request' | 'offer' | 'acceptance';
-  /** PartyId of who would get it. */
+  /** Id of the receiving party. */
   readonly party: string;
   /** Whether that party is outside the community (`isExternal`). */
   readonly external: boolean;
   readonly gets: Acquired;
-  /** Roles of the person who takes it over. */
+  /** Roles of the person who takes custody. */
   readonly roles: readonly Role[];
-  /** Roles of each other person who has confirmed it. */
+  /** The roles of each other person who has confirmed the handover. */
   readonly seconded: readonly (readonly Role[])[];
-  /** When the party's requests were refused, in order. */
+  /** The times of the party's refused requests, oldest first. */
   readonly attempts: readonly Instant[];
-  /** How much it is; absent where it has no mass. */
+  /** Absent if the quantity cannot be expressed as a mass. */
   readonly mass?: Quantity;
-  /** Of the quotas that the party can draw on. Absent: of none. */
+  /** Usage of each quota that the party can draw on. Absent if there are none. */
   readonly takings?: Takings;
-  /** Clauses by which something is overdue from the party, as `clauseKey` names them. */
+  /** The `clauseKey` of each clause under which the party owes a report or has held material for too long. */
   readonly overdue?: readonly string[];
-  /** A barrier stands that keeps the material in. */
+  /** True if a barrier in force covers the material. */
   readonly keptIn?: boolean;
-  /** Where the community gives it away. */
+  /** Set when the community is giving the material away, so that allocation clauses apply. */
   readonly allotted?: Allotted;
   readonly at: Instant;
 }
 
-/** A material has been with a party since some time. */
+/** A party has held a material since the given time. Checked against time limits. */
 export interface Stay {
   readonly act: 'stay';
   readonly material: string;
@@ -84,12 +85,12 @@ export interface Stay {
   readonly at: Instant;
 }
 
-/** Whether what a clause wants reported has been reported in time. */
+/** A check on whether the report that a clause requires is overdue. */
 export interface Due {
   readonly act: 'due';
   readonly protocol: string;
   readonly clause: string;
-  /** The last report, or when the clause came to ask for one, if that was later. */
+  /** The time of the last report, or when the clause came into force if that is later. */
   readonly last: Instant;
   readonly at: Instant;
 }
@@ -100,28 +101,34 @@ export interface Denial {
   readonly protocol: string;
   /** Id of the clause within the protocol. */
   readonly clause: string;
-  /** The clause as a sentence. */
+  /** The reason, as English text for the person who is refused. */
   readonly words: string;
 }
 
 export type Verdict = { readonly allowed: true } | { readonly allowed: false; readonly denied: readonly Denial[] };
 
-/** Names a clause among those of all protocols. */
+/** A key that identifies a clause across all protocols. */
 export const clauseKey = (protocol: string, clause: string): string => `${protocol} ${clause}`;
 
-/** Whether somebody takes it into hands by this very act. */
+/** Whether this act gives the party physical custody. A request, an offer or a change of owner alone does not. */
 const isTakenOver = ({ act, gets }: Movement): boolean =>
   (act === 'intake' || act === 'acceptance') && gets !== 'ownership';
 
 const past = (since: Instant, by: Parameters<typeof msOfDuration>[0]): number => msOf(since) + msOfDuration(by);
 
-/** The quotas of a clause that a movement can draw on. There are none for an intake, without a mass, or for a product of its materials. */
+/**
+ * The clause's quotas that a movement can draw on. Quotas never apply to an intake, to a quantity without a mass, or to
+ * products made from the materials.
+ */
 const quotasFor = (clause: Untouchable, { act, material, mass, takings = {} }: Movement): readonly Quota[] =>
   act === 'intake' || mass === undefined || !isAbout(clause, material)
     ? []
     : (clause.quotas ?? []).filter(({ party }) => Object.hasOwn(takings, party));
 
-/** What counts towards a quota, in its unit: everything on its way, and what was taken within the window that ends now. */
+/**
+ * How much of a quota is used, in its unit: everything still on its way, plus everything received in the window ending
+ * at `at`.
+ */
 export function takenUnder(
   { window, quantity }: Quota,
   clause: Untouchable,
@@ -133,7 +140,7 @@ export function takenUnder(
   return takings.filter(counts).reduce((sum, { mass }) => add(sum, mass), { amount: '0', unit: quantity.unit });
 }
 
-/** Whether a movement stays within every quota that it draws on, and draws on one. */
+/** True if at least one quota applies to the movement and none would be exceeded. */
 function isWithinQuotas(clause: Untouchable, movement: Movement): boolean {
   const { mass, takings = {}, at } = movement;
   const quotas = quotasFor(clause, movement);
@@ -159,7 +166,7 @@ function lifts(clause: Untouchable, movement: Movement, protocols: readonly Bind
   return isWithinQuotas(clause, movement);
 }
 
-/** The clause as a sentence, and what is left of the quotas that did not suffice. */
+/** Explains a denial: the clause itself, plus details such as the remaining quota or the end of a lockout. */
 function saidTo(judged: Judged, clause: Clause, { protocol, title }: Binding): string {
   const inherited =
     'material' in judged && !isAbout(clause, judged.material) ? ` This also binds ${judged.material} made of it.` : '';
@@ -189,14 +196,14 @@ function saidTo(judged: Judged, clause: Clause, { protocol, title }: Binding): s
   return words + left.join('');
 }
 
-/** The last of a party's attempts with which there were as many within the time as a closure asks for, by its index; -1: there never were. */
+/** The index of the latest refused attempt that triggered a lockout, or -1 if none did. */
 const closingOne = (attempts: readonly Instant[], { attempts: many, within }: Closure, at: Instant): number =>
   attempts.findLastIndex((last, i) => {
     const first = attempts[i - many + 1];
     return first !== undefined && last <= at && msOf(last) <= past(first, within);
   });
 
-/** Until when a party's attempts have closed something to it; undefined where it is open. */
+/** When the party's lockout ends, in ms. Undefined if the party is not locked out. */
 function closedUntil(attempts: readonly Instant[], { closes }: BarrierResponse, at: Instant): number | undefined {
   if (!closes) return undefined;
   const last = attempts[closingOne(attempts, closes, at)];
@@ -204,7 +211,10 @@ function closedUntil(attempts: readonly Instant[], { closes }: BarrierResponse, 
   return msOf(at) < until ? until : undefined;
 }
 
-/** Of attempts in order, those that closures can count still: by each of them the last ones, and those that have closed something last. */
+/**
+ * Drops the attempts that can no longer affect a lockout. For each closure, it keeps the most recent attempts and those
+ * that triggered the last lockout. `attempts` must be oldest first.
+ */
 export function attemptsCounted(attempts: readonly Instant[], closures: readonly Closure[]): readonly Instant[] {
   const ends = closures.flatMap((one) =>
     [attempts.length - 1, closingOne(attempts, one, attempts.at(-1) ?? '')].map((end) => ({ end, many: one.attempts })),
@@ -212,7 +222,10 @@ export function attemptsCounted(attempts: readonly Instant[], closures: readonly
   return attempts.filter((_, i) => ends.some(({ end, many }) => i <= end && i > end - many));
 }
 
-/** taken + mass > share × yielded, in whole multiples. What has no mass is no part of any share. */
+/**
+ * Whether taken + mass > share × yielded, cross-multiplied to avoid rounding. A quantity without a mass always exceeds
+ * the share.
+ */
 function exceedsShare(
   { shares }: Allocation,
   { to }: Allotted,
@@ -297,13 +310,19 @@ function denies(
   return deniesMovement(clause, protocol, judged, protocols);
 }
 
-/** A suspended clause binds nobody; but by a suspension nothing untouchable gets out: until there is a vote, all that is said of it binds everybody outside. */
+/**
+ * A suspended clause normally does not apply. But a suspension must not let untouchable material out before there is a
+ * vote, so every clause on such material still applies to external parties.
+ */
 const bindThough = (protocols: readonly Binding[], judged: Judged): boolean =>
   'external' in judged &&
   judged.external &&
   protocols.some(({ clauses }) => clauses.some((clause) => clause.kind === 'untouchable' && appliesTo(clause, judged)));
 
-/** Deny wins; an exception lifts only its own clause. All clauses that deny are named. */
+/**
+ * Checks an action against every clause in force, and returns all the clauses that deny it. One denial is enough to
+ * refuse. An exception exempts a party only from the clause that lists it.
+ */
 export function evaluate(protocols: readonly Binding[], judged: Judged): Verdict {
   const allBind = bindThough(protocols, judged);
   const denied = protocols.flatMap((binding) =>

@@ -1,4 +1,4 @@
-// Commands by which a community is founded.
+// Commands for founding a community.
 import { IsBoolean, IsInt, IsLocale, IsTimeZone, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { StatedRules } from '../shared-commands/index.ts';

@@ -1,4 +1,4 @@
-// Routes of the founding: the community, its charter, its founders' invitations.
+// Routes for founding the community, accepting its charter and replacing founders' invitations.
 import { Controller, Get, Post } from '@nestjs/common';
 import { PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
@@ -49,7 +49,7 @@ const COMMUNITY = shown(
       minimum: 1,
       description: 'The current revision of the rules, protocols and barriers. Proposals quote it in `writtenAgainst`.',
     },
-    // Some communities were founded before the usual rules had these.
+    // These three rules are optional, because older communities were founded without them.
     rules: {
       allOf: [
         StatedRules,
@@ -69,7 +69,6 @@ const COMMUNITY = shown(
   {},
 );
 
-/** An invitation of a founder. */
 @DocsFrom(InvitationAnswer)
 class FounderInvitation extends PickType(InvitationAnswer, ['invitation', 'code', 'expiresAt'] as const) {}
 
@@ -168,7 +167,7 @@ export class FoundingController {
   @Rejects('CommunityNotFounded', 'CharterAlreadyAccepted', 'NoFoundersSeat')
   async accept(@Command(AcceptCharter) command: AcceptCharter, @Acting() acting: Acting) {
     const ack = await this.commands.run(command, acting);
-    // The last acceptance makes members of the founders.
+    // Wait for the follow-up work: the last acceptance turns the founders into members.
     await this.obligations.settled(ack.position);
     return ack;
   }

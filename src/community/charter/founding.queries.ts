@@ -1,4 +1,4 @@
-// What may be read of a founding: how many founders there are to be, who of them is here, and who has agreed.
+// Query for a founding in progress: how many founders are needed, who has joined and who has accepted the charter.
 import { invitationsShown, type CommunityTables, type InvitationShown } from '../directory/community.queries.ts';
 import { FIRST_SEAT, SELF } from '../directory/community.view.ts';
 import type { Viewer } from '#kernel';
@@ -6,17 +6,17 @@ import type { Viewer } from '#kernel';
 export interface FoundingShown {
   /** How many founders the charter needs. */
   readonly seats: number;
-  /** PersonIds of those who have accepted the charter. */
+  /** Ids of the people who have accepted the charter. */
   readonly agreed: readonly string[];
-  /** Whether who asks has a seat. */
+  /** Whether the viewer is one of the founders. */
   readonly isFounder: boolean;
-  /** Whether who asks began it, and invites the others. */
+  /** Whether the viewer is the first founder, who invites the others. */
   readonly isFirst: boolean;
-  /** Invitations that nobody has accepted, for who issued them; for others none. */
+  /** Invitations that nobody has accepted yet. Empty unless the viewer is the first founder. */
   readonly open: readonly InvitationShown[];
 }
 
-/** undefined before the founding, and when it is over. */
+/** Returns undefined unless the community is still forming. */
 export function foundingShown(tables: CommunityTables, viewer: Viewer): FoundingShown | undefined {
   const self = tables.community.get(SELF);
   if (self?.status !== 'forming') return undefined;

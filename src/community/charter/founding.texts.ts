@@ -1,4 +1,4 @@
-// Founding a community.
+// Texts for founding a community.
 import { count, first, nth, spelled } from '#web/words/en/grammar.ts';
 import type { Steps } from '../people/texts.ts';
 
@@ -14,7 +14,7 @@ export const founding = {
   founder: 'Your name',
   charter: 'What you all agree on',
   charterText: 'What we reclaim is ours to decide on.',
-  /** Between the two stands the place whose time it is. */
+  /** The time zone's city is inserted between the two parts. */
   rest: (founders: string, language: string): readonly [string, string] => [
     `${first(founders)} founders, ${language}, `,
     ' time',

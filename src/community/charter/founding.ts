@@ -1,4 +1,5 @@
-// Founding: a community is proposed by its first founder and in force when each founder has accepted the charter.
+// Decides the founding. The first founder proposes a community, which comes into force once every founder has accepted
+// the charter.
 import { accept, after, decider, isUuid, refuse, type Act } from '#kernel';
 import type { CharterEvent } from './charter.events.ts';
 import { charter, type Charter } from './charter.ts';
@@ -7,13 +8,13 @@ import type { Person } from '../people/person.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import { changed, FOUNDING_RULES, faultOfRules } from './rules.ts';
 
-/** Certificate no. 1 of every founder: the accepted charter. */
+/** The accepted charter counts as certificate no. 1 for every founder. */
 const CHARTER_CERTIFICATE = 1;
 
 export interface FoundingContext {
-  /** SHA-256 of the code of an invitation. */
+  /** Returns the SHA-256 of an invitation's code. */
   readonly codeHashOf: (invitation: string) => string;
-  /** Who acts. */
+  /** The person who sends the command. */
   readonly person: Person;
   /** Whether somebody has accepted the invitation that the command names. */
   readonly isTaken?: boolean;
@@ -21,7 +22,7 @@ export interface FoundingContext {
 
 const seatLabel = (seat: number): string => `founder ${seat}`;
 
-/** Ids of the invitations that a founding issues, for who tells their codes. `newId` is the act's. */
+/** Derives the ids of the founders' invitations. Pass the command's `newId` to get the same ids as the decider. */
 export const founderInvitations = (founders: number, newId: Act['newId']): readonly string[] =>
   Array.from({ length: founders - 1 }, (_, index) => newId(seatLabel(index + 2)));
 

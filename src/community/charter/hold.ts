@@ -8,7 +8,7 @@ export const LONGEST_HOLD_HOURS = 72;
 /** For this long after a hold was ordered, another one at the same place needs a vote. */
 const REPEAT_NEEDS_VOTE = { days: 30 };
 
-/** A place, a facility, or both. Rows say null where events leave it out. */
+/** A place, a facility, or both. A missing one is null in view rows and absent in events. */
 export interface HoldSite {
   readonly place?: string | null;
   readonly facility?: string | null;
@@ -61,7 +61,7 @@ export const holdRejections = defineRejections({
 });
 
 export interface Hold extends OfHold, HoldSite {
-  /** Who ordered it, or else the proposal that repeated it. */
+  /** The person who ordered the hold. After a vote repeats it, `proposal` is set instead. */
   readonly by?: string;
   readonly proposal?: string;
   readonly orderedAt: Instant;
@@ -74,7 +74,7 @@ export const isSameSite = (a: HoldSite, b: HoldSite): boolean =>
 
 export const needsVoteUntil = ({ orderedAt }: Pick<Hold, 'orderedAt'>): Instant => after(orderedAt, REPEAT_NEEDS_VOTE);
 
-/** Only the latest hold at each site is kept, whether or not it still stands. */
+/** Keeps only the latest hold at each site, even if it has ended. */
 export function holdsAfter(holds: readonly Hold[], { type, data, time }: Recorded<HoldEvent>): readonly Hold[] {
   const now = instantOf(time);
   if (type === 'HoldOrdered') return [...holds.filter((one) => !isSameSite(one, data)), { ...data, orderedAt: now }];
@@ -88,7 +88,7 @@ export function holdsAfter(holds: readonly Hold[], { type, data, time }: Recorde
 export const isHolding = ({ until, lifted }: Pick<Hold, 'until' | 'lifted'>, at: Instant): boolean =>
   !lifted && at < until;
 
-/** The hold that a vote would repeat, or why it cannot. */
+/** Returns the hold that a vote would repeat, or a rejection if it cannot be repeated. */
 export function holdToRepeat(
   { rules, holds = [] }: { readonly rules: Rules; readonly holds?: readonly Hold[] },
   id: string,

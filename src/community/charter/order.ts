@@ -1,15 +1,15 @@
-// An order: what a vote has decided about a person or a party, on the charter's stream first, and then carried out where it belongs.
+// Orders: a vote's decisions about a person or a party. Each is recorded on the charter's stream first, then carried
+// out on theirs.
 import type { Instant } from '#kernel';
 import type { Office } from '../membership/membership.ts';
 import type { PartyId, PartyKind } from '../parties/party.ts';
 import type { PersonId } from '../people/person.ts';
 
 export type OrderOnRole =
-  /** `until`: when the term ends by itself. */
+  /** `until` is when the term of office expires. */
   | { readonly kind: 'grant-role'; readonly person: PersonId; readonly role: Office; readonly until?: Instant }
   | { readonly kind: 'recall-role'; readonly person: PersonId; readonly role: Office };
 
-/** The membership ends. */
 export type OrderOnMembership = { readonly kind: 'expel-member'; readonly person: PersonId };
 
 export type OrderOnPerson = OrderOnRole | OrderOnMembership;

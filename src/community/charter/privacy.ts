@@ -1,31 +1,35 @@
-// Privacy of votes, as the charter rules on it: who can read what a ballot says, and when.
+// The charter's rules on ballot privacy: who can read a ballot, and when.
 import { msOfDuration, type Duration } from '#kernel';
 import type { Fraction } from './decision-rule.ts';
 
-/** open: named, and readable at once · sealed: named, and unreadable to everybody until the close · secret: who voted is known, what a ballot says is not, before or after the certificate. */
+/**
+ * - open: ballots are named and can be read at once
+ * - sealed: ballots are named, but nobody can read them until the vote closes
+ * - secret: it is known who voted but never how, even after certification
+ */
 export const PRIVACIES = ['open', 'sealed', 'secret'] as const;
 export type Privacy = (typeof PRIVACIES)[number];
 
 export interface PrivacyRule {
-  /** Of votes whose proposals ask for nothing else. */
+  /** The default, for proposals that do not ask for another level. */
   readonly usual: Privacy;
-  /** The same, of votes on persons: who is given a role, or loses it. None of them is less private. */
+  /** The default and minimum level for votes that grant or remove a person's role. */
   readonly persons: Privacy;
-  /** What proposals may ask for. */
+  /** The levels that a proposal may ask for. */
   readonly allowed: readonly Privacy[];
-  /** So many trustees at the least open sealed ballots together; 0: the service may do it alone. */
+  /** The number of trustees needed to open sealed ballots. With 0, the service opens them itself. */
   readonly trustees: number;
-  /** How long trustees have for that. */
+  /** How long the trustees have to open the ballots. */
   readonly release: Duration;
 }
 
-/** So many keys can a vote be sealed for: every one of them adds to the length of each ballot. */
+/** The most trustee keys that a vote can be sealed for. Each key makes every ballot longer. */
 export const MOST_TRUSTEES = 15;
-/** So many of them can it take: any one can be spared. */
+/** The most trustees that can be required to open ballots. It leaves one spare. */
 export const MOST_OPENING = MOST_TRUSTEES - 1;
 const [LEAST_RELEASE, MOST_RELEASE] = [3_600_000, 90 * 86_400_000];
 
-/** What holds where the charter says nothing: persons are voted on by secret ballot (Robert's Rules of Order, § 45), the rest in the open. */
+/** The default: votes on people are secret (Robert's Rules of Order, § 45), and all others are open. */
 export const USUAL_PRIVACY: PrivacyRule = {
   usual: 'open',
   persons: 'secret',
@@ -40,7 +44,10 @@ interface Combined {
   readonly delegation?: { readonly allowed: boolean };
 }
 
-/** What cannot go together, as a sentence: whoever learns before the certificate how a vote stands learns what ballots say. */
+/**
+ * Returns a sentence if the privacy rules are invalid or clash with other rules. Anything that reveals the running
+ * tally before certification would also reveal ballots.
+ */
 export function faultOfPrivacy({
   privacy: { usual, trustees, release } = USUAL_PRIVACY,
   lateSwing,

@@ -10,6 +10,6 @@ export interface Publicity {
 
 export const NOTHING_PUBLIC: Publicity = { totals: false, names: false, pictures: false };
 
-/** Takes `visit.community` or the charter's fold. A community that has not decided publishes none of these. */
+/** Accepts `visit.community` or the charter's state. By default, nothing is published. */
 export const publicityOf = (community: { readonly rules: { readonly publicity?: Publicity } } | undefined): Publicity =>
   community?.rules.publicity ?? NOTHING_PUBLIC;

@@ -1,5 +1,5 @@
-// What emergency sessions have decided, and guardians ordered, until an ordinary vote ratifies it: kept in the charter, so that nobody decides the same in an
-// emergency twice.
+// Tracks emergency decisions and guardians' orders until an ordinary vote ratifies them. The charter keeps them so that
+// the same emergency decision cannot be taken twice.
 import type { Instant, Recorded } from '#kernel';
 import type { Barrier } from './barrier.ts';
 import type { CharterEvent } from './charter.events.ts';
@@ -20,20 +20,22 @@ export interface EmergencyDecision extends Unratified {
   /** The guardian who ordered it. */
   readonly by?: string;
   readonly matters: readonly Matter[];
-  /** When it ends, or has ended, without ratification. */
+  /** When the decision expires unless it is ratified. */
   readonly until: Instant;
 }
 
-/** The parts of the charter that emergencies touch. */
+/** The parts of the charter that emergency decisions can change. */
 export interface InEmergency {
   readonly protocols: readonly ProtocolInForce[];
-  /** Those whose end is not written down yet: `barriersRaised` says which stand. */
+  /** Barriers whose end has not been recorded yet. Use `barriersRaised` to get those in force. */
   readonly barriers: readonly Barrier[];
-  /** Those that no ordinary vote has ratified, whether they still hold or not. */
+  /** Emergency decisions that no ordinary vote has ratified, including expired ones. */
   readonly emergencies: readonly EmergencyDecision[];
 }
 
-/** What an event decides in an emergency, before it is applied; undefined for what an ordinary vote does. */
+/**
+ * Returns the emergency decision in an event, or undefined for an ordinary one. Pass the state from before the event.
+ */
 export function decidedInEmergency(
   event: Recorded<CharterEvent>,
   { barriers }: InEmergency,
@@ -56,7 +58,7 @@ export function decidedInEmergency(
     case 'BarrierLifted': {
       const { proposal, barrier, until } = event.data;
       const lifted = barriers.find((one) => one.barrier === barrier);
-      // What an emergency has raised another may lift: there is nothing to ratify in that.
+      // Lifting a barrier that was itself raised in an emergency needs no ratification.
       return until !== undefined && lifted && lifted.ifRatified === undefined
         ? { proposal, matters: [matterOfScope('opens', lifted.scope)], until }
         : undefined;
@@ -66,7 +68,7 @@ export function decidedInEmergency(
   }
 }
 
-/** A decision on the same matter that no ordinary vote has ratified, whether it still holds or not. */
+/** Finds an unratified decision on the same matter, even if it has expired. */
 export const unratifiedOn = (
   { emergencies }: Pick<InEmergency, 'emergencies'>,
   matters: readonly Matter[],
@@ -75,7 +77,7 @@ export const unratifiedOn = (
     decision.matters.some((matter) => matters.some((other) => isSameMatter(matter, other))),
   );
 
-/** What of a decision still holds at an instant, and until when it does once it is ratified. */
+/** The part of a decision that is still in effect now, with the end time that ratification would give it. */
 export function standing(
   { protocols, barriers }: InEmergency,
   { proposal, matters, until, ifRatified }: EmergencyDecision,
@@ -92,7 +94,6 @@ export function standing(
   return matters.includes(RALLYING) ? { kind: 'rally', until: ifRatified } : undefined;
 }
 
-/** The charter's parts when a decision is ratified. */
 export function ratified(
   { protocols, barriers, emergencies }: InEmergency,
   decision: string,

@@ -1,5 +1,5 @@
-// Correcting the name of a party or a material. Members voted on a protocol by the names in it, so renaming something
-// that one names takes two stewards: the first proposes the name, and another sends the same name again.
+// Rules for correcting the name of a party or a material. Members relied on those names when they voted, so renaming
+// anything that a protocol names takes two stewards. One proposes the name, and another submits the same name.
 import type { Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream } from '../membership/membership.ts';
@@ -16,7 +16,7 @@ export interface ProposedName {
 
 export interface RenamingContext {
   readonly isNamedByProtocol: boolean;
-  /** A community's only steward has nobody to wait for. */
+  /** If there is only one steward, no confirmation is needed. */
   readonly hasOtherSteward: boolean;
 }
 
@@ -34,7 +34,9 @@ export const loadRenaming = (id: string, actor: string, load: Load): RenamingCon
   ),
 });
 
-/** What comes of asking for a name. A new proposal replaces the one that waits, and the present name drops it. */
+/**
+ * Decides what a rename request does. A new name replaces a pending one, and submitting the current name cancels it.
+ */
 export function renamingStep(
   name: string,
   present: { readonly name: string; readonly proposedName?: ProposedName | undefined },
@@ -48,6 +50,6 @@ export function renamingStep(
   return proposedName.by === context.actor ? rejections.AnotherSteward() : 'rename';
 }
 
-/** Oldest first, each once, and never the present name. */
+/** The former names after a rename: oldest first, without duplicates and without the new name. */
 export const formerNamesAfter = (before: readonly string[], from: string, to: string): readonly string[] =>
   [...new Set([...before, from])].filter((name) => name !== to);

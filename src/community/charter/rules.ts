@@ -7,11 +7,11 @@ import { OFFICES, type Office } from '../membership/membership.ts';
 import { faultOfPrivacy, USUAL_PRIVACY, type PrivacyRule } from './privacy.ts';
 import { NOTHING_PUBLIC, type Publicity } from './publicity.ts';
 
-/** ordinary: protocols and resolutions · charter: what changes the rules themselves. */
+/** `ordinary` is for protocols and resolutions. `charter` is for changes to the rules themselves. */
 export const DECISION_CLASSES = ['ordinary', 'charter'] as const;
 export type DecisionClass = (typeof DECISION_CLASSES)[number];
 
-/** Classes of votes: an emergency session decides by its own rule. */
+/** Emergency sessions have their own decision rule, so their votes form a third class. */
 export const VOTE_CLASSES = [...DECISION_CLASSES, 'emergency'] as const;
 export type VoteClass = (typeof VOTE_CLASSES)[number];
 
@@ -22,54 +22,70 @@ export interface DelegationRule {
   readonly allowed: boolean;
   /** Codes that a proposal may have as its topic. */
   readonly topics: readonly string[];
-  /** Most that one delegate carries beside the own vote; absent = any number. */
+  /** The most votes that a delegate may carry besides their own. If absent, there is no limit. */
   readonly cap?: number;
 }
 
 export interface Rules extends AftermathRules {
-  /** Absent = not allowed. */
+  /** If absent, delegation is not allowed. */
   readonly delegation?: DelegationRule;
-  /** Per class of proposal. */
+  /** The decision rule for each class of proposal. */
   readonly decision: DecisionRules;
-  /** Between the freeze of a text and the opening of its vote. */
+  /** The reading period, between freezing a text and opening its vote. */
   readonly reading: Duration;
-  /** Shortest time that a vote is open. */
+  /** The minimum time that a vote stays open. */
   readonly voting: Duration;
-  /** Share of the voting time, at its end, in which a swing of the outcome extends the vote, once, by as long. */
+  /**
+   * The final share of the voting period. If the outcome flips during it, the vote is extended once by the same length.
+   */
   readonly lateSwing: Fraction;
-  /** An outage of the service that lasts longer, or longer than half of a short vote, extends it, once; absent or no time: none does. */
+  /**
+   * A vote is extended once if the service is down for longer than this, or for over half of a short vote. Absent or
+   * zero disables this.
+   */
   readonly outage?: Duration;
-  /** How many stewards admit an applicant; absent: one. No more than the charter keeps in office at the least. */
+  /**
+   * The number of stewards needed to admit an applicant, 1 by default. It cannot exceed the minimum number of stewards.
+   */
   readonly admission?: number;
-  /** How long a member must have been one when a proposal is frozen, to be on its roll. Founders need not wait. */
+  /** How long a person must have been a member at a proposal's freeze to be on its roll. Founders need not wait. */
   readonly membershipBeforeFreeze: Duration;
   /** How long an invitation can be accepted. */
   readonly invitation: Duration;
   /** How long a token is valid. */
   readonly token: Duration;
-  /** Distinct members, other than the reporter, that confirm a report of sabotage. */
+  /** The number of members, besides the reporter, needed to confirm a sabotage report. */
   readonly corroborations: number;
-  /** After the close of a vote: how long papers are counted, and provisional ballots decided on. Absent or 0: votes are held without either. */
+  /**
+   * The time after a vote closes for counting paper ballots and ruling on provisional ones. Absent or zero disables
+   * both.
+   */
   readonly canvass?: Duration;
-  /** How long a roll, and a register that is to be taken in, lies open to objections. Absent or 0: not at all. */
+  /** How long a roll or an imported register is open to objections. Absent or zero disables objections. */
   readonly objections?: Duration;
-  /** Members who admit a submitted proposal, besides its proposer: `sponsorsAsked`. */
+  /** The number of members, besides the proposer, needed to admit a proposal. Read it with `requiredSponsors`. */
   readonly sponsors?: number;
-  /** Absent: there are no emergency sessions. */
+  /** If absent, there are no emergency sessions. */
   readonly emergency?: EmergencyRule;
-  /** How many hold a role at the least: it is not taken from who is needed for that. Absent: none, but for the last steward. */
+  /**
+   * The minimum number of holders of each role. Nobody can be removed if that would leave fewer. The default is one
+   * steward.
+   */
   readonly roleMinimum?: RoleMinimum;
-  /** Who can read ballots, and when. Absent: `USUAL_PRIVACY`. */
+  /** Who can read ballots, and when. Defaults to `USUAL_PRIVACY`. */
   readonly privacy?: PrivacyRule;
-  /** A correction or count that changes the books by more kilograms, litres or pieces needs a second person. */
+  /**
+   * A correction or stock count needs a second person if it changes the books by more than this many kilograms, litres
+   * or pieces.
+   */
   readonly largeDifference?: number;
-  /** Whether a steward may close a vote early once everybody has voted. Absent: no. */
+  /** Whether a steward may close a vote early once everybody has voted. Off by default. */
   readonly earlyClose?: boolean;
-  /** Whether a show of hands at a session may decide an ordinary proposal. Absent: no. */
+  /** Whether a show of hands at a session may decide an ordinary proposal. Off by default. */
   readonly showOfHands?: boolean;
-  /** Whether a keeper or guardian may put the lots at an incident's place on hold. Absent: no. */
+  /** Whether a keeper or guardian may put the lots at an incident's place on hold. Off by default. */
   readonly holds?: boolean;
-  /** What may be shown to the public. Absent: `NOTHING_PUBLIC`. */
+  /** What may be shown to the public. Defaults to `NOTHING_PUBLIC`. */
   readonly publicity?: Publicity;
 }
 
@@ -79,23 +95,26 @@ export const USUAL_LARGE_DIFFERENCE = 500;
 export type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
 
 /**
- * How many members, besides the proposer, admit a submitted proposal: two where a charter of before says nothing, or none. There is always a number that does: else
- * a last steward could not be recalled, as nobody admits the own case.
+ * The number of members, besides the proposer, needed to admit a proposal: two if the charter gives none or zero.
+ * Sponsoring cannot be switched off. Otherwise the last steward could never be recalled, because stewards cannot admit
+ * proposals about themselves.
  */
 export const sponsorsAsked = ({ sponsors }: { readonly sponsors?: number | undefined }): number => sponsors || 2;
 
-/** Whatever the rules say: without a steward nobody would be invited and nothing admitted. */
+/** There must always be one steward. Otherwise nobody could be invited and no proposal admitted. */
 export const minimumOf = ({ roleMinimum = {} }: Rules, role: Office): number =>
   Math.max(roleMinimum[role] ?? 0, role === 'steward' ? 1 : 0);
 
 /**
- * What holds where the founders say nothing else. A third of the roll as quorum is what large assemblies use (European
- * Parliament, Rule 178); more than half of the decisive ballots is the ordinary majority of parliamentary practice, abstentions
- * not counted (Robert's Rules of Order, § 44); no further floor. Rules themselves are changed by two thirds, as bylaws are (ibid., § 57),
- * with half of the roll as quorum. An outcome that turns in the last tenth of the vote gives everybody as long to answer, and an outage of more than half a day
- * is made up for. Three days to read and a week to vote let everybody who works
- * and sleeps take part. Who has lost by a hair has two days to dispute it; what is clear waits for
- * nobody. With two sponsors beside its proposer a text comes to the vote whatever stewards think of it.
+ * The default rules for a new community.
+ * - Ordinary votes need a quorum of a third, as in large assemblies (European Parliament, Rule 178). They pass with
+ * more than half of the yes and no ballots (Robert's Rules of Order, § 44), and have no floor.
+ * - Rule changes need two thirds, as bylaws do (Robert's Rules, § 57), and a quorum of half.
+ * - If the outcome flips in the last tenth of a vote, everybody gets that long again to respond.
+ * - An outage of more than half a day extends the vote.
+ * - Three days to read and a week to vote let working people take part.
+ * - A close result can be disputed for two days. A clear result is enacted at once.
+ * - Two sponsors besides the proposer can bring a text to a vote, even if the stewards object.
  */
 export const FOUNDING_RULES: Rules = {
   decision: {
@@ -115,10 +134,10 @@ export const FOUNDING_RULES: Rules = {
   disputes: { arbiters: 3, ruling: { days: 7 } },
 };
 
-/** Rules that are to be others; what is left out stays as it is. */
+/** A change to the rules. Omitted rules keep their values. */
 export type RulesChange = Partial<Omit<Rules, 'decision'>> & { readonly decision?: Partial<DecisionRules> };
 
-/** Of what is said by class of proposal, too, the classes that are left out stay as they are. */
+/** Rules that are set per class of proposal are merged, so omitted classes keep their values too. */
 export const changed = (rules: Rules, { decision, contest, timelock, ...change }: RulesChange): Rules => ({
   ...rules,
   ...change,
@@ -127,7 +146,7 @@ export const changed = (rules: Rules, { decision, contest, timelock, ...change }
   ...(timelock ? { timelock: { ...rules.timelock, ...timelock } } : {}),
 });
 
-/** Whether two sets of rules say the same, in whatever words: 7 days are 168 hours, 2/4 is 1/2. */
+/** Whether two sets of rules are equivalent: 7 days equals 168 hours, and 2/4 equals 1/2. */
 export const sameRules = (a: Rules, b: Rules): boolean => contentHash(inOneWay(a)) === contentHash(inOneWay(b));
 
 function inOneWay({
@@ -203,10 +222,10 @@ const DAY = 86_400_000;
 export const MOST_SPONSORS = 10_000;
 const LONGEST_WAIT = 90 * DAY;
 
-/** Signs of life are recorded twice as often, and the log is not to be full of them. */
+/** Heartbeats are recorded at half this interval, so a shorter one would flood the log. */
 export const SHORTEST_OUTAGE = 600_000;
 
-/** Largest minimum of a role: so many memberships is a removal decided with. */
+/** The largest allowed role minimum. It is capped because a removal has to load that many memberships. */
 const MOST_NEEDED = 100;
 
 type Lasting = keyof Omit<
@@ -231,7 +250,7 @@ type Lasting = keyof Omit<
   | keyof AftermathRules
 >;
 
-/** Bounds of the durations in ms: a rule can neither abolish what it regulates nor put it beyond anybody's lifetime. */
+/** Limits on each duration, in ms, so that no rule can make a step impossibly short or endless. */
 const BOUNDS: Readonly<Record<Lasting, readonly [least: number, most: number]>> = {
   reading: [0, 90 * DAY],
   voting: [1_000, 90 * DAY],
@@ -240,7 +259,7 @@ const BOUNDS: Readonly<Record<Lasting, readonly [least: number, most: number]>> 
   token: [60_000, 365 * DAY],
 };
 
-/** How long an ordinary decision takes at the least, from its freeze until it is enacted, ms. */
+/** The minimum time from freezing an ordinary proposal to enacting it, in ms. */
 function ordinarily({ reading, voting, contest, timelock, veto }: Rules): number {
   const waiting = Math.max(
     msOfDuration(timelock?.ordinary ?? {}),
@@ -249,10 +268,13 @@ function ordinarily({ reading, voting, contest, timelock, veto }: Rules): number
   return msOfDuration(reading) + msOfDuration(voting) + msOfDuration(contest?.ordinary ?? {}) + waiting;
 }
 
-/** Why nothing that an emergency decides could be ratified in time; undefined where it can. */
+/** Returns a sentence if emergency decisions would expire before an ordinary vote could ratify them. */
 const tooBrief = (rules: Rules): string | undefined => faultOfEffect(rules.emergency, ordinarily(rules));
 
-/** What is wrong with the rules as a sentence; undefined when a community can live under them. `before`: those that they take the place of, which may be of a time that asked less of them. */
+/**
+ * Returns a sentence that says what is wrong with the rules, or undefined if they are valid. `before` is the set being
+ * replaced: if its emergency period was already too short, that fault is tolerated.
+ */
 export function faultOfRules(rules: Rules, before?: Rules): string | undefined {
   for (const [name, [least, most]] of Object.entries(BOUNDS)) {
     const ms = msOfDuration(rules[name as keyof typeof BOUNDS]);

@@ -1,4 +1,4 @@
-// When a change to the books of material needs a second person, and who that can be.
+// Decides when a change to the stock records needs a second person, and who that can be.
 import { compare, inBaseUnit, isNegative, negated, type Quantity } from '#kernel';
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream, type Office } from '../membership/membership.ts';
@@ -13,7 +13,10 @@ export function isLargeDifference(charter: Charter, difference: Quantity): boole
   return compare(size, { amount: String(threshold), unit: size.unit }) > 0;
 }
 
-/** Who can confirm what `first` did: the other keepers, or else the other stewards. A town's only officer has nobody to wait for. */
+/**
+ * Who can confirm an action by `first`: the other keepers or, failing that, the other stewards. A sole officer confirms
+ * their own.
+ */
 export function secondsTo(first: string, holdersOf: (role: Office) => readonly string[]): readonly string[] {
   const offices = [holdersOf('keeper'), holdersOf('steward')];
   const others = offices
@@ -22,7 +25,9 @@ export function secondsTo(first: string, holdersOf: (role: Office) => readonly s
   return others ?? (offices.flat().includes(first) ? [first] : []);
 }
 
-/** `seconds`: those to the actor. */
+/**
+ * `seconds` lists the people who can confirm the actor's action. It includes the actor only if there is nobody else.
+ */
 export const isOnlyOfficer = ({
   actor,
   seconds,

@@ -1,9 +1,9 @@
-// Stays: by when a material has to have left whoever holds it, by the clauses in force.
+// Works out when a material must leave its custodian under the time limits in force.
 import { after, type Instant } from '#kernel';
 import { suspensionOf, type Charter } from './charter.ts';
 import { isAbout } from './clause.ts';
 
-/** A material with a party, and since when. */
+/** A party has held a material since the given time. */
 export interface Held {
   readonly material: string;
   readonly party: string;
@@ -13,8 +13,9 @@ export interface Held {
 const later = (a: Instant, b: Instant | undefined): Instant => (b !== undefined && b > a ? b : a);
 
 /**
- * The first instant at which a clause in force forbids it to be there any longer; undefined where none does. Time runs from when the clause
- * came to say so, where the material was there before; while a clause is suspended nothing falls due by it.
+ * The earliest deadline that any time limit sets, or undefined if there is none. If the material arrived before the
+ * clause came into force, time counts from then. A suspended clause's deadline moves to the end of its suspension at
+ * the earliest.
  */
 export function leaveBy(state: Charter, { material, party, since }: Held, at: Instant): Instant | undefined {
   if (state.status === 'absent') return undefined;

@@ -1,4 +1,4 @@
-// The charter's rules.
+// Texts for the charter's rules.
 import type { Publicity } from '../index.ts';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
@@ -48,7 +48,7 @@ export const charter = {
     ]
       .filter(Boolean)
       .join(', '),
-  /** A time or share is undefined where the rule is off. */
+  /** A duration or share is undefined if the rule is switched off. */
   says: {
     sponsors: (n: number) =>
       `A proposal is admitted by one steward, or by ${spelled(n)} ${count(n, 'member', 'members')} besides its author.`,
@@ -169,7 +169,7 @@ export const charter = {
     earlyClose: 'Closing a vote early',
     showOfHands: 'Deciding by a show of hands',
   },
-  /** Fields of the rules that have several. */
+  /** Field labels for rules that have several settings. */
   settings: {
     'decision.ordinary.quorum': 'Quorum: voters who must say yes or no',
     'decision.ordinary.threshold': 'Majority: votes that must be yes',

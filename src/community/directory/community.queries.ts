@@ -1,4 +1,4 @@
-// What may be read of the community, by whom.
+// Queries on the community's view. Each returns only what the viewer may see.
 import { maySee, type Duration, type Instant, type Role, type Viewer } from '#kernel';
 import type { ListOptions, Page, ReaderOf, View } from '#runtime';
 import type { actsView } from '../people/acts.view.ts';
@@ -22,7 +22,7 @@ export type CommunityTables = TablesOf<typeof communityView>;
 export type ActsTables = TablesOf<typeof actsView>;
 type Row<T extends keyof CommunityTables> = NonNullable<ReturnType<CommunityTables[T]['get']>>;
 
-/** Opens a sealed text; undefined when the person's key was destroyed. */
+/** Decrypts a text. Returns undefined if the person's key was destroyed. */
 export type Open = (sealed: string) => string | undefined;
 export type Paging = Pick<ListOptions<never>, 'after' | 'limit' | 'order'>;
 
@@ -33,7 +33,7 @@ export interface CommunityShown {
   readonly language: string;
   readonly charterText: string;
   readonly status: 'forming' | 'in-force';
-  /** PersonIds of those who have accepted the charter. */
+  /** Ids of the people who have accepted the charter. */
   readonly founders: readonly string[];
   readonly rules: Rules;
   readonly charterRevision: number;
@@ -46,36 +46,36 @@ export interface Term {
   readonly until: Instant;
 }
 
-/** Who holds a role. */
+/** A person who holds a role. */
 export interface HolderShown {
   readonly role: Office;
   readonly person: string;
-  /** null when it was erased. */
+  /** Null if the name was erased. */
   readonly name: string | null;
   readonly grantedAt: Instant;
-  /** null: until another decision. */
+  /** Null if the role has no fixed term. */
   readonly until: Instant | null;
-  /** ProposalId of the vote that granted it; null for founders, and for who was admitted with it. */
+  /** Id of the proposal that granted the role. Null if it came with the founding or with admission. */
   readonly proposal: string | null;
-  /** While who holds it is suspended. */
+  /** True while the holder is suspended. */
   readonly resting: boolean;
 }
 
 export interface MemberShown {
   readonly person: string;
-  /** null when it was erased. */
+  /** Null if the name was erased. */
   readonly name: string | null;
   readonly status: MembershipState;
-  /** Of who is suspended they rest. */
+  /** A suspended member keeps these roles but cannot use them. */
   readonly roles: readonly Role[];
-  /** When the terms of roles end that are held for a time. */
+  /** The end dates of roles held for a fixed term. */
   readonly terms: readonly Term[];
   readonly as: 'founder' | 'admitted' | null;
   readonly appliedAt: Instant | null;
   readonly admittedAt: Instant | null;
   readonly admittedBy: string | null;
   readonly endedAt: Instant | null;
-  /** Why two stewards say that the person is gone, and when the membership ends by that. */
+  /** Why two stewards are striking the member off. `endsAt` is when the membership will end. */
   readonly gone: Gone | null;
   readonly endsAt: Instant | null;
 }
@@ -93,13 +93,13 @@ export interface PartyShown {
   readonly name: string;
   /** Oldest first. */
   readonly formerNames: readonly string[];
-  /** For members, while a new name waits for a second steward. */
+  /** A new name that is waiting for a second steward. Shown only to members. */
   readonly proposedName?: ProposedName;
   readonly registeredAt: Instant;
   readonly standing: PartyStanding;
-  /** PartyIds that take together with it. */
+  /** Ids of the parties that share its quotas. */
   readonly affiliates: readonly string[];
-  /** For members and for the party itself. */
+  /** Shown only to members and to the party itself. */
   readonly representatives?: readonly RepresentativeShown[];
 }
 
@@ -110,7 +110,7 @@ export interface InvitationShown {
   readonly issuedBy: string;
   readonly issuedAt: Instant;
   readonly expiresAt: Instant;
-  /** For a poster: accepted by many, and open all the same. */
+  /** True for a poster's invitation, which stays open however many people accept it. */
   readonly several: boolean;
 }
 
@@ -123,7 +123,7 @@ export interface ActShown {
   readonly onBehalfOf: string | null;
 }
 
-/** Public. undefined before the founding. */
+/** Returns undefined before the founding. Anyone may read this. */
 export function communityShown(tables: CommunityTables): CommunityShown | undefined {
   const row = tables.community.get(SELF);
   if (!row) return undefined;
@@ -131,7 +131,7 @@ export function communityShown(tables: CommunityTables): CommunityShown | undefi
   return shown as unknown as CommunityShown;
 }
 
-/** A person's name for who may know it: members, auditors, and the person. */
+/** A person's name. Null unless the viewer is a member, an auditor or that person. */
 export function nameOf(tables: CommunityTables, person: string, viewer: Viewer, open: Open): string | null {
   if (!maySee(viewer, ['community', { person }])) return null;
   const sealed = tables.person.get(person)?.name;
@@ -146,11 +146,11 @@ export function nameOfAnybody(tables: CommunityTables, id: string, viewer: Viewe
   return self?.community === id ? self.name : undefined;
 }
 
-/** The admissions on which somebody's place on rolls rests; none of who has left, or never was a member. */
+/** The admissions that decide which rolls a person is on. Empty if they resigned or were never a member. */
 export const admissionsOf = (tables: Pick<CommunityTables, 'member'>, person: string): readonly Admission[] =>
   (tables.member.get(person)?.admissions ?? []) as readonly Admission[];
 
-/** Persons on the roll of a freeze, from the view as of the freeze's own position. */
+/** Lists the people on a proposal's roll. The tables must be read as of the freeze's log position. */
 export function rollIn({ member }: Pick<CommunityTables, 'member'>, freeze: FreezePoint, wait: Duration): string[] {
   const persons: string[] = [];
   for (const { key, admissions } of member.scan())
@@ -158,7 +158,7 @@ export function rollIn({ member }: Pick<CommunityTables, 'member'>, freeze: Free
   return persons;
 }
 
-/** A person's terms, the one that ends first before the others. */
+/** A person's fixed terms of office, the earliest to end first. */
 export function termsHeld(tables: CommunityTables, person: string): Term[] {
   const held = [...tables.role.scan({ person })] as { readonly role: string; readonly until: Instant | null }[];
   const terms = held.flatMap(({ role, until }) => (until === null ? [] : [{ role: role as Office, until }]));
@@ -183,7 +183,7 @@ const showMember =
     };
   };
 
-/** Members and auditors see all; others their own membership, if they have one. */
+/** Members and auditors see everybody. Anyone else sees only their own membership. */
 export function membersShown(
   tables: CommunityTables,
   viewer: Viewer,
@@ -208,7 +208,7 @@ export function memberShown(
   return row && showMember(tables, viewer, open)(row);
 }
 
-/** Roles with their holders: all for members and auditors, for others the own ones. */
+/** Members and auditors see every role holder. Anyone else sees only their own roles. */
 export function rolesShown(
   tables: CommunityTables,
   viewer: Viewer,
@@ -261,15 +261,15 @@ const showParty =
     return { ...shown, representatives };
   };
 
-/** PartyIds that take together with a party. */
+/** Ids of the parties that share this party's quotas. */
 export const affiliatesOf = ({ party }: Pick<CommunityTables, 'party'>, of: string): readonly string[] =>
   (party.get(of)?.affiliates ?? []) as readonly string[];
 
-/** Who took together with a party until it was struck off. */
+/** The party's former affiliates, each with the time it was removed. */
 export const formerAffiliatesOf = ({ party }: CommunityTables, of: string): readonly Former[] =>
   (party.get(of)?.formerly ?? []) as readonly Former[];
 
-/** Which parties there are is public; who represents them is not. */
+/** The list of parties is public, but their representatives are not. */
 export function partiesShown(
   tables: CommunityTables,
   viewer: Viewer,
@@ -284,14 +284,14 @@ export function partiesShown(
   );
 }
 
-/** A party that somebody acts for. */
+/** A party that a person represents. */
 export interface AppointmentShown {
   readonly party: string;
   readonly name: string;
   readonly until: Instant;
 }
 
-/** Whom a person acts for now: for members, and for the person. */
+/** The parties that a person currently represents. Shown only to members and to that person. */
 export function appointmentsShown(
   { representative, party }: CommunityTables,
   viewer: Viewer,
@@ -327,7 +327,7 @@ const showInvitation = ({
   several,
 });
 
-/** Open invitations: all of them for officers, for everybody else the own ones. */
+/** Stewards and guardians see all open invitations. Anyone else sees only those they issued. */
 export function invitationsShown(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<InvitationShown> {
   if (maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]))
     return eachShown(tables.invitation.list(paging), showInvitation);
@@ -335,22 +335,25 @@ export function invitationsShown(tables: CommunityTables, viewer: Viewer, paging
   return eachShown(tables.invitation.list({ ...paging, where: { issuedBy: viewer.person } }), showInvitation);
 }
 
-/** An invitation that is open, for who was sent its address. Who issued it is not for them to read without its code. */
+/**
+ * Reads an open invitation for anyone who has its link. Callers must not reveal who issued it unless the code is given
+ * too.
+ */
 export function invitationShown({ invitation }: CommunityTables, id: string): InvitationShown | undefined {
   const row = invitation.get(id);
   return row && showInvitation(row);
 }
 
-/** An open invitation as it is told to who has its code. */
+/** What a person who has the code is told about an open invitation. */
 export interface InvitationRead {
-  /** Name of who invites; null when it was erased. */
+  /** The inviter's name, or null if it was erased. */
   readonly invitedBy: string | null;
   readonly purpose: Purpose;
   readonly party: string | null;
   readonly expiresAt: Instant;
 }
 
-/** undefined where it is not open. */
+/** Returns undefined unless the invitation is open. */
 export function invitationRead(
   { invitation, person }: CommunityTables,
   open: Open,

@@ -8,9 +8,9 @@ export const communityTables = {
     timeZone: 'text',
     language: 'text',
     charterText: 'text',
-    /** forming, then in-force */
+    /** `forming` at first, then `in-force`. */
     status: 'text',
-    /** PersonIds of the founders who have accepted the charter. */
+    /** Ids of the founders who have accepted the charter. */
     founders: 'json',
     rules: 'json',
     /** How many times the charter has changed, its founding included. */
@@ -18,102 +18,114 @@ export const communityTables = {
     foundedAt: 'instant',
     inForceSince: 'instant?',
   }),
-  /** Seats of founders who are linked, by invitation; the first founder's needs none. */
+  /** Founders who have taken their seats, keyed by invitation id. The first founder's key is `FIRST_SEAT`. */
   seat: temporal({ person: 'text' }, [['person']]),
   person: temporal({
-    /** Sealed. */
+    /** Encrypted. */
     name: 'text',
     linkedAt: 'instant',
   }),
-  /** Every name that anybody was given, sealed. The pages' index of names follows it. */
+  /** Every name that anybody has had, encrypted. The pages build their index of names from it. */
   naming: facts({ person: 'text', name: 'text' }),
-  /** Tells whoever has indexed people's names that the index is out of date. */
+  /** A new row tells the in-memory indexes of names that they are out of date. */
   nameCorrection: facts({ person: 'text' }),
   member: temporal(
     {
       /** One of `MEMBERSHIP_STATES`. */
       status: 'text',
       roles: 'json',
-      /** founder or admitted */
+      /** `founder` or `admitted`. */
       as: 'text?',
       appliedAt: 'instant?',
       admittedAt: 'instant?',
-      /** On which rolls the person stands: `Admission`s. */
+      /** A list of `Admission`s, which decide which rolls the person is on. */
       admissions: 'json',
       admittedBy: 'text?',
       /** When the membership ended. */
       endedAt: 'instant?',
-      /** Why two stewards say that the person is gone, and when the membership ends by that. */
+      /** Why two stewards are striking the member off. `endsAt` is when the membership will end. */
       gone: 'text?',
       endsAt: 'instant?',
-      /** By a register, and without an identity of their own so far: such a member votes on paper. */
+      /** True for a member imported from a register who has never signed in. They vote on paper. */
       onPaper: 'boolean',
     },
     [['status'], ['status', 'onPaper']],
   ),
-  /** Suspensions that are moved or in force, by person; of several that are moved, the last one. Reasons and statement are sealed. */
+  /**
+   * Proposed and active suspensions, keyed by person. If several are proposed, the row describes the latest. The
+   * reasons and the statement are encrypted.
+   */
   suspension: temporal(
     {
-      /** moved, then suspended, appealed, confirmed */
+      /** `moved`, then `suspended`, `appealed` or `confirmed`. */
       state: 'text',
       ground: 'text',
       reasons: 'text',
-      /** Stewards. */
+      /** Ids of the stewards who proposed and confirmed it. */
       by: 'json',
-      /** When it was moved, then when it began. */
+      /** When the suspension began or, until then, when it was proposed. */
       begunAt: 'instant',
       until: 'instant',
-      /** Until when the next thing can be done: confirm it, appeal, judge. */
+      /** The deadline for the next step: confirmation, appeal or ruling. */
       nextUntil: 'instant?',
       statement: 'text?',
-      /** How judges were drawn: `seed`, `candidates` and `judges`. */
+      /** The random draw of the judges: `seed`, `candidates` and `judges`. */
       lot: 'json?',
-      /** `judge` and `finding` of each. */
+      /** A list of `{ judge, finding }`. */
       opinions: 'json',
-      /** Those that wait to be confirmed: `MovedRow`s. */
+      /** Motions that await confirmation, as `SuspensionMotionRow`s. */
       motions: 'json',
     },
     [['state']],
   ),
-  /** Roles but `member`, by `officeKey`. */
+  /** Every role held except `member`, keyed by `officeKey`. */
   role: temporal(
     {
       role: 'text',
       person: 'text',
       grantedAt: 'instant',
-      /** When the term ends by itself. */
+      /** When the term expires. */
       until: 'instant?',
-      /** ProposalId of the vote that granted it; null for roles of founders and admissions. */
+      /** Id of the proposal that granted the role. Null if it came with the founding or with admission. */
       proposal: 'text?',
-      /** While who holds it is suspended. */
+      /** True while the holder is suspended. */
       resting: 'boolean',
     },
     [['role'], ['person'], ['person', 'role']],
   ),
-  /** Relinkings on their way, by person. */
+  /** Relinkings in progress, keyed by person. */
   relinking: temporal(
     {
       movedBy: 'text',
       movedAt: 'instant',
-      /** Until when it can be claimed and confirmed. */
+      /** The deadline for claiming and confirming the relinking. */
       expiresAt: 'instant',
       /** Identities that have claimed to be the person. */
       claimedBy: 'json',
-      /** The one that is confirmed, by which steward, and from when on it is the person's. */
+      /** The confirmed identity, the steward who confirmed it, and when it takes effect. */
       identity: 'text?',
       confirmedBy: 'text?',
       effectiveAt: 'instant?',
-      /** By which the code of a letter finds the person; and the relinking, from which whoever has moved it makes the code again. */
+      /**
+       * `letterHash` finds the person from a letter's code. `letter` is the relinking's id, from which the code can be
+       * derived again.
+       */
       letterHash: 'text?',
       letter: 'text?',
     },
     [['letterHash']],
   ),
-  /** Strikings off that one steward has moved and no second one has confirmed, by person. */
+  /** Proposals to strike a member off that await a second steward, keyed by person. */
   striking: temporal({ movedBy: 'text', because: 'text' }),
-  /** Members by an own identity who are on a register, by the PersonId that their number there gives. */
+  /**
+   * Members who joined on their own and are also on a register. Keyed by the person id derived from their register
+   * number.
+   */
   registered: temporal({ member: 'text' }),
-  /** The import of a register that is not entered yet, by ImportId. `by`: who has brought or confirmed it, while it needs more of them. */
+  /**
+   * Register imports that are not yet complete, keyed by import id. `by` lists the stewards who have backed the import
+   * so far.
+   */
   import: temporal({ by: 'json', persons: 'integer', renamed: 'integer', missing: 'integer', entersAt: 'instant?' }),
   party: temporal(
     {
@@ -122,19 +134,19 @@ export const communityTables = {
       registeredAt: 'instant',
       /** One of `PARTY_STANDINGS`. */
       standing: 'text',
-      /** PartyIds that take together with it. */
+      /** Ids of the parties that share its quotas. */
       affiliates: 'json',
-      /** Those that were struck off: `{ party, until }`. */
+      /** Former affiliates, as `{ party, until }`. */
       formerly: 'json',
       /** Oldest first. */
       formerNames: 'json',
     },
     [['kind'], ['standing'], ['kind', 'standing']],
   ),
-  /** A party's new name that waits for a second steward, by party. */
+  /** New names that are waiting for a second steward, keyed by party. */
   proposedName: temporal({ name: 'text', by: 'text' }),
   representative: temporal({ party: 'text', person: 'text', scope: 'json', until: 'instant' }, [['party'], ['person']]),
-  /** Open ones: accepted and revoked invitations are gone from here. */
+  /** Open invitations only. A row is closed when its invitation is accepted or revoked. */
   invitation: temporal(
     {
       purpose: 'text',
@@ -142,7 +154,7 @@ export const communityTables = {
       issuedBy: 'text',
       issuedAt: 'instant',
       expiresAt: 'instant',
-      /** For a poster: accepted by many, and open all the same. */
+      /** True for a poster's invitation, which stays open however many people accept it. */
       several: 'boolean',
     },
     [['issuedBy']],

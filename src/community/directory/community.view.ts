@@ -1,4 +1,4 @@
-// The community as a view: what it is, who its members are, which parties it deals with, who acts for them, who is invited.
+// The community's view: its details, members, parties, representatives and invitations.
 import { instantOf, type Instant, type Recorded, type Role } from '#kernel';
 import { view, type RowsOf } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
@@ -19,7 +19,7 @@ import type { PartyEvent } from '../parties/party.ts';
 import type { PersonEvent } from '../people/person.ts';
 import type { RegisterEvent } from '../register/register.ts';
 
-/** Key of the one row of `community`. */
+/** Key of the only row in the `community` table. */
 export const SELF = 'self';
 
 /** Key of the first founder's seat, which needs no invitation. */
@@ -36,16 +36,15 @@ function taken(rows: Rows, { person, role }: { readonly person: string; readonly
 const officesOf = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
   OFFICES.filter((role) => roles.includes(role));
 
-/** The person's admissions after an event that moves it on or off the roll. */
+/** The person's admissions after an event that puts them on the roll or takes them off. */
 const admissionsIn = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
   admissionsAfter((rows.member.current(event.data.person)?.admissions ?? []) as readonly Admission[], event);
 
-/** Closes a row that may be gone already. */
 function closes<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
   if (table.current(key)) table.close(key);
 }
 
-/** A suspension that waits to be confirmed. Its reasons are sealed. */
+/** A proposed suspension that awaits confirmation. Its reasons are encrypted. */
 export interface MovedRow {
   readonly motion: number;
   readonly by: string;
@@ -61,7 +60,7 @@ const motionsOn = (rows: Rows, person: string) =>
 
 type Ended = Recorded<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberExpelled' }>>;
 
-/** Whatever a vote, an emergency or a deadline changes of the charter makes its next revision. */
+/** Every change to the charter creates a new revision, whether it comes from a vote, an emergency or an expiry. */
 const revised = ({ data: { charterRevision } }: { readonly data: { readonly charterRevision: number } }, rows: Rows) =>
   rows.community.change(SELF, { charterRevision });
 
@@ -106,7 +105,7 @@ export const communityView = view<
         rows.invitation.open(invitation, { ...issued, expiresAt });
     },
     FounderInvitationReplaced({ data, time, actor }, rows) {
-      // Accepted, but the charter was not: then it is gone from here already.
+      // The old invitation's row is already closed if somebody accepted it but never accepted the charter.
       closes(rows.invitation, data.replaces);
       closes(rows.seat, data.replaces);
       const { invitation, expiresAt } = data;
@@ -147,7 +146,7 @@ export const communityView = view<
         several,
       });
     },
-    // Of one that was had by a poster there is no row.
+    // An invitation accepted through a poster has no row of its own.
     InvitationAccepted: ({ data }, rows) => closes(rows.invitation, data.invitation),
     InvitationRevoked: ({ data }, rows) => rows.invitation.close(data.invitation),
 
@@ -162,7 +161,7 @@ export const communityView = view<
       rows.naming.add({ person, name });
       rows.nameCorrection.add({ person });
     },
-    // The indexes of names in memory read this name again, and find that it no longer opens.
+    // Add the name again, so that the in-memory indexes reread it and find that it can no longer be decrypted.
     PersonErased({ data: { person } }, rows) {
       const name = rows.person.current(person)?.name;
       if (name !== undefined) rows.naming.add({ person, name });
@@ -265,7 +264,7 @@ export const communityView = view<
       else rows.striking.open(person, { movedBy: by, because });
     },
     StrikingConfirmed({ data: { person, because, effectiveAt } }, rows) {
-      // Who is missing on a register was moved by nobody before.
+      // There is no pending motion if the member was struck off for being missing from a register.
       closes(rows.striking, person);
       rows.member.change(person, { gone: because, endsAt: effectiveAt });
     },

@@ -1,6 +1,6 @@
-// From a list's query string to what the list is asked for.
+// Converts a list's query string into the options of a view's `list`.
 
-/** The query's `cursor` is the list's `after`. */
+/** Renames `cursor` to `after`. */
 export const listing = <F extends { readonly cursor?: string }>({
   cursor,
   ...rest

@@ -1,4 +1,4 @@
-// Names beside ids: rows say who their parties and people are, as far as the caller may know.
+// Adds the names of parties and people to rows that hold their ids, if the caller may know them.
 import { Injectable, Logger } from '@nestjs/common';
 import { answer, Secrets, timedAnswer, Views, type Answer } from '#http';
 import type { Viewer } from '#kernel';
@@ -19,7 +19,10 @@ export const namesOf = (columns: readonly string[]): object => ({
   ),
 });
 
-/** What a representative sees ends with their term, and no event marks that moment. */
+/**
+ * A representative's access ends with their term, and no event marks that moment, so their responses depend on the
+ * time.
+ */
 const answerFor = ({ linked, member }: Viewer): typeof timedAnswer => (linked && !member ? timedAnswer : answer);
 
 @Injectable()
@@ -31,7 +34,7 @@ export class Names {
     private readonly secrets: Secrets,
   ) {}
 
-  /** Gives a function that adds `names` to a row. Each name is decrypted once. */
+  /** Returns a function that adds `names` to a row. Each name is decrypted only once. */
   async adding<K extends string>(
     position: number,
     viewer: Viewer,
@@ -72,7 +75,7 @@ export class Names {
     return answerFor(viewer)(position, { ...page, rows: page.rows.map(named) });
   }
 
-  /** One lost or damaged key must not take a whole list down. The service's output says what to restore. */
+  /** One lost or damaged key must not break a whole list. The logged warning says what to restore. */
   private open(sealed: string): string | undefined {
     try {
       return this.secrets.open(sealed);

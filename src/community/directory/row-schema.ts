@@ -1,9 +1,11 @@
-// Schemas of what reads show, made from the schemas of the rows that they rest on.
+// Builds response schemas from the schemas of view rows.
 type Schema = Readonly<Record<string, unknown>>;
 
 const KEPT_BY_THE_VIEW = ['key', 'since'];
 
-/** A row's schema without some columns and with other properties, all of them required but the `optional` ones. */
+/**
+ * Takes a row's schema, drops the `without` columns and adds `properties`. Everything is required except `optional`.
+ */
 export function shown(
   row: Schema,
   without: readonly string[],

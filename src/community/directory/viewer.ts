@@ -1,19 +1,19 @@
-// Who asks: what the log says of a person now, and what may be shown to it.
+// Builds the viewer: a person's current membership, roles and parties, which decide what they may see.
 import type { Event, Fold, Instant, Viewer } from '#kernel';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, isBarred, isMember, membership, memberStream } from '../membership/membership.ts';
 import { appointmentOf, isExternal, isKnown, party, partyStream, type KnownParty } from '../parties/party.ts';
 import { isLinked, partiesOf, person, personStream } from '../people/person.ts';
 
-/** Who asks, and is no stranger. */
+/** A viewer who is identified, as opposed to the public. */
 export type Somebody = Viewer & { readonly person: string };
 
 export const PUBLIC: Viewer = { linked: false, member: false, roles: [], parties: [] };
 
-/** Reads a stream's fold as it stands now. */
+/** Loads a stream's current state. */
 export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
 
-/** Registered parties that a person acts for now. */
+/** The parties that a person currently represents. */
 export const representedBy = (id: string, load: LoadNow, now: Instant): readonly KnownParty[] =>
   partiesOf(load(person, personStream(id))).flatMap((one) => {
     const of = load(party, partyStream(one));

@@ -1,13 +1,13 @@
-// Lists filtered by who asks.
+// Paging for lists that are filtered by what the viewer may see.
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 
-/** How many pages without a single visible row are passed over before an empty one is shown. */
+/** How many pages with no visible rows to skip before returning an empty page. */
 const MOST_PASSED_OVER = 20;
 
 /**
- * The rows of a page that the viewer may see: fewer than asked for where others are in between. Pages on which nothing is
- * visible are passed over; a page may still be empty and have a `next`.
+ * Returns the rows of a page that the viewer may see, which may be fewer than the limit. It skips pages with nothing
+ * visible, but can still return an empty page with a `next` cursor.
  */
 export function visiblePage<R>(
   viewer: Viewer,
@@ -24,19 +24,20 @@ export function visiblePage<R>(
   }
 }
 
-/** A page with each of its rows as it is shown. */
 export const eachShown = <R, S>({ rows, next }: Page<R>, show: (row: R) => S): Page<S> => ({
   rows: rows.map(show),
   ...(next === undefined ? {} : { next }),
 });
 
-/** What part of a list is asked for: after a cursor, at most so many rows. */
+/** The requested page of a list: a cursor and a row limit. */
 export interface PageOf {
   readonly after?: string | undefined;
   readonly limit?: number | undefined;
 }
 
-/** As table readers take it; `later` is the cursor that `visiblePage` has got to. */
+/**
+ * Converts a page request into a table reader's options. `later` overrides the cursor when `visiblePage` skips ahead.
+ */
 export function paging({ after, limit }: PageOf, later = after): { readonly after?: string; readonly limit?: number } {
   return { ...(limit === undefined ? {} : { limit }), ...(later === undefined ? {} : { after: later }) };
 }

@@ -1,8 +1,8 @@
-// The media types of evidence: which are taken, and how each is handed out again.
+// The media types accepted as evidence, and how each is served for download.
 
 type Types = Readonly<Record<string, readonly [usual: string, ...others: string[]]>>;
 
-/** By file ending. Browsers show these or save them, and run nothing. */
+/** Safe media types, by file extension. Browsers display or save these without running anything. */
 const PASSIVE: Types = {
   jpg: ['image/jpeg'],
   png: ['image/png'],
@@ -50,7 +50,9 @@ const PASSIVE: Types = {
   zip: ['application/zip', 'application/x-zip-compressed'],
 };
 
-/** A browser might run or load these, so it is never told their type. */
+/**
+ * A browser might run scripts in these or load resources from them, so they are served as `application/octet-stream`.
+ */
 const ACTIVE: Types = {
   html: ['text/html'],
   xhtml: ['application/xhtml+xml'],
@@ -65,18 +67,24 @@ const endingOf = (mediaType: string): string => KNOWN.find(([, types]) => types.
 
 export const EVIDENCE_TYPE_BY_ENDING = Object.fromEntries(KNOWN.map(([ending, [usual]]) => [ending, usual]));
 
-/** Any media type but a form's: curl sends that one by default, and a form is read as text, which would damage the file. */
+/**
+ * Accepts any media type except URL-encoded forms. curl sends that type by default, and the body would be read as text,
+ * corrupting the file.
+ */
 export const isEvidenceType = (mediaType: string): boolean =>
   mediaType.length <= 100 && /^[a-z]+\/[\w.+-]+$/.test(mediaType) && mediaType !== 'application/x-www-form-urlencoded';
 
-/** A picture is cleaned in memory. In bytes. */
+/** In bytes. Pictures are limited in size because their metadata is stripped in memory. */
 const LARGEST_PICTURE = 64 * 1024 * 1024;
 
-/** Whether a copy without metadata can be made of it, which every browser can show. */
+/** Whether we can make a copy of the file without metadata, in a format that every browser can display. */
 export const isCleanable = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
   size <= LARGEST_PICTURE && ['jpg', 'png', 'webp'].includes(endingOf(mediaType));
 
-/** Evidence is always a download: what somebody filed never becomes a page or a script of this service. */
+/**
+ * The headers for serving evidence. It is always a download, so an uploaded file can never run as a page or script on
+ * this origin.
+ */
 export function downloadOf(hash: string, mediaType: string): { readonly type: string; readonly disposition: string } {
   const ending = endingOf(mediaType);
   return {

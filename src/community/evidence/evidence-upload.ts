@@ -1,10 +1,10 @@
-// Evidence on its way in: streamed to the blobs, bounded, and named by what it is.
+// Streams an evidence upload into the blob store, with a size limit. The file is stored under its content hash.
 import { PassThrough, type Readable } from 'node:stream';
 import type { Blobs, StoredBlob } from '#runtime';
 import { isEvidenceType } from './evidence-types.ts';
 import { evidenceRejections } from './evidence.ts';
 
-/** What a disk that is full, gone or not writable says. */
+/** Error codes from a disk that is full, missing or not writable. */
 const STORE_FAILED = new Set([
   'ENOSPC',
   'EDQUOT',
@@ -19,8 +19,9 @@ const STORE_FAILED = new Set([
 ]);
 
 /**
- * Stores an upload; the same content is stored once. Nothing is left behind when it fails.
- * @throws Rejection MediaTypeNotTaken, EvidenceIncomplete, EvidenceStoreUnavailable; BlobTooLarge beyond `limit` bytes
+ * Stores an upload. Identical content is stored only once, and a failed upload leaves nothing behind.
+ * @throws Rejection MediaTypeNotTaken, EvidenceIncomplete, EvidenceStoreUnavailable
+ * @throws BlobTooLarge if the upload exceeds `limit` bytes
  */
 export async function receiveEvidence(
   blobs: Blobs,
@@ -28,9 +29,10 @@ export async function receiveEvidence(
   limit: number,
 ): Promise<StoredBlob> {
   if (!isEvidenceType(mediaType)) throw evidenceRejections.MediaTypeNotTaken({ mediaType });
-  // The store destroys what it reads from when it has enough; destroying the request itself would cut off the answer.
+  // The store destroys its input stream at the size limit. Give it a pass-through, because destroying the request would
+  // cut off our response.
   const passed = new PassThrough();
-  // An upload may break off before the store reads from it.
+  // Avoids an unhandled error if the upload breaks off before the store starts reading.
   passed.on('error', () => {});
   let cut = false;
   const cutOff = (): void => {

@@ -1,14 +1,17 @@
-// Commands on evidence.
+// The command for filing evidence.
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import { IsText } from '#validation';
 
-/** Made by the route that takes the file, from what it stored: hash and size are found, not stated. */
+/**
+ * The upload route builds this command after storing the file, so the hash and size are measured, not supplied by the
+ * client.
+ */
 export class FileEvidence {
   /** SHA-256 of the bytes. */
   @Matches(/^[0-9a-f]{64}$/)
   readonly hash!: string;
 
-  /** Bytes. */
+  /** In bytes. */
   @IsInt()
   @Min(0)
   @Max(Number.MAX_SAFE_INTEGER)

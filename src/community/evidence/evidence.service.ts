@@ -1,4 +1,4 @@
-// Stores an upload, puts it on record as evidence, and hands it out again.
+// Stores uploads, records them as evidence, and serves them for download.
 import { buffer } from 'node:stream/consumers';
 import { Injectable, StreamableFile } from '@nestjs/common';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
@@ -28,14 +28,21 @@ export class EvidenceFiles {
     private readonly limit: EvidenceLimit,
   ) {}
 
-  /** For members. @throws Rejection */
+  /**
+   * Stores an upload and records it as evidence. Members only.
+   * @throws Rejection
+   */
   async file(file: FileContent, acting: Acting, viewer: Viewer): Promise<Filing> {
-    // Before a byte is stored; the decision judges again.
+    // Check before storing the upload. The decider checks again.
     if (!viewer.member) throw evidenceRejections.MayNotFileEvidence();
     return this.fileWith(new FileEvidence(), file, acting);
   }
 
-  /** If anyone has filed the same content before, returns that first filing. @throws Rejection */
+  /**
+   * Stores an upload, fills in the empty command and runs it. If the same content was filed before, returns the first
+   * filing.
+   * @throws Rejection
+   */
   async fileWith(blank: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
     const { hash, size } = await receiveEvidence(this.blobs, file, this.limit.bytes);
     const command: FileEvidence = Object.assign(blank, { hash, size, mediaType: file.mediaType });
@@ -49,13 +56,19 @@ export class EvidenceFiles {
     }
   }
 
-  /** @throws Rejection EvidenceStoreUnavailable */
+  /**
+   * The file exactly as it was uploaded.
+   * @throws Rejection EvidenceStoreUnavailable
+   */
   async original({ key: hash, mediaType }: FileOnRecord): Promise<StreamableFile> {
     const { content, size } = await this.stored(hash);
     return new StreamableFile(content, { ...downloadOf(hash, mediaType), length: size });
   }
 
-  /** A copy without its GPS position. @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable */
+  /**
+   * A copy of a photo without its GPS position or other metadata.
+   * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
+   */
   async picture(file: FileOnRecord): Promise<StreamableFile> {
     const picture = isCleanable(file) && withoutMetadata(await buffer((await this.stored(file.key)).content));
     if (!picture) throw evidenceRejections.PictureNotCleanable();
@@ -68,7 +81,7 @@ export class EvidenceFiles {
     return stored;
   }
 
-  /** Read from the log, so that it is there even while views lag. */
+  /** Reads from the log rather than a view, because views may lag behind. */
   private firstFiling(hash: string): Filing {
     const filed = this.log.readStream(evidenceStream(hash)).find((event) => !event.void);
     if (!filed) throw new Error(`evidence ${hash} is filed and has no filing`);

@@ -1,4 +1,5 @@
-// Evidence: files named by the hash of their content, filed once whoever brings them again.
+// The event and decider for evidence. A file is identified by its content hash and recorded only once, whoever uploads
+// it.
 import { isMember, type Membership } from '../index.ts';
 import {
   accept,
@@ -23,7 +24,7 @@ export type EvidenceEvent = Event<
   'EvidenceFiled',
   {
     readonly hash: EvidenceHash;
-    /** Bytes. */
+    /** In bytes. */
     readonly size: number;
     readonly mediaType: string;
     /** The person who filed it first. */
@@ -64,7 +65,7 @@ interface FilingContext extends Act {
   readonly membership: Membership;
 }
 
-/** Puts a file on record for somebody who may file evidence. */
+/** Records a file as evidence. The caller must already have checked that `by` may file evidence. */
 export function filing({ hash, size, mediaType }: FileEvidence, state: Evidence, by: string): Decision<EvidenceEvent> {
   if (state.status === 'filed') return refuse(evidenceRejections.EvidenceAlreadyFiled({ hash }));
   if (size === 0) return refuse(evidenceRejections.EvidenceEmpty());

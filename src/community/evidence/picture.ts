@@ -1,5 +1,5 @@
-// A copy of a photo without its metadata. Only what is needed to draw it is kept, so no GPS position survives, whether it
-// was in Exif, XMP, a thumbnail or an appended video. The pixels are not decoded, and the orientation is written anew.
+// Strips the metadata from a photo. Only the data needed to display it is kept, so no GPS position survives in Exif,
+// XMP, a thumbnail or an appended video. The pixels are not decoded. The orientation is copied into fresh Exif data.
 import { crc32 } from 'node:zlib';
 
 export interface Picture {
@@ -13,7 +13,7 @@ const ORIENTATION = 0x0112;
 const textAt = (bytes: Buffer, at: number, length: number): string => bytes.toString('latin1', at, at + length);
 const startsWith = (bytes: Buffer, text: string): boolean => textAt(bytes, 0, text.length) === text;
 
-/** 1 to 8, or undefined if the Exif data has none that can be read. */
+/** The Exif orientation, from 1 to 8, or undefined if it is missing or unreadable. */
 function orientationIn(exif: Buffer): number | undefined {
   const tiff = startsWith(exif, EXIF) ? exif.subarray(EXIF.length) : exif;
   const read = (at: number, size: number): number => {
@@ -43,7 +43,10 @@ function segment(marker: number, content: Buffer): Buffer {
   return Buffer.concat([head, content]);
 }
 
-/** What becomes of a JPEG segment. Of the application segments, only those that affect colours or orientation stay. */
+/**
+ * The content to keep for a JPEG segment, or undefined to drop it. Application segments are kept only if they affect
+ * colours or orientation.
+ */
 function keptOf(marker: number, content: Buffer): Buffer | undefined {
   if (marker === MARKER.app1 && startsWith(content, EXIF))
     return Buffer.concat([Buffer.from(EXIF), orientationOnly(content)]);
@@ -55,7 +58,10 @@ function keptOf(marker: number, content: Buffer): Buffer | undefined {
   return isMetadata && !affectsColours ? undefined : content;
 }
 
-/** Compressed data runs to the next marker. Within it, 0xff is followed by zero or by a restart marker. */
+/**
+ * Finds the marker that ends the compressed data. Inside that data, 0xff is always followed by zero or a restart
+ * marker.
+ */
 function endOfScan(jpeg: Buffer, from: number): number {
   for (let at = jpeg.indexOf(0xff, from); at !== -1; at = jpeg.indexOf(0xff, at + 1)) {
     const next = jpeg[at + 1] ?? 0;
@@ -135,7 +141,10 @@ function cleanWebp(file: Buffer): Buffer | undefined {
 
 const typed = (type: string, bytes: Buffer | undefined): Picture | undefined => bytes && { type, bytes };
 
-/** Goes by the content, not by the type it was filed under. Undefined for a damaged file or any other format. */
+/**
+ * Detects the format from the content, not the declared media type. Returns undefined unless the file is an intact
+ * JPEG, PNG or WebP.
+ */
 export function withoutMetadata(file: Buffer): Picture | undefined {
   if (startsWith(file, '\xff\xd8')) return typed('image/jpeg', cleanJpeg(file));
   if (startsWith(file, '\x89PNG\r\n\x1a\n')) return typed('image/png', cleanPng(file));

@@ -1,4 +1,4 @@
-// Admission: applied, then admitted by a steward; founders by the charter that they accepted.
+// Decides admissions. An applicant is admitted by stewards, and a founder by accepting the charter.
 import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Role } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type { Invitation } from '../people/invitation.ts';
@@ -8,9 +8,9 @@ import { communityRejections as rejections } from '../rejections.ts';
 
 export interface AdmissionContext {
   readonly charter: Charter;
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly admitter: Membership;
-  /** The invitation that an application rests on. */
+  /** The invitation that the applicant accepted. */
   readonly invitation: Invitation;
 }
 
@@ -71,7 +71,7 @@ export const admission = decider<MembershipEvent, Membership>()({
           data: { person: command.person, by: actor, roles: [...new Set(asked)] },
         });
       }
-      // Whoever agrees to a person does not agree to more than the own words.
+      // Grant only the roles that every supporting steward asked for.
       const roles = [...new Set(asked)].filter((role) => support.every((one) => one.roles.includes(role)));
       return accept({
         type: 'MemberAdmitted',

@@ -1,32 +1,33 @@
-// Leaving, and being let in or not: a refused application and its appeal, applying anew, and the end of a membership by the member's own act.
+// Decides refusing an application, reapplying and resigning from the community.
 import { accept, after, decider, instantOf, refuse, type Act } from '#kernel';
 import { belongs, holdsRole, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import type { ApplyAnew, LeaveCommunity, RefuseApplication } from './standing.commands.ts';
 
 export interface LeavingContext {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** Roles of the person that too few others hold. */
+  /** The person's roles that would be left with too few holders. */
   readonly indispensable: readonly Office[];
 }
 
 type Context = LeavingContext & Act;
 
-/** How long who was refused, and who was expelled, waits before applying anew. */
+/** How long a person must wait to reapply after a refusal or an expulsion. */
 const AFTER_REFUSAL = { days: 30 };
 const AFTER_EXPULSION = { days: 365 };
 
 function earliestApplication({ status, refusal, endedAt = 0, outlasting = instantOf(0) }: Membership): string {
   if (status === 'refused') return after(instantOf(refusal?.time ?? 0), AFTER_REFUSAL);
-  // One steward admits: that undoes nothing that two have decided.
+  // A member who resigned while suspended must wait out the suspension. Otherwise one steward could undo what two
+  // decided.
   return status === 'expelled' ? after(instantOf(endedAt), AFTER_EXPULSION) : outlasting;
 }
 
 export const leaving = decider<MembershipEvent, Membership>()({
   ...membership,
   decide: {
-    /** On appeal by another steward than before; who refused it may still admit. */
+    /** After an appeal, only a different steward may refuse again. The first steward may still admit the applicant. */
     RefuseApplication({ person, reasons }: RefuseApplication, state, { officer, actor }: Context) {
       if (!holdsRole(officer, 'steward')) return refuse(rejections.StewardRequired());
       if (state.status !== 'applied') return refuse(rejections.NotAnApplicant());
@@ -43,7 +44,7 @@ export const leaving = decider<MembershipEvent, Membership>()({
       return accept({ type: 'MembershipApplied', data: { person: actor } });
     },
 
-    /** Founders leave like everybody: what they have founded is not theirs. */
+    /** Founders resign like anyone else. They have no special claim on the community. */
     LeaveCommunity(_: LeaveCommunity, state, { actor, indispensable, onBehalfOf }: Context) {
       if (onBehalfOf !== undefined) return refuse(rejections.PersonRequired());
       if (!belongs(state)) return refuse(rejections.NotAMember());

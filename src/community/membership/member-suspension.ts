@@ -1,10 +1,10 @@
-// What happens to a membership besides roles: an application is refused, a member is suspended for a time, appeals, is restored, leaves, or is
-// expelled. A suspension is as it is here; the membership knows it as a part of itself.
+// Events that change a member's standing (refusal, suspension, appeal, reinstatement, leaving, expulsion), and the
+// suspension part of a membership's state.
 import { describeEvents, msOf, type Event, type Instant, type Recorded, type Role } from '#kernel';
 import type { Sealed } from '#runtime';
 import type { PersonId } from '../people/person.ts';
 
-/** What somebody has done, never what somebody thinks, proposes or votes. */
+/** The grounds for a suspension. All are actions, never opinions, proposals or votes. */
 export const MISCONDUCT = [
   'threat-or-violence',
   'harassment',
@@ -17,21 +17,28 @@ export type Misconduct = (typeof MISCONDUCT)[number];
 export const APPEAL_FINDINGS = ['upheld', 'overturned'] as const;
 export type AppealFinding = (typeof APPEAL_FINDINGS)[number];
 
-/** overturned: by its judges · no-ruling: they did not rule in time · no-judge: nobody impartial could be drawn · lifted: by who decided it. */
+/**
+ * Why a suspension ended:
+ * - term-over: its time ran out
+ * - overturned: the judges overturned it
+ * - no-ruling: the judges did not rule in time
+ * - no-judge: no impartial judge could be drawn
+ * - lifted: a steward who imposed it lifted it
+ */
 export type Reinstating = 'term-over' | 'overturned' | 'no-ruling' | 'no-judge' | 'lifted';
 
 export const WAYS_GONE = ['died', 'moved-away'] as const;
 export type Gone = (typeof WAYS_GONE)[number];
 
 type OfPerson = { readonly person: PersonId };
-/** The roles that rest, come back, or end. */
+/** `roles` lists the roles that the event suspends, restores or ends. */
 type WithRoles = OfPerson & { readonly roles: readonly Role[] };
 
 export type StandingEvent =
   | Event<'ApplicationRefused', OfPerson & { readonly by: PersonId; readonly reasons: Sealed }>
-  /** The application is open again, for another steward. */
+  /** Reopens the application, for another steward to decide. */
   | Event<'RefusalAppealed', OfPerson & { readonly statement: Sealed }>
-  /** By one steward; another one confirms it until `lapsesAt`, or nothing comes of it. */
+  /** One steward has proposed a suspension. It lapses unless a second steward confirms it by `lapsesAt`. */
   | Event<
       'SuspensionMoved',
       OfPerson & {
@@ -52,7 +59,7 @@ export type StandingEvent =
       }
     >
   | Event<'SuspensionAppealed', OfPerson & { readonly statement: Sealed; readonly rulingUntil: Instant }>
-  /** `seed` and `candidates` let anybody draw them once more. */
+  /** Anyone can repeat the draw from `seed` and `candidates`. */
   | Event<
       'JudgesDrawn',
       OfPerson & {
@@ -65,17 +72,20 @@ export type StandingEvent =
       'SuspensionJudged',
       OfPerson & { readonly judge: PersonId; readonly finding: AppealFinding; readonly reasons: Sealed }
     >
-  /** From here on the person is on no new roll. */
+  /** The suspension is final. While it lasts, the person is left off new rolls. */
   | Event<'SuspensionConfirmed', OfPerson & { readonly because: 'no-appeal' | 'upheld' }>
   | Event<'MemberReinstated', WithRoles & { readonly because: Reinstating }>
-  /** Two stewards say that somebody is gone, who cannot say so or does not; until `effectiveAt` it can be stopped. */
+  /**
+   * A steward reports that a member has died or moved away. Once a second steward confirms, it can be stopped until
+   * `effectiveAt`.
+   */
   | Event<'StrikingMoved', OfPerson & { readonly by: PersonId; readonly because: Gone }>
   | Event<
       'StrikingConfirmed',
       OfPerson & { readonly by: PersonId; readonly because: Gone; readonly effectiveAt: Instant }
     >
   | Event<'StrikingStopped', OfPerson & { readonly by: PersonId }>
-  /** `because`: not by the own act. */
+  /** `because` is set if the member was struck off, and absent if they resigned. */
   | Event<'MemberLeft', WithRoles & { readonly because?: Gone }>
   | Event<'MemberExpelled', WithRoles & { readonly proposal: string }>;
 
@@ -99,9 +109,9 @@ export const standingEvents = describeEvents<StandingEvent>({
   MemberExpelled: { wire: 'community.member-expelled.v1', visibility: known },
 });
 
-/** A suspension that one steward has moved. */
+/** A suspension that one steward has proposed. */
 export interface Motion {
-  /** Position at which it was. */
+  /** The log position of the motion, which serves as its id. */
   readonly motion: number;
   readonly by: PersonId;
   readonly ground: Misconduct;
@@ -110,7 +120,7 @@ export interface Motion {
 }
 
 export interface Appeal {
-  /** Where and when it was filed: what the lot rests on. */
+  /** The appeal's log position and time, which seed the draw of judges. */
   readonly filed: { readonly position: number; readonly time: number };
   readonly rulingUntil: Instant;
   readonly judges?: readonly PersonId[];
@@ -124,7 +134,7 @@ export interface MemberSuspension {
   readonly until: Instant;
   readonly appealUntil: Instant;
   readonly appeal?: Appeal;
-  /** Not appealed in time, or upheld. */
+  /** Set if the member did not appeal in time, or the judges upheld the suspension. */
   readonly confirmed?: true;
 }
 
@@ -134,18 +144,17 @@ export interface TimeSuspended {
   readonly until: number;
 }
 
-/** What the membership keeps of suspensions. */
+/** The part of a membership's state that tracks suspensions. */
 export interface SuspensionState {
-  /** One of each steward's, the last one. */
+  /** Each steward's latest pending motion. */
   readonly motions?: readonly Motion[];
   readonly suspension?: MemberSuspension;
-  /** Those that are over. */
+  /** Past suspensions. */
   readonly suspended?: readonly TimeSuspended[];
-  /** When the one would have ended that the membership has ended before. */
+  /** If the membership ended during a suspension, when that suspension would have ended. */
   readonly outlasting?: Instant;
 }
 
-/** The part after an event of the membership. */
 export function suspensionAfter(state: SuspensionState, event: Recorded<StandingEvent>): SuspensionState {
   const { motions = [], suspension, suspended = [] } = state;
   switch (event.type) {
@@ -187,10 +196,10 @@ function proceedingAfter(suspension: MemberSuspension, event: Recorded<StandingE
 }
 
 const YEAR = 365 * 86_400_000;
-/** Longer than a month within a year is a matter for all: an expulsion. */
+/** At most 30 days of suspension in a year. Anything longer needs a vote on expulsion. */
 const MOST = 30 * 86_400_000;
 
-/** How long somebody can still be suspended from an instant on, ms: 30 days within any 365. */
+/** How much longer the member may be suspended from now, in ms. The limit is 30 days in any 365. */
 export function suspensionLeft({ suspended = [] }: SuspensionState, now: Instant): number {
   const from = msOf(now) - YEAR;
   return Math.max(

@@ -5,7 +5,7 @@ import { ANOTHER } from './membership.ts';
 import { ROLES, type Role } from '#kernel';
 import type { Entered } from '../people/relinking.events.ts';
 
-/** Owed after an invited member was linked. */
+/** Sent by the service after an invited member is linked. */
 export class ApplyForMembership {
   @IsUUID()
   readonly person!: string;
@@ -14,13 +14,13 @@ export class ApplyForMembership {
   readonly invitation!: string;
 }
 
-/** Owed to each founder when the community is in force. */
+/** Sent by the service for each founder when the community comes into force. */
 export class AdmitFounder {
   @IsUUID()
   readonly person!: string;
 }
 
-/** Owed to who was on a register, and has an identity now. */
+/** Sent by the service when a member imported from a register gets an identity of their own. */
 export class AdmitRegistered {
   @IsUUID()
   readonly person!: string;

@@ -1,4 +1,4 @@
-// Routes of members and parties.
+// Routes for members and parties.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import {
@@ -195,7 +195,8 @@ export class MemberController {
     'SupportedAdmission',
   )
   async admit(@Command(AdmitMember) command: AdmitMember, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
-    // Names are for stewards; what is sent again was clear when it came first.
+    // Check for a namesake only for stewards, because the answer reveals names. Skip a retry: it passed the check the
+    // first time.
     if (viewer.roles.includes('steward') && command.member !== ANOTHER && !this.log.findCommand(acting.commandId))
       await this.asksWhoItIs(command.person);
     return this.commands.run(command, acting);

@@ -1,4 +1,5 @@
-// A person's membership, with the positions at which it changed: so that it can be asked who was a member at any point.
+// A person's membership. It keeps the log position of each change, so that the roll can be worked out for any point in
+// time.
 import {
   describeEvents,
   msOfDuration,
@@ -21,7 +22,10 @@ import type { Entered } from '../people/relinking.events.ts';
 
 export const memberStream = (person: PersonId): string => `member-${person}`;
 
-/** Roles that are granted, for a term or until another decision, and recalled. `member` comes with the membership and goes with it. */
+/**
+ * The roles that can be granted and recalled, with or without a fixed term. `member` is not one: it comes and goes with
+ * the membership.
+ */
 export const OFFICES = [
   'steward',
   'keeper',
@@ -32,19 +36,25 @@ export const OFFICES = [
 ] as const satisfies readonly Role[];
 export type Office = (typeof OFFICES)[number];
 
-/** Roles that a steward may give at admission: who moves material is appointed for the work. Every other one needs a decision of all. */
+/**
+ * The roles that stewards may grant at admission. Keeper is a job, so it is appointed. Every other role needs a vote.
+ */
 export const ROLES_AT_ADMISSION = ['member', 'keeper'] as const satisfies readonly Role[];
 
-/** What a steward says of who is none of the members of the same name. */
+/** A steward sends this to confirm that an applicant is a different person from any member of the same name. */
 export const ANOTHER = 'new';
 
 export type MembershipEvent =
   | StandingEvent
-  /** `invitation`: absent where somebody applies anew, who was refused, has left or was expelled. */
+  /** `invitation` is absent when somebody reapplies after a refusal, a resignation or an expulsion. */
   | Event<'MembershipApplied', { readonly person: PersonId; readonly invitation?: string }>
-  /** By a steward, where the charter asks for more than one. */
+  /** One steward has agreed to the admission, but the charter requires more. */
   | Event<'AdmissionSupported', { readonly person: PersonId; readonly by: PersonId; readonly roles: readonly Role[] }>
-  /** `again`: of who had left or was expelled. `entered`: of who was a member since then already, by a register; `onPaper`: and has votes on paper alone where they are frozen by now. */
+  /**
+   * - `again`: the person had left or been expelled
+   * - `entered`: when they became a member, if they were imported from a register
+   * - `onPaper`: they vote on paper on proposals that are already frozen
+   */
   | Event<
       'MemberAdmitted',
       {
@@ -56,13 +66,13 @@ export type MembershipEvent =
         readonly onPaper?: true;
       }
     >
-  /** By the vote on a proposal. `until`: when the term ends by itself. Of a role that is held already: for a new term. */
+  /** A vote has granted a role. `until` is when the term expires. Granting a role again starts a new term. */
   | Event<
       'RoleGranted',
       { readonly person: PersonId; readonly role: Office; readonly until?: Instant; readonly proposal: string }
     >
   | Event<'RoleRecalled', { readonly person: PersonId; readonly role: Office; readonly proposal: string }>
-  /** The term was over. */
+  /** The term has expired. */
   | Event<'RoleEnded', { readonly person: PersonId; readonly role: Office; readonly until: Instant }>
   | Event<'RoleLaidDown', { readonly person: PersonId; readonly role: Office }>;
 
@@ -85,48 +95,52 @@ export type MembershipState = (typeof MEMBERSHIP_STATES)[number];
 
 export interface Membership extends SuspensionState {
   readonly status: 'none' | MembershipState;
-  /** Of who is suspended they rest; of others than members there are none. */
+  /** Empty for non-members. A suspended member keeps these roles but cannot use them. */
   readonly roles: readonly Role[];
-  /** When the terms of roles end that are held for a time. */
+  /** The end dates of roles held for a fixed term. */
   readonly terms?: Readonly<Partial<Record<Office, Instant>>>;
-  /** Proposals whose decisions about the person have been carried out. */
+  /** Ids of the proposals about this person that have been carried out. */
   readonly carriedOut?: readonly string[];
-  /** On which rolls the person stands. */
+  /** The periods of membership, which decide which rolls the person is on. */
   readonly admissions?: readonly Admission[];
-  /** Of the last application: by whom, one after the other, and when last (ms). */
+  /** Refusals of the latest application: the stewards who refused, in order, and the time of the last refusal in ms. */
   readonly refusal?: { readonly by: readonly PersonId[]; readonly time: number; readonly appealed: boolean };
   /** Stewards who would admit the applicant, and the roles that each would give. */
   readonly support?: readonly { readonly by: PersonId; readonly roles: readonly Role[] }[];
-  /** Stewards say that the person is gone; `effectiveAt`: when two do. */
+  /** Set while the member is being struck off. `effectiveAt` is set once a second steward has confirmed. */
   readonly striking?: { readonly by: PersonId; readonly because: Gone; readonly effectiveAt?: Instant };
-  /** When the membership ended, ms. */
+  /** When the membership ended, in ms. */
   readonly endedAt?: number;
 }
 
-/** In good standing: not suspended. */
+/** True for a member who is not suspended. */
 export const isMember = (state: Membership): boolean => state.status === 'member';
 
-/** A member, suspended or not. */
 export const belongs = ({ status }: Membership): boolean => status === 'member' || status === 'suspended';
 
-/** Suspended or expelled: such a person acts neither for the community nor for its facilities. */
+/** A suspended or expelled person may not act for the community or its facilities. */
 export const isBarred = ({ status }: Membership): boolean => status === 'suspended' || status === 'expelled';
 
 export const holdsRole = (state: Membership, role: Role): boolean => isMember(state) && state.roles.includes(role);
 
-/** The facts on which the roll rests: from where to where somebody is counted. The fold, the view and a count from the log know them alike. */
+/**
+ * A range of log positions during which a person counts for the roll. The fold, the view and a recount from the log all
+ * use this shape.
+ */
 export interface Admission {
   readonly position: number;
-  /** Log time from which the membership counts, ms. */
+  /** When the membership began, in ms of log time. */
   readonly time: number;
   readonly as: 'founder' | 'admitted';
-  /** Position from which it does not hold any more. */
+  /** The log position at which the person stopped counting. */
   readonly until?: number;
-  /** Position at which the person got an identity, who had none before: votes that were frozen by then are cast on paper. */
+  /**
+   * The log position at which an imported member got an identity. They vote on paper on proposals frozen before that.
+   */
   readonly onScreenSince?: number;
 }
 
-/** A proposal's freeze as the roll sees it. */
+/** The log position and time at which a proposal was frozen. */
 export interface FreezePoint {
   readonly position: number;
   /** Log time, ms. */
@@ -135,14 +149,14 @@ export interface FreezePoint {
 
 const holdsAt = ({ position, until = Infinity }: Admission, at: number): boolean => position <= at && at < until;
 
-/** Admitted at or before the freeze's own position and not gone by then, and a member for long enough; founders need not wait. */
+/** The admission must cover the freeze's position, and be at least `wait` old. Founders need not wait. */
 export const standsOnRoll = (admission: Admission, freeze: FreezePoint, wait: Duration): boolean =>
   holdsAt(admission, freeze.position) &&
   (admission.as === 'founder' || admission.time + msOfDuration(wait) <= freeze.time);
 
 /**
- * Whether somebody has a vote by the roll of a freeze. Nobody else takes it away: who was suspended or expelled since still has it. Who has
- * left has given it up.
+ * Whether the person is on the roll of a frozen proposal. A later suspension or expulsion does not take their vote
+ * away. Only resigning does.
  */
 export const isOnRoll = (
   { admissions = [] }: Pick<Membership, 'admissions'>,
@@ -150,7 +164,7 @@ export const isOnRoll = (
   wait: Duration,
 ): boolean => admissions.some((admission) => standsOnRoll(admission, freeze, wait));
 
-/** Whether a roll that is frozen now could have the person on it: a member, also one whose suspension does not stand yet. */
+/** Whether the person could be on a roll frozen now. That includes a member whose suspension is not yet final. */
 export const hasSuffrage = (admissions: readonly Admission[] = []): boolean =>
   admissions.some(({ until }) => until === undefined);
 
@@ -168,7 +182,10 @@ function closed(before: readonly Admission[], until: number): readonly Admission
   return last && last.until === undefined ? [...before.slice(0, -1), { ...last, until }] : before;
 }
 
-/** Of who was a member by a register, and has an identity from here on. Counts that know the register have the admission already. */
+/**
+ * The admissions of an imported member who has just got an identity. `before` already has one if the caller has read
+ * the register.
+ */
 function identified(
   before: readonly Admission[],
   { as, onPaper }: Pick<Admission, 'as'> & { readonly onPaper?: true },
@@ -179,7 +196,6 @@ function identified(
   return onPaper ? own.map((one) => ({ ...one, onScreenSince: position })) : own;
 }
 
-/** A person's admissions after an event. */
 export function admissionsAfter(before: readonly Admission[], event: Recorded<MembershipEvent>): readonly Admission[] {
   const { position } = event;
   const last = before.at(-1);
@@ -194,7 +210,7 @@ export function admissionsAfter(before: readonly Admission[], event: Recorded<Me
     case 'MemberReinstated':
       return last?.until === undefined ? before : [...before, { position, time: last.time, as: last.as }];
     case 'MemberLeft':
-      // Only an own act gives up a vote.
+      // Only resigning gives up existing votes. A member who is struck off stays on earlier rolls.
       return event.data.because ? closed(before, position) : [];
     default:
       return before;
@@ -211,7 +227,7 @@ const carriedOut = (state: Membership, proposal: string): Membership => ({
   carriedOut: [...(state.carriedOut ?? []), proposal],
 });
 
-/** The membership is over; what was decided about the person stays carried out. */
+/** Ends the membership, but keeps the record of which proposals were carried out. */
 const ended = (state: Membership, status: 'left' | 'expelled', time: number): Membership => {
   const { terms: _, striking: __, ...rest } = state;
   return { ...rest, status, roles: [], endedAt: time };
@@ -245,7 +261,7 @@ function moved(state: Membership, event: Recorded<MembershipEvent>): Membership 
         ...(state.refusal ? { refusal: { ...state.refusal, appealed: true } } : {}),
       };
     case 'MemberAdmitted': {
-      // Who is admitted is here.
+      // An admission shows that the person is still here, so cancel any striking off.
       const { striking: _, ...rest } = state;
       return { ...rest, status: 'member', roles: event.data.roles };
     }

@@ -1,4 +1,4 @@
-// Commands on roles and the offices that count who holds them.
+// Commands on roles, and on the lists of who holds each role.
 import { IsIn, IsUUID } from 'class-validator';
 import { Doc, IsInstant } from '#validation';
 import { OFFICES, type Office } from './membership.ts';
@@ -11,16 +11,16 @@ class OfRole {
   readonly person!: string;
 }
 
-/** Owed whenever somebody has got or lost a role. */
+/** Sent by the service whenever somebody gains or loses a role. */
 export class KeepOffice extends OfRole {}
 
-/** Owed when a term is over. */
+/** Sent by the service when a term expires. */
 export class EndRole extends OfRole {
   @IsInstant()
   readonly until!: string;
 }
 
-/** A role is laid down by who holds it. */
+/** The holder resigns from a role. */
 export class LayDownRole {
   @Doc('The role to resign from.')
   @IsIn(OFFICES)

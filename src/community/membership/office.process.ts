@@ -1,4 +1,4 @@
-// What follows from a role: it is written into the register of its office, and its term ends.
+// Processes that keep each role's list of holders up to date, and end terms when they expire.
 import { owes, process, type Process } from '#runtime';
 import { OFFICES, type MembershipEvent, type Office } from './membership.ts';
 import type { Role } from '#kernel';
@@ -15,7 +15,7 @@ const movedAll = (event: WithRoles) =>
   officesIn(event).map((role) => moved({ data: { person: event.data.person, role } }));
 const allKeys = (event: WithRoles): string[] => officesIn(event).map((role) => officeKey(role, event.data.person));
 
-/** Opened by admissions too: so the registers learn of everybody who has got a role before there were any. */
+/** Admissions trigger it too, so that the lists also include roles granted before the lists existed. */
 export const officeKeeping = process<MembershipEvent | OfficeEvent>()({
   name: 'office-keeping',
   version: 2,

@@ -1,6 +1,6 @@
-// An office: the register of who holds a role, one stream per role. It is kept after the memberships, so it is asked together with them: who
-// is listed and holds the role by the own stream, counts. Whatever takes a role away is guarded on the memberships of as many others as the
-// charter asks for; so no two replicas can take the last two away at once.
+// An office is the list of who holds a role, with one stream per role. It lags behind the memberships, so a listed
+// person counts only if their own membership confirms the role. Removing a role is guarded on the memberships of as
+// many other holders as the charter requires. That stops two replicas from removing the last two holders at once.
 import { accept, decider, describeEvents, type Act, type Decision, type Event, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
@@ -22,14 +22,14 @@ export const officeEvents = describeEvents<OfficeEvent>({
   OfficeVacated: { wire: 'community.office-vacated.v1', visibility: 'community' },
 });
 
-/** PersonIds, in the order in which they came. */
+/** The holders' ids, in the order they were added. */
 export type OfficeRegister = readonly PersonId[];
 
 export const office = decider<OfficeEvent, OfficeRegister>()({
   name: 'office',
   initial: [],
   decide: {
-    /** Writes down whether the person holds the role at this very place of the log. */
+    /** Records whether the person holds the role at this point in the log. */
     KeepOffice(
       { role, person }: KeepOffice,
       _: OfficeRegister,
@@ -44,7 +44,7 @@ export const office = decider<OfficeEvent, OfficeRegister>()({
   },
 });
 
-/** Those of a person's roles that the community cannot do without: too few others hold them. */
+/** The person's roles that would be left with fewer holders than the charter requires. */
 export function indispensable(roles: readonly string[], person: PersonId, load: Load): Office[] {
   const self = load(charter, CHARTER_STREAM);
   return OFFICES.filter((role) => roles.includes(role)).filter((role) => {

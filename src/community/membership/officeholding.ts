@@ -1,11 +1,12 @@
-// Holding a role: it ends with its term, or when it is laid down, unless the community cannot do without. Who is needed holds over.
+// Decides the end of a role, by expiry or resignation. A holder who is needed for the charter's minimum stays in
+// office.
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, isMember, membership, type Membership, type MembershipEvent, type Office } from './membership.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 
 export interface HoldingContext {
-  /** Roles of the person that too few others hold. */
+  /** The person's roles that would be left with too few holders. */
   readonly indispensable: readonly Office[];
 }
 
@@ -17,7 +18,7 @@ export const officeholding = decider<MembershipEvent, Membership>()({
   evolve: membership.evolve,
   decide: {
     EndRole({ person, role, until }: EndRole, state, { indispensable, now }: Context) {
-      // Of who is suspended the role rests, and its term runs on.
+      // Check `roles` directly, because a suspended member's term still runs out.
       if (!state.roles.includes(role) || state.terms?.[role] !== until) return refuse(rejections.RoleNotHeld({ role }));
       if (now < until) return refuse(rejections.TermNotOver({ until }));
       if (isMember(state) && indispensable.includes(role)) return refuse(rejections.RoleMinimum({ role }));

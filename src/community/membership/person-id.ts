@@ -1,7 +1,6 @@
-// Events of whatever stream that are about one person, as processes tell them apart.
+// Reads the person's id from any event about one person. Processes use it as a key.
 export interface AboutPerson {
   readonly data: { readonly person: string };
 }
 
-/** PersonId. */
 export const personIdOf = ({ data }: AboutPerson): string => data.person;

@@ -1,4 +1,5 @@
-// What somebody can do about a member as things stand: which forms make sense for them. Whether it is done, the decisions alone say.
+// Works out which actions on a member to offer a viewer. It only chooses the forms to show: the deciders have the last
+// word.
 import type { Viewer, Instant } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState, Office } from './membership.ts';
@@ -10,13 +11,13 @@ export interface PossibleWithMember {
   readonly admit: boolean;
   /** Propose a vote on a role, or on the membership. */
   readonly propose: boolean;
-  /** Move a suspension; another steward confirms it. */
+  /** Propose a suspension, which another steward must confirm. */
   readonly suspend: boolean;
-  /** Say that the member has died or moved away, confirm what another steward has said, or stop it. */
+  /** Report that the member has died or moved away. The next two confirm and stop such a report. */
   readonly strike: boolean;
   readonly confirmStriking: boolean;
   readonly stopStriking: boolean;
-  /** Give who has lost every device a way back. */
+  /** Restore access for a member who has lost every device. */
   readonly relink: boolean;
 }
 
@@ -50,7 +51,7 @@ export function possibleWithMember(
   };
 }
 
-/** Whether a steward can confirm what another one has moved. */
+/** Whether the viewer can confirm a suspension that another steward proposed. */
 export const mayConfirm = (
   { person: actor, roles }: Viewer,
   { person }: Pick<SuspensionShown, 'person'>,
@@ -83,9 +84,9 @@ export function possibleWithSuspension(
 }
 
 export interface PossibleWithRelinking {
-  /** Give the person their link once more. */
+  /** Show the person's relinking link again. */
   readonly show: boolean;
-  /** Recognise the person behind one of the identities. */
+  /** Confirm which of the claiming identities is the person. */
   readonly confirm: boolean;
   readonly stop: boolean;
 }

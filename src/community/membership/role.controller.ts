@@ -1,4 +1,4 @@
-// Routes of roles: who holds them and until when, and how they are laid down.
+// Routes for listing role holders and resigning from a role.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import {

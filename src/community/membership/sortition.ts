@@ -1,7 +1,7 @@
-// Drawing by lot: anybody who has the seed and the candidates draws the same.
+// A verifiable random draw: anyone with the seed and the candidates gets the same result.
 import { hash } from 'node:crypto';
 
-/** Those whose SHA-256 over seed, line feed and PersonId is least, in this order; all, where there are no more. */
+/** Picks the `count` candidates with the lowest SHA-256 of the seed, a line feed and their id, lowest first. */
 export function lotOf(seed: string, candidates: readonly string[], count: number): string[] {
   const numbered = candidates.map((person) => ({ person, number: hash('sha256', `${seed}\n${person}`, 'hex') }));
   return numbered

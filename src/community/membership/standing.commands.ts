@@ -1,4 +1,4 @@
-// Commands on the standing of members. Those without a route are owed by processes.
+// Commands on a member's standing. Those without a route are sent by processes.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';
@@ -26,10 +26,10 @@ export class ConfirmStriking extends OnMember {}
 
 export class StopStriking extends OnMember {}
 
-/** Owed when nobody has stopped it. */
+/** Sent by the service when the time to stop a striking off has run out. */
 export class StrikeMember extends OnMember {}
 
-/** Owed to a confirmed register on which the member is no longer. */
+/** Sent by the service for a member who is missing from a newly confirmed register. */
 export class StrikeMissing extends OnMember {}
 
 export class RefuseApplication extends OnMember {
@@ -39,12 +39,12 @@ export class RefuseApplication extends OnMember {
   readonly reasons!: string;
 }
 
-/** By who was refused, has left or was expelled; without an invitation. */
+/** Reapplies after a refusal, a resignation or an expulsion. No invitation is needed. */
 export class ApplyAnew {}
 
 export class LeaveCommunity {}
 
-/** Against a refusal, or against one's own suspension. */
+/** Appeals against the sender's own refusal or suspension. */
 export class AppealDecision {
   @Doc('Why the decision should be reversed. Stored encrypted.')
   @Personal()
@@ -90,5 +90,5 @@ export class JudgeSuspension extends OnMember {
   readonly reasons!: string;
 }
 
-/** Owed when a suspension is over, and when its appeal was not filed or not ruled on in time. */
+/** Sent by the service when a suspension ends, or when the deadline to appeal or to rule passes. */
 export class SettleSuspension extends OnMember {}

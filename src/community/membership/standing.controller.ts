@@ -1,4 +1,4 @@
-// Routes of standing: one's own membership, and the suspension of a member with its appeal.
+// Routes for resigning, reapplying and appealing, and for striking off or suspending a member.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import {
   Acting,

@@ -1,4 +1,4 @@
-// What a suspension is owed: judges where it is appealed, and an end to each of its times.
+// Processes that draw the judges for an appeal and enforce a suspension's deadlines.
 import { owes, process, type Process } from '#runtime';
 import type { MembershipEvent } from './membership.ts';
 import { identityReplacing, registeredAdmission } from '../people/relinking.ts';

@@ -1,4 +1,4 @@
-// What may be read of suspensions and relinkings, and whom they wait for.
+// Queries on suspensions, strikings off, relinkings and imports, including those that await the viewer's action.
 import { maySee, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import type { CommunityTables, Open, Paging } from '../directory/community.queries.ts';
@@ -16,29 +16,35 @@ export interface JudgesShown {
   readonly judges: readonly string[];
 }
 
-/** A suspension that one steward has moved, for another one to confirm. */
+/** A suspension that one steward has proposed and another must confirm. */
 export type MotionShown = Omit<MovedRow, 'reasons'> & { readonly reasons: string | null };
 
 export interface SuspensionShown {
   readonly person: string;
   readonly state: SuspensionStage;
   readonly ground: Misconduct;
-  /** The stewards who decided it; of one that is moved, who has. */
+  /** The stewards who imposed it, or the one who proposed it if it is unconfirmed. */
   readonly by: readonly string[];
   readonly since: Instant;
   readonly until: Instant;
-  /** Until when it can be confirmed, appealed, or judged; null when nothing is open. */
+  /** The deadline to confirm, appeal or rule. Null if no step is pending. */
   readonly nextUntil: Instant | null;
-  /** null for who is neither concerned nor an officer nor a judge, or where its key was destroyed. The statement also where there is none. */
+  /**
+   * Both texts are null unless the viewer is the member, an officer or a judge. They are also null if the key was
+   * destroyed.
+   */
   readonly reasons: string | null;
   readonly statement: string | null;
   readonly lot: JudgesShown | null;
   readonly opinions: readonly { readonly judge: string; readonly finding: AppealFinding }[];
-  /** Those that wait to be confirmed, each by its `motion`: the rest says what the last one does. */
+  /** Motions that await confirmation. The other properties describe the latest one. */
   readonly motions: readonly MotionShown[];
 }
 
-/** A member's suspension; undefined where there is none, or it is not for who asks. One that is only moved is between officers and the person. */
+/**
+ * Undefined if there is no suspension or the viewer may not see it. Only officers and the member see an unconfirmed
+ * one.
+ */
 export function suspensionShown(
   { suspension }: CommunityTables,
   viewer: Viewer,
@@ -70,7 +76,7 @@ export function suspensionShown(
   };
 }
 
-/** One's own, in short. */
+/** A summary of the viewer's own suspension. */
 export type OwnSuspension = Pick<SuspensionShown, 'state' | 'ground' | 'until' | 'nextUntil'>;
 
 export function ownSuspension({ suspension }: CommunityTables, person: string): OwnSuspension | null {
@@ -80,16 +86,16 @@ export function ownSuspension({ suspension }: CommunityTables, person: string): 
     : null;
 }
 
-/** A suspension that waits for somebody: to be confirmed by another steward, or to be judged. */
+/** A suspension that is waiting for a second steward or for a judge. */
 export interface AwaitedSuspension {
   readonly person: string;
   readonly state: SuspensionStage;
   readonly until: Instant;
-  /** What it is confirmed by; null where it is to be judged. */
+  /** The motion to confirm. Null if the suspension is waiting for a judge. */
   readonly motion: number | null;
 }
 
-/** The first so many rows that wait for somebody. What does not is left out before they are counted, or it would hide what does. */
+/** The first `limit` rows that match. It filters before it limits, so that other rows cannot crowd out the matches. */
 function waitingIn<R>(rows: Iterable<R>, limit: number, waits: (row: R) => boolean): R[] {
   const waiting: R[] = [];
   for (const row of rows) if (waits(row) && waiting.push(row) === limit) break;
@@ -119,16 +125,16 @@ export function suspensionsAwaiting(
   return waiting;
 }
 
-/** Stewards say that a member has died or moved away. */
+/** A report by stewards that a member has died or moved away. */
 export interface StrikingShown {
   readonly because: Gone;
-  /** The steward who has said so, while no second one has; then null. */
+  /** The steward who reported it. Null once a second steward has confirmed. */
   readonly by: string | null;
-  /** When the membership ends, as two have said it; null until then. */
+  /** When the membership will end. Null until a second steward has confirmed. */
   readonly endsAt: Instant | null;
 }
 
-/** For members, and for the person. */
+/** Shown only to members and to the person concerned. */
 export function strikingShown(
   { striking, member }: CommunityTables,
   viewer: Viewer,
@@ -144,13 +150,13 @@ export interface RelinkingShown {
   readonly person: string;
   readonly movedBy: string;
   readonly movedAt: Instant;
-  /** Until when it can be claimed and confirmed. */
+  /** The deadline for claiming and confirming the relinking. */
   readonly expiresAt: Instant;
-  /** Identities that say they are the person. */
+  /** Identities that claim to be the person. */
   readonly claimedBy: readonly string[];
   readonly identity: string | null;
   readonly confirmedBy: string | null;
-  /** From when on the identity is the person's, unless that is stopped; null until it is confirmed. */
+  /** When the new identity takes effect, unless somebody stops it. Null until it is confirmed. */
   readonly effectiveAt: Instant | null;
 }
 
@@ -181,14 +187,16 @@ export function relinkingOf({ relinking }: CommunityTables, person: string): Rel
   return row ? showRelinking(row) : null;
 }
 
-/** The relinking that an identity has claimed: what its device may know of it. */
+/** Finds the relinking that an identity has claimed, so that its device can show the progress. */
 export function relinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
   for (const row of relinking.scan())
     if ((row.claimedBy as readonly string[]).includes(identity)) return showRelinking(row);
   return undefined;
 }
 
-/** Persons whose new identity waits for a steward to recognise them: another one than who moved it, and not in the own case. */
+/**
+ * The people whose new identity this steward can confirm. A steward cannot confirm their own, or one that they started.
+ */
 export function relinkingsAwaiting(
   { relinking }: CommunityTables,
   { person, roles }: Somebody,
@@ -205,7 +213,7 @@ export function relinkingsAwaiting(
   return waitingIn(relinking.scan(), limit, waits).map(({ key }) => key);
 }
 
-/** Persons who are to be struck off: moved by another steward, to be confirmed. */
+/** The people whom another steward has proposed to strike off, for this steward to confirm. */
 export function strikingsAwaiting({ striking }: CommunityTables, { person, roles }: Somebody, limit: number): string[] {
   if (!roles.includes('steward')) return [];
   return waitingIn(striking.scan(), limit, ({ key, movedBy }) => movedBy !== person && key !== person).map(
@@ -213,7 +221,7 @@ export function strikingsAwaiting({ striking }: CommunityTables, { person, roles
   );
 }
 
-/** A register that others have brought in, to be confirmed or rejected. */
+/** A register that other stewards have uploaded, for this steward to confirm or reject. */
 export interface AwaitedImport {
   readonly import: string;
   readonly persons: number;
@@ -230,14 +238,16 @@ export function importsAwaiting(tables: CommunityTables, { person, roles }: Some
 
 const mayReadRelinkings = (viewer: Viewer): boolean => maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]);
 
-/** Relinkings of members who have lost every device, as above. Letters to those who never had one here are many more. */
+/**
+ * Relinkings of members who have lost every device. It leaves out the far more numerous letters to imported members.
+ */
 export function devicesLost(tables: CommunityTables, viewer: Viewer, limit: number): readonly RelinkingShown[] {
   return mayReadRelinkings(viewer)
     ? tables.relinking.list({ where: { letterHash: null }, limit }).rows.map(showRelinking)
     : relinkingsShown(tables, viewer, {}).rows;
 }
 
-/** Who has answered a letter and waits to be recognised, for stewards. */
+/** Imported members who have answered their letter and are waiting for a steward to confirm them. */
 export function lettersAnswered(
   { relinking }: CommunityTables,
   { person, roles }: Somebody,
@@ -254,7 +264,7 @@ export function lettersAnswered(
   return waitingIn(relinking.scan(), limit, waits).map(showRelinking);
 }
 
-/** Relinkings on their way: all of them for officers, for others the own one. */
+/** Stewards and guardians see all relinkings in progress. Anyone else sees only their own. */
 export function relinkingsShown(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<RelinkingShown> {
   if (mayReadRelinkings(viewer)) return eachShown(tables.relinking.list(paging), showRelinking);
   const own = viewer.person === undefined ? null : relinkingOf(tables, viewer.person);

@@ -1,4 +1,4 @@
-// One member: what they are and do here, and what others can do about it.
+// Texts for a member's page: their status and roles, and the actions that others can take.
 import type { AppealFinding, Gone, MembershipState, Misconduct } from '../index.ts';
 import type { ClaimState } from '#governance';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
@@ -32,7 +32,7 @@ export const standing = {
     registered: 'Became a member through the register',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
-    /** Everybody decides on roles. */
+    /** Roles are granted and removed by a vote of all members. */
     vote: 'Grant or remove a role',
     voteHow: 'Everybody votes on it. Explain why, then submit your proposal.',
     grant: 'Propose a role',
@@ -68,7 +68,7 @@ export const standing = {
       `Two stewards say that they have ${because === 'died' ? 'died' : 'moved away'}. They, or any steward, can stop it until then.`,
   },
 
-  /** For who has lost every device. */
+  /** Restoring access for a member who has lost all their devices. */
   relinking: {
     title: 'Lost devices',
     headline: (n: number): readonly [string, string] =>
@@ -90,7 +90,7 @@ export const standing = {
     stopFor: (name: string) => `Stop it for ${name}`,
     showLink: 'Show the link again',
 
-    /** The steward's page with the link. */
+    /** The page that shows the steward the recovery link. */
     link: {
       title: (name: string): readonly [string, string] => ['Let', `${name} back in.`],
       subject: (name: string) => `Come back to ${name}`,
@@ -138,7 +138,7 @@ export const standing = {
       impersonation: 'impersonated somebody else',
       disruption: 'kept others from their work',
     } as Readonly<Record<Misconduct, string>>,
-    /** The same, to choose from. */
+    /** The same grounds, worded as options in a form. */
     done: {
       'threat-or-violence': 'Threatened or hurt somebody',
       harassment: 'Harassed somebody',
@@ -185,7 +185,7 @@ export const standing = {
     none: (name: string) => `${name} is not suspended.`,
   },
 
-  /** Who is not on the roll of a vote, and says that they should be. */
+  /** For people who claim that they were wrongly left off a vote's roll. */
   claims: {
     title: 'Claims to a vote',
     headline: (n: number): readonly [string, string] =>

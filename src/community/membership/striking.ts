@@ -1,4 +1,5 @@
-// Striking off: who has died or moved away does not leave by an own act. Two stewards say so, and two weeks go by in which the person or any steward can stop it.
+// Striking off ends the membership of somebody who has died or moved away. Two stewards must agree. The member or any
+// steward then has two weeks to stop it.
 import { accept, after, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { owes, process } from '#runtime';
 import {
@@ -19,11 +20,11 @@ import type { RegisterEvent } from '../register/register.ts';
 const TO_STOP = { days: 14 };
 
 export interface StrikingContext {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** Since when the person is a member by a register alone. */
+  /** When the person was imported, if they are a member only through a register. */
   readonly entered: Entered | undefined;
-  /** Roles of the person that too few others hold. */
+  /** The person's roles that would be left with too few holders. */
   readonly indispensable: readonly Office[];
 }
 
@@ -54,7 +55,10 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
       });
     },
 
-    /** Who is on the town's register no longer: the stewards who have confirmed the register have said so together. */
+    /**
+     * For a member who is no longer on the town's register. It needs no confirmation, because stewards already
+     * confirmed the register.
+     */
     StrikeMissing({ person }: StrikeMissing, state, { entered, actor, now }: Context): Decision<MembershipEvent> {
       if (actor !== SYSTEM_ACTOR || (!belongs(state) && !entered)) return refuse(rejections.NotAMember());
       return accept({
@@ -70,7 +74,7 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
         : refuse(rejections.NoStriking());
     },
 
-    /** Who is needed for the minimum of a role waits for a successor, as everybody does. */
+    /** A member who is needed for a role's minimum stays until there is a successor. */
     StrikeMember({ person }: StrikeMember, state, { indispensable, actor, now }: Context): Decision<MembershipEvent> {
       const { because, effectiveAt } = state.striking ?? {};
       if (actor !== SYSTEM_ACTOR || because === undefined || effectiveAt === undefined || now < effectiveAt)
@@ -94,7 +98,7 @@ export const membersStriking = process<MembershipEvent>()({
   run: ({ key }) => owes<StrikeMember>('StrikeMember', { person: key }),
 });
 
-/** Whoever has gone in another way meanwhile is owed nothing. */
+/** Starts striking off members who are missing from a register, unless they have left in the meantime. */
 export const missingStriking = process<MembershipEvent | RegisterEvent>()({
   name: 'missing-striking',
   version: 1,

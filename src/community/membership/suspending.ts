@@ -1,5 +1,6 @@
-// Suspending a member: two stewards decide it, for a time and on a ground of the list; judges drawn by lot decide on the appeal, and whoever is not
-// judged in time is restored. It takes neither the vote that a roll gives already nor, before it stands, a place on a new one: so nobody wins a vote by it.
+// Decides suspensions. Two stewards suspend a member for a limited time, on a listed ground. Randomly drawn judges hear
+// an appeal, and the member is reinstated if they do not rule in time. A suspension cannot be used to win a vote: the
+// member stays on existing rolls, and on new ones until it is final.
 import { hash } from 'node:crypto';
 import {
   accept,
@@ -45,26 +46,29 @@ import type {
 } from './standing.commands.ts';
 
 export interface SuspendingContext {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** Roles of the person that too few others hold. */
+  /** The person's roles that would be left with too few holders. */
   readonly indispensable: readonly Office[];
-  /** Who can judge the appeal. */
+  /** Ids of the people who could judge the appeal. */
   readonly candidates: readonly string[];
 }
 
 type Context = SuspendingContext & Act;
 
-/** For the second steward to look into it. */
+/** How long a second steward has to confirm a suspension. */
 const TO_CONFIRM = { days: 3 };
 const TO_APPEAL = { days: 7 };
 const TO_RULE = { days: 7 };
 const JUDGES = 3;
 
-/** Who shares the stewards' power or checks it: only a vote takes that from them. */
+/**
+ * These roles share or check the stewards' power, so stewards cannot suspend their holders. Only a vote can remove
+ * them.
+ */
 export const BY_VOTE_ONLY: readonly Office[] = ['steward', 'guardian', 'arbiter', 'auditor'];
 
-/** Arbiters, and where there is none stewards, who have no part in it. */
+/** The arbiters who are not involved in the suspension or, if there are none, the uninvolved stewards. */
 export function judgesFor({ suspension }: Membership, person: string, load: Load): string[] {
   const impartial = (role: Office): string[] =>
     load(office, officeStream(role)).filter(
@@ -74,18 +78,22 @@ export function judgesFor({ suspension }: Membership, person: string, load: Load
   return arbiters.length > 0 || !suspension ? arbiters : impartial('steward');
 }
 
-/** SHA-256 over three lines: the person, the position of the appeal, and its log time in ms. Who appeals can choose neither. */
+/**
+ * SHA-256 of three lines: the person, the appeal's log position and its time in ms. The appellant cannot choose those.
+ */
 const seedOf = (person: string, { filed }: Appeal): string =>
   hash('sha256', [person, filed.position, filed.time].join('\n'), 'hex');
 
-/** Until when somebody is suspended who is to be until then; or why that is not possible. */
+/**
+ * The suspension's end time, which defaults to the latest allowed. Returns a rejection if `until` is past or too late.
+ */
 function endOf(state: Membership, until: Instant | undefined, now: Instant): Instant | Rejection {
   const latest = instantOf(msOf(now) + suspensionLeft(state, now));
   const ends = until === undefined ? latest : instantOf(msOf(until));
   return ends > now && ends <= latest ? ends : rejections.SuspensionLimit({ latest });
 }
 
-/** Why a member cannot be suspended, whoever wants it. */
+/** Returns a rejection if no steward could suspend this member. */
 function hindrance(state: Membership, indispensable: readonly Office[]): Rejection | undefined {
   if (state.status === 'suspended') return rejections.SuspendedAlready();
   if (!isMember(state)) return rejections.NotAMember();
@@ -99,7 +107,7 @@ const reinstated = (person: string, { roles }: Membership, because: Reinstating)
   data: { person, roles, because },
 });
 
-/** What a majority of those drawn has found, or cannot but find. */
+/** The judges' majority finding, as soon as the remaining opinions can no longer change it. */
 function rulingOf({ judges = [], opinions }: Appeal): AppealFinding | undefined {
   const upheld = opinions.filter(({ finding }) => finding === 'upheld').length;
   const needed = Math.floor(judges.length / 2) + 1;
@@ -107,7 +115,7 @@ function rulingOf({ judges = [], opinions }: Appeal): AppealFinding | undefined 
   return opinions.length - upheld > judges.length - needed ? 'overturned' : undefined;
 }
 
-/** What is due of a suspension; undefined when nothing is yet. */
+/** The event to record for a deadline that has passed, or undefined if none has. */
 function dueOf(
   person: string,
   state: Membership,
@@ -172,7 +180,7 @@ export const suspending = decider<MembershipEvent, Membership>()({
       return accept(reinstated(person, state, 'lifted'));
     },
 
-    /** Of what was decided last: a refused application, or a suspension. */
+    /** Appeals against a refused application or a suspension, whichever applies. */
     AppealDecision(
       { statement }: AppealDecision,
       state,
@@ -199,7 +207,7 @@ export const suspending = decider<MembershipEvent, Membership>()({
       if (!appeal || appeal.judges) return refuse(rejections.NothingToAppeal());
       const seed = seedOf(person, appeal);
       const sorted = candidates.toSorted();
-      // An odd number, so that there is a majority.
+      // Draw an odd number of judges, so that there is always a majority.
       const judges = lotOf(seed, sorted, sorted.length < JUDGES ? 1 : JUDGES);
       const drawn: MembershipEvent = { type: 'JudgesDrawn', data: { person, seed, candidates: sorted, judges } };
       return judges.length > 0 ? accept(drawn) : accept(drawn, reinstated(person, state, 'no-judge'));

@@ -1,4 +1,4 @@
-// Your own membership and name, your calendar, and the records about you.
+// Texts for your own membership, name and calendar, and the records about you.
 export const membership = {
   resign: {
     title: 'Leave the community',

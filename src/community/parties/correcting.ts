@@ -1,4 +1,4 @@
-// Mistakes about parties: a name that is wrong, and a party that should never have been entered.
+// Decides corrections to parties: fixing a wrong name, and retiring a party that was entered by mistake.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
@@ -10,13 +10,13 @@ import { isKnown, party, type KnownParty, type Party, type PartyEvent } from './
 import { kindsRegisteredBy } from './representation.ts';
 
 interface ByOfficer {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
 }
 
 export interface RetiringContext extends ByOfficer {
   readonly isNamedByProtocol: boolean;
-  /** Whether the party appears in the books of material. Custody knows this, so the handler is there. */
+  /** Whether the party appears in the stock records. Only custody knows this, so it has the handler. */
   readonly isUsed: boolean;
 }
 
@@ -25,7 +25,7 @@ export const loadRetiring = (id: string, actor: string, load: Load): Omit<Retiri
   isNamedByProtocol: isNamedByProtocol(load(charter, CHARTER_STREAM), id),
 });
 
-/** Whoever could have entered a party can correct it. */
+/** Anyone who may register this kind of party may also correct it. */
 const mayCorrect = (officer: Membership, { kind }: KnownParty): boolean =>
   isMember(officer) && kindsRegisteredBy(officer.roles).includes(kind);
 

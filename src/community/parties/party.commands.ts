@@ -27,7 +27,7 @@ export class RetireParty {
   readonly party!: string;
 }
 
-/** Owed after an invited representative was linked. */
+/** Sent by the service after an invited representative is linked. */
 export class AppointRepresentative {
   @IsUUID()
   readonly party!: string;

@@ -1,4 +1,4 @@
-// How the events of parties change the community's view.
+// Projects party events into the community's view.
 import { instantOf } from '#kernel';
 import type { Projection, RowsOf } from '#runtime';
 import { formerNamesAfter } from '../charter/renaming.ts';

@@ -1,4 +1,5 @@
-// A party: whoever can hold material besides the community and its members, and who may act for it.
+// A party is anyone besides the community and its members who can hold material. Its state includes its
+// representatives.
 import { describeEvents, instantOf, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { PersonId } from '../people/person.ts';
 
@@ -6,16 +7,19 @@ export type PartyId = string;
 
 export const partyStream = (party: PartyId): string => `party-${party}`;
 
-/** A facility is the community's own; carriers and external parties are outside of it. */
+/** A facility belongs to the community. Carriers and external parties are outside it. */
 export const PARTY_KINDS = ['external', 'facility', 'carrier'] as const;
 export type PartyKind = (typeof PARTY_KINDS)[number];
 
-/** What a representative may do for the party: ask for materials; offer, take over and decline lots. */
+/**
+ * What a representative may do: `requests` is asking for materials, and `transfers` is offering, accepting and
+ * declining lots.
+ */
 export const SCOPES = ['requests', 'transfers'] as const;
 export type Scope = (typeof SCOPES)[number];
 
 export type PartyEvent =
-  /** `proposal`: where it was registered by a vote, and by no steward. */
+  /** `proposal` is set if a vote registered the party, not a steward. */
   | Event<
       'PartyRegistered',
       { readonly party: PartyId; readonly kind: PartyKind; readonly name: string; readonly proposal?: string }
@@ -25,10 +29,10 @@ export type PartyEvent =
   | Event<'PartyNameProposed', { readonly party: PartyId; readonly name: string; readonly by: PersonId }>
   /** The proposed name was dropped. */
   | Event<'PartyNameKept', { readonly party: PartyId }>
-  /** It was entered by mistake and never used. */
+  /** The party was entered by mistake and never used. */
   | Event<'PartyRetired', { readonly party: PartyId }>
   | Event<'PartyAllied', { readonly party: PartyId; readonly proposal: string }>
-  /** What it holds it still holds, and may hand over; it gets nothing more. */
+  /** An expelled party keeps the lots it holds and may hand them over, but receives no more. */
   | Event<'PartyExpelled', { readonly party: PartyId; readonly proposal: string }>
   | Event<
       'RepresentativeAppointed',
@@ -36,12 +40,12 @@ export type PartyEvent =
         readonly party: PartyId;
         readonly person: PersonId;
         readonly scope: readonly Scope[];
-        /** The appointment ends here. */
+        /** When the appointment ends. */
         readonly until: Instant;
         readonly invitation: string;
       }
     >
-  /** The two count as one where a clause limits what `party` may take. */
+  /** The affiliate now shares any quota that a clause gives `party`. */
   | Event<'AffiliateDeclared', { readonly party: PartyId; readonly affiliate: PartyId }>
   | Event<'AffiliateStruckOff', { readonly party: PartyId; readonly affiliate: PartyId }>
   | Event<'RepresentativeRemoved', { readonly party: PartyId; readonly person: PersonId }>;
@@ -72,13 +76,13 @@ export interface Representative {
   readonly until: Instant;
 }
 
-/** An affiliate until an instant. */
+/** A former affiliate, and when it was removed. */
 export interface Former {
   readonly party: PartyId;
   readonly until: Instant;
 }
 
-/** Once each: the last time. */
+/** Keeps only the latest removal of each affiliate. */
 export const formerlyAfter = (
   before: readonly Former[],
   { data: { affiliate }, time }: Recorded<Extract<PartyEvent, { type: 'AffiliateStruckOff' }>>,
@@ -96,11 +100,11 @@ export type Party =
       readonly name: string;
       readonly proposedName?: { readonly name: string; readonly by: PersonId } | undefined;
       readonly representatives: readonly Representative[];
-      /** Parties that take what this one may take. */
+      /** Ids of the parties that share this party's quotas. */
       readonly affiliates: readonly PartyId[];
-      /** Those that were struck off: what they had taken until then counts still. */
+      /** Former affiliates. What they took before their removal still counts towards the quotas. */
       readonly formerly: readonly Former[];
-      /** Proposals whose decisions about the party have been carried out. */
+      /** Ids of the proposals about this party that have been carried out. */
       readonly carriedOut: readonly string[];
     };
 
@@ -109,7 +113,7 @@ export type PartyStanding = (typeof PARTY_STANDINGS)[number];
 
 export type KnownParty = Exclude<Party, { status: 'absent' }>;
 
-/** On the books at all, expelled or not. */
+/** True if the party was ever registered, even if it is now expelled or retired. */
 export const isKnown = (state: Party): state is KnownParty => state.status !== 'absent';
 
 /** Whether a party can still be dealt with, and so belongs in the lists to choose from. */
@@ -119,18 +123,18 @@ export const isActiveParty = ({ standing }: { readonly standing: string }): bool
 /** Registered, and neither expelled nor retired since. */
 export const isRegistered = (state: Party): state is KnownParty => isActiveParty({ standing: state.status });
 
-/** Whether the party is outside the community: what an `all-external` clause binds. */
+/** Whether the party is outside the community, and so covered by `all-external` clauses. */
 export const isExternal = (state: Party): boolean => isKnown(state) && state.kind !== 'facility';
 
-/** The person's appointment by the party, while its term lasts. */
+/** The person's current appointment as the party's representative, if any. */
 export const appointmentOf = (state: Party, person: PersonId, now: Instant): Representative | undefined =>
   isKnown(state) ? state.representatives.find((one) => one.person === person && now < one.until) : undefined;
 
-/** Who acts for the party now. */
+/** The people who currently represent the party. */
 export const representativesOf = (state: Party, now: Instant): readonly PersonId[] =>
   isKnown(state) ? state.representatives.flatMap(({ person, until }) => (now < until ? person : [])) : [];
 
-/** Whether the person may act for the party now, in a matter. */
+/** Whether the person currently represents the party within the given scope. */
 export const isRepresentedBy = (state: Party, person: PersonId, now: Instant, scope: Scope): boolean =>
   appointmentOf(state, person, now)?.scope.includes(scope) ?? false;
 

@@ -1,4 +1,4 @@
-// Parties outside the membership: registering them, who may act for them, and who belongs together.
+// Decides registering parties, appointing their representatives and declaring their affiliates.
 import { accept, decider, refuse, type Act, type Role } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type { Invitation } from '../people/invitation.ts';
@@ -15,11 +15,11 @@ import { communityRejections as rejections } from '../rejections.ts';
 
 export interface RepresentationContext {
   readonly charter: Charter;
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly membership: Membership;
-  /** The invitation that an appointment rests on. */
+  /** The invitation that the new representative accepted. */
   readonly invitation: Invitation;
-  /** Whom a party is to take together with. */
+  /** The party that is being declared an affiliate. */
   readonly affiliate: Party;
 }
 

@@ -1,4 +1,4 @@
-// Parties: who deals with the community from outside, and its facilities.
+// Texts for parties: the community's facilities, and the outsiders that it deals with.
 import type { PartyKind, PartyStanding, Scope } from '../index.ts';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
@@ -86,7 +86,7 @@ export const parties = {
   forMembers: 'Only members see who acts for it, and what it holds.',
 
   whoActs: 'Who acts for it',
-  /** What a representative may do, until a day. */
+  /** Says what a representative may do, and until which day. */
   mayDo: (scope: readonly Scope[], day: string) =>
     `May ${scope.length > 1 ? 'ask for material, take it over and hand it over' : scope.includes('requests') ? 'ask for material' : 'take over and hand over material'}, until ${day}`,
   nobodyAsks: 'Nobody does, so it cannot ask for material. A keeper can still record a sale or gift to it.',
@@ -117,7 +117,7 @@ export const parties = {
   askedRefused: 'Everything it asked for was refused by a rule.',
   allAsked: 'See everything, with what was refused',
 
-  /** The page with its representative's link. */
+  /** The page that shows the invitation link for a party's representative. */
   link: {
     title: (party: string): readonly [string, string] => ['Invite somebody', `to act for ${party}.`],
     subject: (party: string, name: string) => `Act for ${party} at ${name}`,

@@ -1,4 +1,4 @@
-// Acts: everything that a person did or that was done under a person's identity, in log order.
+// A view of everything that each person did, or that was done in their name, in log order.
 import { instantOf, isUuid } from '#kernel';
 import { facts, view } from '#runtime';
 import type { PersonEvent } from './person.ts';
@@ -9,11 +9,11 @@ export const actsView = view<PersonEvent>()({
   tables: {
     act: facts(
       {
-        /** In whose name: the actor, except for a token that somebody else had minted. */
+        /** The person in whose name it was done. That is the actor, unless somebody else minted a token for them. */
         person: 'text',
         actor: 'text',
         onBehalfOf: 'text?',
-        /** What happened, by the event's code name. */
+        /** The event's type. */
         what: 'text',
         stream: 'text',
         at: 'instant',
@@ -23,7 +23,7 @@ export const actsView = view<PersonEvent>()({
   },
   project: {
     '*'({ actor, onBehalfOf = null, type, stream, time }, rows) {
-      // Neither what the service owes itself nor what the operator does is a person's act.
+      // Skip events caused by the service itself or by the operator.
       if (isUuid(actor)) rows.act.add({ person: actor, actor, onBehalfOf, what: type, stream, at: instantOf(time) });
     },
     TokenMinted({ actor, onBehalfOf = null, type, stream, time, data: { person } }, rows) {

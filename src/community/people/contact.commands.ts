@@ -1,4 +1,4 @@
-// Commands on the own contact.
+// Commands on a person's own email address and notice settings.
 import { ArrayUnique, IsArray, IsEmail, IsIn, Matches, MaxLength } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, Optional, WithoutSpaces } from '#validation';

@@ -1,5 +1,5 @@
-// A person's contact: where notices go, in which language, and which of them are wanted. The address is sealed under the person's key and used once
-// whoever reads there has confirmed it.
+// A person's notice settings: their email address, language and chosen notices. The address is encrypted with the
+// person's key, and is used only after they confirm it.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import {
   accept,
@@ -21,7 +21,7 @@ import type { PersonId } from './person.ts';
 
 export const contactStream = (person: PersonId): string => `contact-${person}`;
 
-/** What people are told of; the validity of something hangs on the first ones, which nobody can do without. */
+/** Notices that cannot be turned off, because a procedure is valid only if the person was notified. */
 export const BINDING_NOTICES = [
   'hearing',
   'arbiter',
@@ -61,30 +61,30 @@ export const OPTIONAL_NOTICES = [
 ] as const;
 export type OptionalNotice = (typeof OPTIONAL_NOTICES)[number];
 
-/** Languages that notices and papers are written in; the first one is for everybody else. */
+/** The languages of notices and printed papers. The first is the fallback. */
 export const NOTICE_LANGUAGES = ['en', 'de', 'pt'] as const;
 export type NoticeLanguage = (typeof NOTICE_LANGUAGES)[number];
 
-/** The first of some languages (BCP 47) that they are written in, else English. */
+/** Picks the first supported language from the given BCP 47 tags, or English if none is supported. */
 export const languageOf = (...wanted: readonly (string | null)[]): NoticeLanguage =>
   wanted.flatMap((one) => NOTICE_LANGUAGES.find((known) => known === one?.split('-', 1)[0]?.toLowerCase()) ?? [])[0] ??
   NOTICE_LANGUAGES[0];
 
-/** The language for dates between such words: as it is spoken there, where they are written in it. */
+/** The locale for dates in a notice. It keeps the region, as in `pt-BR`, if the language is supported. */
 export function localeOf(language: string): string {
   const written = languageOf(language);
   return language.toLowerCase().split('-', 1)[0] === written ? language : written;
 }
 
 export type ContactEvent =
-  /** Used once it is confirmed, by `until`; an address from before stays in use as long. */
+  /** The address must be confirmed by `until`. Any earlier address stays in use until it is. */
   | Event<
       'ContactEntered',
       { readonly person: PersonId; readonly contact: string; readonly address: Sealed; readonly until: Instant }
     >
   | Event<'ContactConfirmed', { readonly person: PersonId; readonly contact: string }>
   | Event<'ContactWithdrawn', { readonly person: PersonId }>
-  /** `off`: what is not wanted. Without a language, the community's. */
+  /** `off` lists the unwanted notices. `language` defaults to the community's. */
   | Event<
       'NoticesChosen',
       { readonly person: PersonId; readonly off: readonly OptionalNotice[]; readonly language?: NoticeLanguage }
@@ -94,7 +94,7 @@ const own = ({ person }: { readonly person: PersonId }) => [{ person }];
 
 type NoticesChosen = Extract<ContactEvent, { type: 'NoticesChosen' }>['data'];
 
-/** There were no results among the notices: who wanted none of a vote, or none at all, wants no letter on how it went. */
+/** Version 1 had no `result` notice. Turn it off for people who had turned off both vote notices. */
 const withoutResults = (before: NoticesChosen): NoticesChosen =>
   before.off.includes('vote-opens') && before.off.includes('vote-closes')
     ? { ...before, off: [...before.off, 'result'] }
@@ -130,11 +130,11 @@ const A_DAY = 86_400_000;
 const MOST_A_DAY = 5;
 
 export interface Contact {
-  /** Id of the address that was confirmed, and not withdrawn since. */
+  /** Id of the confirmed address, unless it was withdrawn. */
   readonly inUse?: string;
   readonly awaiting?: { readonly contact: string; readonly until: Instant };
   readonly off: readonly OptionalNotice[];
-  /** When the latest addresses were entered, ms. */
+  /** When the latest addresses were entered, in ms. Used for the daily limit. */
   readonly entered: readonly number[];
 }
 
@@ -160,14 +160,14 @@ function evolve(state: Contact, event: Recorded<ContactEvent>): Contact {
 
 export const contact = { name: 'contact', initial: { off: [], entered: [] } as Contact, evolve };
 
-/** Whether the person is to be told of something. */
+/** True if the person has a confirmed address and has not turned this notice off. */
 export const wantsNotice = ({ inUse, off }: Contact, notice: OptionalNotice): boolean =>
   inUse !== undefined && !off.includes(notice);
 
-/** Purpose of the service-wide key that codes are made with. */
+/** Names the service-wide key from which confirmation codes are derived. */
 export const CONTACT_KEY = 'contact';
 
-/** What is sent to a new address: 12 hexadecimal digits, the same for the same entering. */
+/** The confirmation code sent to a new address: 12 hexadecimal digits derived from the contact's id. */
 export const contactCode = (key: Uint8Array, id: string): string =>
   createHmac('sha256', key).update(id).digest('hex').slice(0, 12);
 

@@ -1,9 +1,9 @@
-// The command by which it is put on record who has read what: the service gives it, and no route takes it.
+// The internal command that records who has read confidential information. No route accepts it.
 import type { DisclosedMatter } from './disclosure.ts';
 
 export class RecordDisclosure {
   readonly reader!: string;
   readonly matter!: DisclosedMatter;
-  /** PersonIds of those whose it is; none where it is everybody's. */
+  /** Ids of the people that the information is about. Empty if it concerns everybody. */
   readonly persons!: readonly string[];
 }

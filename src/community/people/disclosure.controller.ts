@@ -1,4 +1,5 @@
-// The route by which people find who has read what is theirs, and auditors who has read what.
+// The route that lists who has read confidential information. People see entries about themselves, and auditors see
+// all.
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import { answer, Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, rowOf, Viewing, Views } from '#http';

@@ -1,30 +1,36 @@
-// Disclosures: who has read what is not open to every member. One reader's are on record once a day for each matter and person whose it is, however
-// often it is read.
+// Disclosures record who has read information that is not open to every member. There is one entry per reader, kind of
+// information, subject and day, however often it is read.
 import { accept, decider, describeEvents, type Decision, type Event, type Instant, type Recorded } from '#kernel';
 import type { RecordDisclosure } from './disclosure.commands.ts';
 import type { PersonId } from './person.ts';
 
-/** What is read of everybody at once: a register that was brought in; the log, by who sees more of it than members do; this record. */
+/**
+ * Information that concerns everybody: an imported register, the restricted parts of the log, and the disclosures
+ * themselves.
+ */
 export const COMMON_MATTERS = ['register', 'log', 'disclosures'] as const;
-/** What a person has said or is told in confidence is that person's matter. */
+/** All kinds of confidential information. The first five each concern one person. */
 export const MATTERS = ['suspension', 'relinking', 'claim', 'notice', 'comment', ...COMMON_MATTERS] as const;
 export type DisclosedMatter = (typeof MATTERS)[number];
 
-/** A reader's of one day, in UTC: short, whoever reads for years. */
+/** One stream per reader and UTC day, so that streams stay short. */
 export const disclosureStream = (reader: PersonId, now: Instant): string => `disclosure-${reader}-${now.slice(0, 10)}`;
 
-/** `persons`: whose it is, but for those who are on the day's record already; none where it is everybody's. */
+/**
+ * `persons` lists the people that it is about, except those already recorded that day. It is empty if it concerns
+ * everybody.
+ */
 export type DisclosureEvent = Event<
   'MatterDisclosed',
   { readonly reader: PersonId; readonly matter: DisclosedMatter; readonly persons: readonly PersonId[] }
 >;
 
 export const disclosureEvents = describeEvents<DisclosureEvent>({
-  // Each person reads the own part of it: that others are named beside is theirs.
+  // Hidden from members, because one event can name several people. Each reads only their own entry, through the view.
   MatterDisclosed: { wire: 'community.matter-disclosed.v1', visibility: () => [] },
 });
 
-/** What is on record of the day: matters, each with a person or for everybody. */
+/** The day's entries so far, as built by `disclosureKey`. */
 type Disclosed = ReadonlySet<string>;
 
 const entryOf = (matter: DisclosedMatter, person = 'everybody'): string => `${matter} ${person}`;

@@ -1,4 +1,4 @@
-// Who has read what, as each person finds it.
+// A view of who has read confidential information, with one row per person concerned.
 import { instantOf, maySee } from '#kernel';
 import { temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
 import { paging, type PageOf } from '../directory/visible-page.ts';
@@ -7,7 +7,7 @@ import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './di
 import type { PersonId } from './person.ts';
 
 const tables = {
-  /** `person`: whose it is; null where it is everybody's. `at`: when it was read first on that day. */
+  /** `person` is who it is about, or null for everybody. `at` is when it was first read that day. */
   disclosure: temporal({ reader: 'text', matter: 'text', person: 'text?', at: 'instant' }, [
     ['reader'],
     ['matter'],
@@ -33,7 +33,7 @@ export interface DisclosuresAsked extends PageOf {
   readonly matter?: DisclosedMatter;
 }
 
-/** Newest first: all of them for auditors, for others what was their own or everybody's. */
+/** Newest first. Auditors see all entries. Others see those about themselves or about everybody. */
 export function disclosuresShown(
   { disclosure: rows }: ReaderOf<typeof tables>,
   viewer: Somebody,

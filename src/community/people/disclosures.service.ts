@@ -1,4 +1,4 @@
-// Disclosures: that somebody reads what is not open to every member is put on record before it is told.
+// Records that somebody is reading confidential information, before it is shown to them.
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { edgeRejections, ServiceClock, type LogDisclosures } from '#http';
@@ -6,7 +6,7 @@ import { instantOf, Rejection, SYSTEM_ACTOR, type Viewer } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import type { DisclosedMatter } from './disclosure.ts';
 
-/** So much of what is on record is remembered, at most: for the rest the log is asked. */
+/** The size limit of the cache of recorded disclosures. On a miss, the log decides. */
 const MOST_REMEMBERED = 10_000;
 
 @Injectable()
@@ -18,12 +18,15 @@ export class Disclosures implements LogDisclosures {
     private readonly clock: ServiceClock,
   ) {}
 
-  /** In UTC: what is read again on another day is recorded again. */
+  /** The date in UTC. Reading the same thing on another day is recorded again. */
   today(): string {
     return instantOf(this.clock.now()).slice(0, 10);
   }
 
-  /** `persons`: whose it is; absent where it is everybody's. One's own is no disclosure. @throws Rejection Unavailable where it cannot be put on record: then it is not told */
+  /**
+   * Records a disclosure about `persons`, or about everybody if that is absent. Reading one's own data is not recorded.
+   * @throws Rejection Unavailable if it cannot be recorded. The information must then not be shown.
+   */
   async record({ person: reader }: Viewer, matter: DisclosedMatter, persons?: readonly string[]): Promise<void> {
     const day = this.today();
     const entryOf = (person: string): string => `${day} ${reader} ${matter} ${person}`;
@@ -34,7 +37,7 @@ export class Disclosures implements LogDisclosures {
       await this.executor.execute({ command, actor: SYSTEM_ACTOR, commandId: randomUUID() });
     } catch (error) {
       if (!(error instanceof Rejection)) throw error;
-      // What changes nothing is on record: since before a restart, or by another replica.
+      // `NothingToDo` means that it was already recorded, before a restart or by another replica.
       if (error.name !== 'NothingToDo') throw edgeRejections.Unavailable({ why: 'log' });
     }
     if (this.remembered.size >= MOST_REMEMBERED) this.remembered.clear();

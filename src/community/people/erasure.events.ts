@@ -1,9 +1,12 @@
-// The events of erasing a person. They are in the membership's stream, so that nobody is admitted and erased at once.
+// Events for erasing a person. They go in the membership's stream, so that nobody can be admitted and erased at the
+// same time.
 import { describeEvents, type Audience, type Event } from '#kernel';
 
 interface Step {
   readonly person: string;
-  /** A PersonId. For an erasure also the operator, or the service when it finds a key destroyed. */
+  /**
+   * Who acted: a person's id. An erasure can also be by the operator, or by the service when it finds a key destroyed.
+   */
   readonly by: string;
 }
 

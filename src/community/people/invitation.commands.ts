@@ -33,7 +33,7 @@ export class RevokeInvitation {
   readonly invitation!: string;
 }
 
-/** Who was told of an invitation reads what it is for. */
+/** Lets an invited person see what the invitation is for. */
 export class ReadInvitation {
   @IsUUID()
   readonly invitation!: string;
@@ -59,13 +59,18 @@ export class AcceptInvitation {
   readonly name!: string;
 }
 
-/** By the code of a poster. Whoever does gets an invitation of their own in the same act, so that each is accepted once. */
+/**
+ * Accepts a poster's invitation. Each person gets a new invitation of their own, so that every invitation is accepted
+ * only once.
+ */
 export class AnswerPoster extends AcceptInvitation {
-  /** The invitation on the poster. */
+  /** Id of the poster's invitation. */
   readonly poster!: string;
 }
 
-/** What somebody does who accepts an invitation: it may be a poster's. The same for the same command sent again. */
+/**
+ * Builds the command that accepts an invitation or answers a poster. A retry with the same id builds the same command.
+ */
 export function acceptanceOf(
   said: Pick<AcceptInvitation, 'invitation' | 'code' | 'name'>,
   isPoster: boolean,

@@ -1,4 +1,4 @@
-// Routes of invitations: issuing, revoking, accepting.
+// Routes for issuing, revoking and accepting invitations.
 import { Controller, Delete, Get, HttpCode, Post, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { IsISO8601, IsString, IsUUID } from 'class-validator';
@@ -73,7 +73,7 @@ const READ = objectOf<InvitationRead>({
   expiresAt: { type: 'string', format: 'date-time', description: 'When the invitation expires.' },
 });
 
-/** Of what issues an invitation: its code is told here, and nowhere else. */
+/** The response to issuing an invitation. It is the only response that contains the code. */
 export class InvitationAnswer extends Acknowledgement implements IssuedInvitation {
   @IsUUID()
   readonly invitation: string;

@@ -1,4 +1,4 @@
-// An invitation: single-use, expiring, proven by a code that only its holder and the service know.
+// An invitation works once and expires. Its holder proves it with a code that only they and the service know.
 import { createHmac, hash } from 'node:crypto';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Sealed } from '#runtime';
@@ -7,7 +7,7 @@ import type { PersonId } from './person.ts';
 
 export const invitationStream = (invitation: string): string => `invitation-${invitation}`;
 
-/** What the invited become. */
+/** What the invited person will become. */
 export type Terms =
   | { readonly purpose: 'founder' | 'member' }
   | {
@@ -18,7 +18,7 @@ export type Terms =
     };
 
 export type InvitationEvent =
-  /** `several`: for a poster, whose code lets anybody apply. */
+  /** `several` marks a poster's invitation, whose code lets anybody apply. */
   | Event<
       'InvitationIssued',
       {
@@ -28,7 +28,7 @@ export type InvitationEvent =
         readonly several?: true;
       } & Terms
     >
-  /** `poster`: the invitation by which this one was had. */
+  /** `poster` is the id of the poster's invitation, if the person came through one. */
   | Event<
       'InvitationAccepted',
       {
@@ -60,7 +60,7 @@ export type Invitation =
     }
   | { readonly status: 'accepted'; readonly terms: Terms; readonly person: PersonId; readonly name: Sealed };
 
-/** The terms alone. */
+/** Copies only the terms out of a larger object. */
 export const termsOf = (terms: Terms): Terms =>
   terms.purpose === 'representative'
     ? { purpose: terms.purpose, party: terms.party, scope: terms.scope, until: terms.until }
@@ -87,19 +87,28 @@ export const invitation: Fold<InvitationEvent, Invitation> = {
   evolve,
 };
 
-/** From one address a poster is answered so often at the most: a whole assembly may sit behind one, but stewards look at each who applies. */
+/**
+ * The hourly limit on poster responses from one IP address. It is high because a whole assembly may share an address,
+ * and stewards review every applicant anyway.
+ */
 export const ANSWERS_AN_HOUR = 100;
 
-/** Purpose of the service-wide key that codes are made with. */
+/** Names the service-wide key from which invitation codes are derived. */
 export const INVITATION_KEY = 'invitation';
 
-/** The code that proves an invitation: 43 base64url characters; it can be told again, and nobody without the key can make one. */
+/**
+ * An invitation's secret code: 43 base64url characters. The service can derive it again, but nobody can without the
+ * key.
+ */
 export const invitationCode = (key: Uint8Array, invitation: string): string =>
   createHmac('sha256', key).update(invitation).digest('base64url');
 
-/** Address by which an invitation is accepted, below the service's own. What follows # never leaves the browser: no log on the way has it. */
+/**
+ * The path for accepting an invitation. The code follows the #, so the browser never sends it and no access log records
+ * it.
+ */
 export const joinPath = (key: Uint8Array, invitation: string): string =>
   `/join/${invitation}#${invitationCode(key, invitation)}`;
 
-/** SHA-256 of a code, 64 hexadecimal digits: all that events keep of it. */
+/** A code's SHA-256, in hexadecimal. Events store only this hash. */
 export const codeHash = (code: string): string => hash('sha256', code, 'hex');

@@ -1,4 +1,4 @@
-// Inviting and accepting: how a person comes to be known to the community.
+// Decides issuing, revoking and accepting invitations, which is how people join the community.
 import { accept, after, decider, instantOf, isUuid, msOf, refuse, type Act, type Instant } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type {
@@ -16,16 +16,16 @@ import { communityRejections as rejections } from '../rejections.ts';
 
 /** Longest term of a representative. */
 const LONGEST_TERM = { days: 3 * 365 };
-/** Posters hang for long. Whom they bring stewards look at one by one. */
+/** A poster's invitation lasts a year. That is safe because stewards review each applicant. */
 const POSTER = { days: 365 };
 
 export interface InvitingContext {
   readonly charter: Charter;
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly membership: Membership;
-  /** The party to be represented; absent where none is. */
+  /** The party to be represented. Its status is `absent` for other invitations. */
   readonly party: Party;
-  /** SHA-256 of the code of an invitation. */
+  /** Returns the SHA-256 of an invitation's code. */
   readonly codeHashOf: (invitation: string) => string;
 }
 
@@ -70,10 +70,10 @@ export const inviting = decider<InvitationEvent, Invitation>()({
 
 export interface AcceptingContext {
   readonly charter: Charter;
-  /** Who acts. */
+  /** The person who sends the command. */
   readonly person: Person;
   readonly membership: Membership;
-  /** The invitation on a poster; absent where none is answered. */
+  /** The poster's invitation, if the command answers a poster. */
   readonly poster?: Invitation;
 }
 
@@ -83,7 +83,7 @@ interface Offer {
   readonly expiresAt: Instant;
 }
 
-/** A founder's invitation stands in the charter, every other one in its own stream. */
+/** A founder's invitation is stored in the charter. Every other invitation has its own stream. */
 function offerOf(id: string, state: Invitation, charter: Charter): Offer | undefined {
   if (state.status === 'open' || state.status === 'revoked') return state;
   if (state.status !== 'absent' || charter.status === 'absent') return undefined;
@@ -91,16 +91,16 @@ function offerOf(id: string, state: Invitation, charter: Charter): Offer | undef
   return seat && { terms: { purpose: 'founder' }, codeHash: seat.codeHash, expiresAt: seat.expiresAt };
 }
 
-/** One identity is one founder or member; parties a person may represent as many as ask for it. */
+/** An identity can join as a founder or member only once, but may represent any number of parties. */
 function isKnownAs({ purpose }: Terms, actor: string, { charter, person, membership }: AcceptingContext): boolean {
-  // An identity that is said to be somebody’s is nobody else’s.
+  // An identity that claims to be an existing person cannot also join as a new one.
   if (person.claims) return true;
   if (purpose === 'representative') return false;
   if (charter.status !== 'absent' && charter.firstFounder === actor) return true;
   return membership.status !== 'none' || isLinkedAs(person, 'founder') || isLinkedAs(person, 'member');
 }
 
-/** `offered`: the invitation that the code is of, which may be a poster's. */
+/** `offered` is the invitation that the code belongs to, which may be a poster's. */
 function acceptedBy(
   command: AcceptInvitation,
   state: Invitation,
@@ -130,7 +130,7 @@ export const accepting = decider<InvitationEvent, Invitation>()({
   evolve: invitation.evolve,
   decide: {
     AcceptInvitation(command: AcceptInvitation, state, context: AcceptingContext & Act) {
-      // A poster's own stays open: who answers it gets another one.
+      // A poster's invitation cannot be accepted directly, because it must stay open. `AnswerPoster` handles it.
       const offer =
         state.status === 'open' && state.several ? undefined : offerOf(command.invitation, state, context.charter);
       return acceptedBy(command, state, state, offer, context);

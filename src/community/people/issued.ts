@@ -1,11 +1,10 @@
-// An issued invitation as its issuer is told of it, and never anybody else.
+// A new invitation with its secret code. Only the issuer ever sees this.
 import type { Instant } from '#kernel';
 import type { Secrets } from '#runtime';
 import { invitationCode, INVITATION_KEY } from './invitation.ts';
 
 export interface IssuedInvitation {
   readonly invitation: string;
-  /** Proves it. */
   readonly code: string;
   readonly expiresAt: Instant;
 }

@@ -1,4 +1,4 @@
-// What the community owes to who accepted an invitation or the charter: to become what was accepted.
+// Follow-up steps after somebody accepts an invitation or the charter: linking, applying, admission and appointment.
 import { process, owes } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
 import type { InvitationEvent } from './invitation.ts';
@@ -11,7 +11,7 @@ import type { PersonEvent } from './person.ts';
 
 const FIRST_FOUNDER = 'first-founder';
 
-/** Who accepted an invitation is linked; the first founder is by founding. */
+/** Links a person once they accept an invitation. The first founder is linked when they found the community. */
 export const linkingPersons = process<InvitationEvent | CharterEvent | PersonEvent>()({
   name: 'linking-persons',
   version: 1,
@@ -23,7 +23,7 @@ export const linkingPersons = process<InvitationEvent | CharterEvent | PersonEve
   run: ({ data }) => owes<LinkPerson>('LinkPerson', data as LinkPerson),
 });
 
-/** Who was invited as a member and is linked has applied. */
+/** Files an application for an invited member once they are linked. */
 export const applications = process<PersonEvent | MembershipEvent>()({
   name: 'applications',
   version: 1,
@@ -35,7 +35,7 @@ export const applications = process<PersonEvent | MembershipEvent>()({
   run: ({ data }) => owes<ApplyForMembership>('ApplyForMembership', data as ApplyForMembership),
 });
 
-/** When the community is in force, its founders are members and stewards. */
+/** Admits the founders as members and stewards once the community is in force. */
 export const foundersAdmission = process<CharterEvent | MembershipEvent>()({
   name: 'founders-admission',
   version: 1,
@@ -44,7 +44,7 @@ export const foundersAdmission = process<CharterEvent | MembershipEvent>()({
   run: ({ key }) => owes<AdmitFounder>('AdmitFounder', { person: key }),
 });
 
-/** Who was invited as a representative and is linked is appointed. */
+/** Appoints an invited representative once they are linked. */
 export const appointments = process<PersonEvent | PartyEvent>()({
   name: 'appointments',
   version: 1,

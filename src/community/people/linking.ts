@@ -34,7 +34,7 @@ export const linking = decider<PersonEvent, Person>()({
       if (invitation.status !== 'accepted' || invitation.person !== command.person)
         return refuse(rejections.InvitationNotAccepted());
       const { terms, name } = invitation;
-      // Two invitations accepted in the same moment: the second must not begin a second membership.
+      // If a person accepts two invitations at once, the second must not start a second membership.
       const again = terms.purpose !== 'representative' && (isLinkedAs(state, 'founder') || isLinkedAs(state, 'member'));
       return accept({
         type: 'PersonLinked',
@@ -53,7 +53,7 @@ export const linking = decider<PersonEvent, Person>()({
 
 export interface MintingContext {
   readonly charter: Charter;
-  /** Where the person is told of it. */
+  /** The person's notice settings, which say whether to tell them about the new token. */
   readonly contact?: Contact;
 }
 
@@ -66,7 +66,8 @@ export const minting = decider<PersonEvent, Person>()({
       if (actor !== command.person && actor !== OPERATOR) return refuse(rejections.NotOwnToken());
       if ((!isLinked(state) && !state.claims) || charter.status === 'absent')
         return refuse(rejections.PersonNotLinked());
-      // A token of who claims to be somebody opens nothing yet; that somebody is told that there is one.
+      // A token for an unconfirmed claim gives no access yet. Record it against the claimed person, so that they hear
+      // of it.
       const claimed = isLinked(state) ? undefined : state.claims?.person;
       const identity = claimed === undefined ? state.identity : command.person;
       return accept({

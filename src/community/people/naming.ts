@@ -1,4 +1,4 @@
-// People correct their own names. Members who came by a register and have no account cannot, so a steward does it.
+// People correct their own names. A steward does it for imported members who have no account.
 import { accept, decider, refuse, type Act } from '#kernel';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import { communityRejections as rejections } from '../rejections.ts';
@@ -6,9 +6,9 @@ import type { CorrectName } from './naming.commands.ts';
 import { isLinked, person, type Person, type PersonEvent } from './person.ts';
 
 export interface NamingContext {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** Whether the person is or was a member, if only by a register. */
+  /** Whether the person is or was a member, including through a register. */
   readonly isOnRecord: boolean;
 }
 

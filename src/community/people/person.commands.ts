@@ -2,7 +2,7 @@
 import { IsUUID } from 'class-validator';
 import { Doc, Optional } from '#validation';
 
-/** Owed after an invitation was accepted, and after the founding for the first founder. */
+/** Sent by the service after an invitation is accepted, and for the first founder after the founding. */
 export class LinkPerson {
   @IsUUID()
   readonly person!: string;

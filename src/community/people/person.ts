@@ -1,4 +1,5 @@
-// A person of this community: the identity behind an opaque id, how it was linked, and the tokens minted for it.
+// A person in this community: the identity behind their opaque id, how they were linked, and the tokens minted for
+// them.
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { Sealed } from '#runtime';
 import type { PersonErased } from './erasure.events.ts';
@@ -21,10 +22,10 @@ export type PersonEvent =
         readonly purpose: Purpose;
         /** Absent for the first founder, who needed none. */
         readonly invitation?: string;
-        /** PartyId, for representatives. */
+        /** The party's id, for a representative. */
         readonly party?: string;
         readonly name: Sealed;
-        /** The person had been linked for the same purpose before. */
+        /** True if the person was already linked as a founder or member. */
         readonly again: boolean;
       }
     >
@@ -35,11 +36,14 @@ export type PersonEvent =
         readonly person: PersonId;
         readonly tokenId: string;
         readonly expiresAt: Instant;
-        /** PersonId or `OPERATOR`. */
+        /** A person's id, or `OPERATOR`. */
         readonly by: string;
-        /** The person wants to be told of it; absent: not, or cannot be. */
+        /** Set if the person has a confirmed address and wants to be notified of new tokens. */
         readonly told?: true;
-        /** What it proves, where that is not the PersonId: the person was relinked, or is claimed to be who has it. */
+        /**
+         * The identity that the token proves, if it differs from the person's id. That happens after a relinking, or
+         * during a claim.
+         */
         readonly identity?: string;
       }
     >;
@@ -58,20 +62,20 @@ export interface Link {
 }
 
 export interface Person {
-  /** In order; empty = not linked to this community. */
+  /** Oldest first. Empty if the person never accepted an invitation to this community. */
   readonly links: readonly Link[];
   readonly name?: Sealed;
-  /** The identity that proves to be this person; absent: the one that the PersonId was made of. */
+  /** The identity that signs in as this person after a relinking. If absent, the person's id is their identity. */
   readonly identity?: string;
-  /** Identities that proved to be this person, until another one took their place. */
+  /** Earlier identities of this person that have since been replaced. */
   readonly former?: readonly string[];
-  /** Of an identity that nobody is linked by: whose it is said to be. */
+  /** Set on an unlinked identity that claims to be an existing person. */
   readonly claims?: { readonly person: PersonId; readonly relinking: string };
   readonly relinking?: Relinking;
   readonly isErased?: true;
 }
 
-/** On its way: moved by one steward, then confirmed by another. */
+/** A relinking in progress. One steward starts it, and another confirms it. */
 export interface Relinking {
   readonly relinking: string;
   readonly by: PersonId;
@@ -81,7 +85,7 @@ export interface Relinking {
   readonly confirmed?: { readonly identity: string; readonly effectiveAt: Instant };
 }
 
-/** Whom an identity proves: undefined when another one has taken its place, or the person was erased. */
+/** The person that an identity signs in as. Undefined if the identity was replaced or the person was erased. */
 export function personBehind(
   identity: string,
   load: <E extends Event, S>(fold: Fold<E, S>, stream: string) => S,
@@ -93,7 +97,7 @@ export function personBehind(
   return own.identity === undefined && !claimed?.former?.includes(identity) ? identity : undefined;
 }
 
-/** Whether an identity proves to be this person, did before, or will, as two stewards have said so. */
+/** Whether the identity is the person's current one, a former one, or a confirmed replacement. */
 export const isIdentityOf = (identity: string, { identity: present, former = [], relinking }: Person): boolean =>
   [present, ...former, relinking?.confirmed?.identity].includes(identity);
 
@@ -102,7 +106,7 @@ export const isLinked = (state: Person): boolean => state.links.length > 0 || st
 export const isLinkedAs = (state: Person, purpose: Purpose): boolean =>
   state.links.some((link) => link.purpose === purpose);
 
-/** Parties for which the person was once invited to act: whether it may now, the party's own stream says. */
+/** The parties that the person was ever invited to represent. Only each party's stream says whether they still do. */
 export const partiesOf = (state: Person): readonly string[] => [
   ...new Set(state.links.flatMap(({ party }) => party ?? [])),
 ];

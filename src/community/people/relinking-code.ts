@@ -1,4 +1,4 @@
-// The way back that a steward gives to who has lost every device: an address with a code, which is told again to that steward alone.
+// The recovery link that a steward gives to a member who has lost every device. Only that steward can see it again.
 import type { LogReader } from '#event-log';
 import { invitationCode } from './invitation.ts';
 import { personStream, type PersonId } from './person.ts';
@@ -6,7 +6,10 @@ import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';
 
 type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>['data'];
 
-/** Address by which somebody says that they are the person; undefined for who has not moved the last relinking. What follows # never leaves the browser. */
+/**
+ * The path at which somebody claims to be the person. Undefined unless this steward started the latest relinking. The
+ * code follows the #, so the browser never sends it.
+ */
 export function returnPath(
   log: Pick<LogReader, 'readStream'>,
   key: Uint8Array,

@@ -1,4 +1,4 @@
-// Commands by which a person who has lost the own identity is known by another one.
+// Commands for relinking, which gives a new identity to a person who has lost theirs.
 import { IsBoolean, IsString, IsUUID, Length } from 'class-validator';
 import { Doc, Optional, WithoutSpaces } from '#validation';
 
@@ -16,7 +16,7 @@ export class MoveRelinking extends OnPerson {
   readonly byLetter?: boolean;
 }
 
-/** By the new identity. */
+/** Sent by the new identity. */
 export class ClaimPerson extends OnPerson {
   @Doc('The code from the steward or the letter.')
   @IsString()
@@ -33,5 +33,5 @@ export class ConfirmRelinking extends OnPerson {
 
 export class StopRelinking extends OnPerson {}
 
-/** Owed when nobody has stopped it in time. */
+/** Sent by the service when the time to stop a relinking has run out. */
 export class ReplaceIdentity extends OnPerson {}

@@ -1,4 +1,4 @@
-// Routes of relinking: a person who has lost the own identity comes to be known by another one.
+// Routes for relinking, which gives a new identity to a person who has lost theirs.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import {
   Acting,

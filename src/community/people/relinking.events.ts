@@ -1,4 +1,4 @@
-// What happens while a person comes to be known by another identity: events of the person's stream, and one of the identity's.
+// Events for relinking a person to a new identity. All but `PersonClaimed` go in the person's stream.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { PersonId } from './person.ts';
 
@@ -11,10 +11,10 @@ export type RelinkingEvent =
         readonly by: PersonId;
         readonly codeHash: string;
         readonly expiresAt: Instant;
-        /** Of the code in a letter. */ readonly letterHash?: string;
+        /** Hash of the code in a printed letter. */ readonly letterHash?: string;
       }
     >
-  /** On the identity's own stream. */
+  /** Goes in the new identity's own stream. */
   | Event<'PersonClaimed', { readonly identity: string; readonly person: PersonId; readonly relinking: string }>
   | Event<
       'RelinkingConfirmed',
@@ -26,10 +26,13 @@ export type RelinkingEvent =
       }
     >
   | Event<'RelinkingStopped', { readonly person: PersonId; readonly by: PersonId }>
-  /** From here on the person is who proves this identity, and nobody else. `entered`: of who was on a register and had none, since when. */
+  /**
+   * From now on, only this identity signs in as the person. `entered` is set when an imported member gets their first
+   * identity.
+   */
   | Event<'IdentityReplaced', { readonly person: PersonId; readonly identity: string; readonly entered?: Entered }>;
 
-/** Where and when (ms) somebody became a member by a register. */
+/** The log position and time, in ms, at which a person was imported from a register. */
 export interface Entered {
   readonly position: number;
   readonly time: number;

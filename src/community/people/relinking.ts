@@ -1,5 +1,6 @@
-// Relinking: a person who has lost the own identity is known by another one. Two stewards say so, the person and everybody who could object is told, and a
-// week goes by in which it can be stopped. Whatever the person is and has stays as it is: the PersonId does.
+// Relinking gives a new identity to a person who has lost theirs. Two stewards must agree. The person and everybody who
+// could object are notified, and have a week to stop it. The person keeps their id, and so everything they own and
+// every role.
 import { accept, after, decider, isUuid, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { owes, process } from '#runtime';
 import { codeHash } from './invitation.ts';
@@ -19,23 +20,23 @@ import type {
 } from './relinking.commands.ts';
 import { personIdOf } from '../membership/person-id.ts';
 
-/** To find the person, and for a second steward to recognise it. */
+/** How long there is for the person to claim the relinking and for a second steward to confirm it. */
 const TO_CONFIRM = { days: 7 };
-/** A letter has to be printed, carried there, and opened. */
+/** A letter needs longer, because it has to be printed, delivered and opened. */
 const BY_LETTER = { days: 42 };
-/** For the person, if it was not lost at all, and for every steward. */
+/** How long any steward, or the person if they never lost their identity, has to stop the relinking. */
 const TO_STOP = { days: 7 };
 
 export interface RelinkingContext {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
-  /** Of the person whom it is about. */
+  /** The membership of the person being relinked. */
   readonly standing: Membership;
-  /** Who claims to be the person, or the person who is claimed to be. */
+  /** For a claim, the person being claimed. For a confirmation, the identity that made the claim. */
   readonly other: Person;
-  /** Whom the identity that acts has claimed to be before. */
+  /** The person that the sender's identity claimed to be earlier, if any. */
   readonly claimed: Person | undefined;
-  /** Since when the person is a member who was on a register and has no identity yet. */
+  /** When the person was imported from a register, if they have no identity yet. */
   readonly entered: Entered | undefined;
   readonly codeHashOf: (relinking: string) => string;
   readonly letterHashOf: (relinking: string) => string;
@@ -43,7 +44,7 @@ export interface RelinkingContext {
 
 type Context = RelinkingContext & Act;
 
-/** Whether a steward may have a part in it: not in the own case. */
+/** Stewards cannot start or confirm their own relinking. */
 const mayJudge = ({ officer, actor }: Context, of: PersonId): boolean => holdsRole(officer, 'steward') && actor !== of;
 
 export const relinking = decider<PersonEvent, Person>()({
@@ -54,7 +55,7 @@ export const relinking = decider<PersonEvent, Person>()({
       if (!mayJudge(context, of)) return refuse(rejections.StewardRequired());
       if (!isLinked(state) && !entered) return refuse(rejections.PersonNotLinked());
       if (state.relinking?.confirmed) return refuse(rejections.RelinkingUnderWay());
-      // Who has an identity shows a steward who it is.
+      // Letters are only for imported members. Anyone who had an identity must see a steward in person.
       if (byLetter && isLinked(state)) return refuse(rejections.LetterNotNeeded());
       const id = newId();
       const letter = byLetter ? { letterHash: letterHashOf(id) } : {};
@@ -71,7 +72,7 @@ export const relinking = decider<PersonEvent, Person>()({
       });
     },
 
-    /** On the stream of the identity, so that it is nobody else's from then on. */
+    /** Recorded in the identity's stream, so that the identity cannot be used for anyone else. */
     ClaimPerson(
       { person: of, code }: ClaimPerson,
       state,
@@ -96,14 +97,17 @@ export const relinking = decider<PersonEvent, Person>()({
       if (!moved || moved.confirmed || now >= moved.expiresAt || other.claims?.relinking !== moved.relinking)
         return refuse(rejections.NoRelinking());
       if (moved.by === actor) return refuse(rejections.AnotherSteward());
-      // Who had no identity before has nobody to be told.
+      // A first identity takes effect at once, because there is no earlier one whose holder could object.
       return accept({
         type: 'RelinkingConfirmed',
         data: { person: of, identity, by: [moved.by, actor], effectiveAt: isLinked(state) ? after(now, TO_STOP) : now },
       });
     },
 
-    /** Who has stolen an identity could stop it for ever: while the member is suspended, stewards alone can. */
+    /**
+     * A thief with the old identity could stop every relinking. So while the member is suspended, only stewards can
+     * stop it.
+     */
     StopRelinking({ person: of }: StopRelinking, state, { officer, standing, actor }: Context): Decision<PersonEvent> {
       if (!holdsRole(officer, 'steward') && (actor !== of || isBarred(standing)))
         return refuse(rejections.StewardRequired());
@@ -131,7 +135,7 @@ export const identityReplacing = process<PersonEvent | PersonErased>()({
   run: ({ key }) => owes<ReplaceIdentity>('ReplaceIdentity', { person: key }),
 });
 
-/** Who was on a register, and has an identity now, is a member like all others, since the register was entered. */
+/** Admits an imported member once they have an identity. Their membership dates from the import. */
 export const registeredAdmission = process<PersonEvent | MembershipEvent>()({
   name: 'registered-admission',
   version: 1,

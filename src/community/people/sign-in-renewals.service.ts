@@ -5,7 +5,7 @@ import type { Renewals } from '#http';
 import { derivedId, SYSTEM_ACTOR } from '#kernel';
 import { CommandExecutor } from '#runtime';
 
-/** How long a reader waits for the log, in ms. */
+/** How long a request waits for the renewal to be written, in ms. */
 const PATIENCE = 1_000;
 
 @Injectable()
@@ -14,10 +14,13 @@ export class SignInRenewals implements Renewals {
 
   constructor(private readonly executor: CommandExecutor) {}
 
-  /** Pages can be read while the log takes no writes, so a failure is only logged. The next request tries again. */
+  /**
+   * A failure is only logged, so that pages stay readable while the log cannot be written. The next request tries
+   * again.
+   */
   async renew(person: string, signIn: string, expiresAt: number): Promise<void> {
     const command = this.executor.commandNamed('RenewSignIn', { person, signIn });
-    // Requests that come together share this id, and so write one event.
+    // Concurrent requests share this id, so they write only one event.
     const commandId = derivedId(signIn, `renewal ${expiresAt}`);
     const renewal = this.executor
       .execute({ command, actor: SYSTEM_ACTOR, commandId })

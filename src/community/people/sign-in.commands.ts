@@ -1,4 +1,4 @@
-// Commands on the browsers that somebody is signed in with.
+// Commands for signing a browser in and out.
 import { IsISO8601, IsUUID, Matches } from 'class-validator';
 import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
 
@@ -13,7 +13,7 @@ export class SignIn {
   readonly device?: string;
 }
 
-/** By a link that was sent, printed or shown to the person: it holds once, until a time. */
+/** Signs in with a link that was sent, printed or shown to the person. The link works once, and expires. */
 export class SignInByLink extends SignIn {
   @IsUUID()
   readonly link!: string;
@@ -21,7 +21,7 @@ export class SignInByLink extends SignIn {
   @IsISO8601({ strict: true })
   readonly until!: string;
 
-  /** Proves the link. */
+  /** The link's secret code. */
   @Matches(/^[A-Za-z0-9_-]{43}$/, { message: 'code must be the 43 characters at the end of the link' })
   @WithoutSpaces()
   readonly code!: string;
@@ -36,7 +36,7 @@ export class RenewSignIn {
   readonly signIn!: string;
 }
 
-/** One of one's own. */
+/** Signs out one of the sender's own browsers. */
 export class SignOut {
   @IsUUID()
   readonly signIn!: string;

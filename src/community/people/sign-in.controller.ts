@@ -1,4 +1,4 @@
-// Routes of sign-ins: browsers that act for a person by a cookie, in place of a bearer token.
+// Routes for browser sign-ins, which use a cookie instead of a bearer token.
 import { Controller, Delete, Get, Post, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import {

@@ -1,4 +1,5 @@
-// Browsers that a person is signed in with. Each holds a cookie that only the service can make, and that ends with its entry here.
+// The browsers that a person is signed in on. Each holds a cookie signed by the service, which works only while the
+// browser is listed here.
 import {
   accept,
   after,
@@ -29,11 +30,11 @@ export type SignInEvent =
       {
         readonly person: PersonId;
         readonly signIn: string;
-        /** The identity that it proves: when another one takes its place, the browser is a stranger's. */
+        /** The identity that signed in. If it is later replaced, the browser loses access. */
         readonly identity: string;
         readonly expiresAt: Instant;
         readonly device?: string;
-        /** The link that it came by, which holds once. */
+        /** Id of the single-use link that was used, if any. */
         readonly link?: string;
       }
     >
@@ -66,28 +67,30 @@ export interface SignInLink {
   readonly until: Instant;
 }
 
-/** Proves a link that signs in. */
+/** The secret code of a sign-in link. */
 export const signInLinkCode = (key: Uint8Array, { person, link, until }: SignInLink): string =>
   signedCode(key, 'link', person, link, until);
 
 const LINK = /^([0-9a-f-]{36})\.([0-9a-f-]{36})\.([0-9a-z]{1,7})$/;
 
-/** An address has room for whole seconds. */
+/** A link's path stores its expiry in whole seconds. */
 const wholeSeconds = (at: Instant): Instant => instantOf(Math.floor(msOf(at) / 1000) * 1000);
 
-/** Address of a link, below the service's own. What follows # never leaves the browser: no log on the way has it. */
+/** A sign-in link's path. The code follows the #, so the browser never sends it and no access log records it. */
 export function signInPath(key: Uint8Array, { person, link, until: exactly }: SignInLink): string {
   const until = wholeSeconds(exactly);
   return `/sign-in/${person}.${link}.${(msOf(until) / 1000).toString(36)}#${signInLinkCode(key, { person, link, until })}`;
 }
 
-/** The link by which the first founder gets in. It is told from others by its id, which follows from the rest. */
+/**
+ * The first founder's sign-in link. Its id is derived from the person and the expiry, so it can be recognised later.
+ */
 export function foundingLink(person: PersonId, exactly: Instant): SignInLink {
   const until = wholeSeconds(exactly);
   return { person, link: derivedId(person, until), until };
 }
 
-/** What such an address says before the #. */
+/** Parses the last segment of a sign-in link's path, before the #. */
 export function readSignInPath(text: string): SignInLink | undefined {
   const [, person = '', link = '', until = ''] = LINK.exec(text) ?? [];
   return person === '' ? undefined : { person, link, until: instantOf(Number.parseInt(until, 36) * 1000) };
@@ -103,13 +106,13 @@ export interface Device {
 }
 
 export interface SignIns {
-  /** In the order in which they came. */
+  /** Oldest first. */
   readonly devices: readonly Device[];
-  /** Links that were used, newest last: older ones have expired by themselves. */
+  /** The most recently used links, newest last. Older ones have expired anyway. */
   readonly links: readonly string[];
 }
 
-/** Of each person, at most: the oldest makes room. */
+/** The most browsers per person. A new sign-in pushes out the oldest. */
 const MOST_DEVICES = 30;
 const MOST_LINKS = 100;
 
@@ -132,12 +135,12 @@ function evolve(state: SignIns, event: Recorded<SignInEvent>): SignIns {
 
 export interface SigningInContext {
   readonly charter: Charter;
-  /** Who signs in. */
+  /** The person who is signing in. */
   readonly of: Person;
   readonly linkCodeOf: (link: SignInLink) => string;
 }
 
-/** How long a browser stays signed in where no charter says how long tokens hold. */
+/** How long a sign-in lasts before the founding, when there is no charter to set the period. */
 const BEFORE_THE_CHARTER = { days: 30 };
 
 const expiryOf = ({ charter, now }: SigningInContext & Act): Instant =>
@@ -159,10 +162,11 @@ export const signIns = decider<SignInEvent, SignIns>()({
       if (!isSameCode(code, context.linkCodeOf({ person, link, until })))
         return refuse(signInRejections.SignInLinkNotValid());
       if (context.now >= until) return refuse(signInRejections.SignInLinkExpired({ until }));
-      // Each start of a service without a community prints one: whatever is left of them opens nothing once there is one.
+      // Until the founding, the service prints a founding link at every start. All of them stop working once it is
+      // founded.
       const isOver = context.charter.status !== 'absent' && link === foundingLink(person, until).link;
       if (isOver || state.links.includes(link)) return refuse(signInRejections.SignInLinkUsed());
-      // Who is on a register alone gets an identity from two stewards, and from no operator.
+      // An imported member must get an identity from two stewards. The operator cannot bypass that with a link.
       if (context.charter.status !== 'absent' && !isLinked(context.of))
         return refuse(signInRejections.SignInLinkNotValid());
       return signedIn(command, context, link);

@@ -18,12 +18,15 @@ export class Standing implements CallerStanding {
     this.clock = clock;
   }
 
-  /** Has the log know what other replicas acknowledged before. @throws LogUnavailable */
+  /** Reads everything that other replicas have already acknowledged. @throws LogUnavailable */
   catchUp(): Promise<void> {
     return this.log.catchUp();
   }
 
-  /** The identity with whom it proves now. @throws Rejection InvalidToken (401) when another one has taken its place */
+  /**
+   * Returns the identity with the person it now signs in as. @throws Rejection InvalidToken (401) if it was replaced or
+   * erased
+   */
   proven(identity: Identity): Identity {
     const person = this.personBehind(identity);
     if (person === undefined) throw edgeRejections.InvalidToken({ why: this.whyEnded(identity) });
@@ -35,17 +38,17 @@ export class Standing implements CallerStanding {
     return this.load(person, personStream(of)).isErased ? 'the person was erased' : 'replaced by another identity';
   }
 
-  /** Whom an identity proves now; undefined when another one has taken its place. */
+  /** The person that an identity now signs in as. Undefined if it was replaced or erased. */
   personBehind({ id }: Pick<Identity, 'id'>): string | undefined {
     return id === OPERATOR ? id : personBehind(id, this.load);
   }
 
-  /** Browsers that the person is signed in with, also those that were when nobody knew yet whose identity they prove. */
+  /** The person's signed-in browsers, including those that signed in before their relinking took effect. */
   devicesOf(id: string): readonly Device[] {
     return this.streamsOf(id).flatMap((one) => this.load(signIns, signInStream(one)).devices);
   }
 
-  /** As whom somebody has signed in with a browser: the person, or the identity that is the person's since. */
+  /** The id whose stream holds this sign-in: the person's own, or that of their new identity. */
   signedInAs(id: string, signIn: string): string {
     return (
       this.streamsOf(id).find((one) =>
@@ -59,22 +62,21 @@ export class Standing implements CallerStanding {
     return identity === undefined || identity === id ? [id] : [id, identity];
   }
 
-  /** Who somebody says to be whom two stewards have not recognised yet. */
+  /** The person that an identity claims to be, if it has made a claim. */
   claimOf(identity: string): string | undefined {
     return this.load(person, personStream(identity)).claims?.person;
   }
 
-  /** Whether the person is linked to this community. */
   isLinked(id: string): boolean {
     return isLinked(this.load(person, personStream(id)));
   }
 
-  /** For filtering what is shown; undefined = the public. */
+  /** The viewer for filtering responses. An undefined id means the public. */
   viewerOf(id: string | undefined): Viewer {
     return viewerOf(id, this.load, instantOf(this.clock.now()));
   }
 
-  /** Whether the person may act for the party, in whatever scope. */
+  /** Whether the person represents the party, in any scope. */
   represents(id: string, party: string): boolean {
     return this.viewerOf(id).parties.includes(party);
   }

@@ -1,4 +1,4 @@
-// Joining, signing in, one’s own page.
+// Texts for joining, signing in and My page.
 import type { MembershipState, Misconduct, Office, OptionalNotice, Scope } from '../index.ts';
 import type { Role } from '#kernel';
 import { acts } from '#web/words/en/acts.ts';
@@ -27,7 +27,7 @@ export const signIn = {
   stays: 'This browser stays signed in until you sign it out. On a device that others use, sign out when you are done.',
   code: 'Code',
   codeHint: 'It is at the end of the link, after the # sign.',
-  /** With an account that somebody has elsewhere. `issuer`: its name, or its host. */
+  /** Signing in with an external account. `issuer` is the provider's name or host. */
   account: {
     with: (issuer: string) => `Sign in with ${issuer}`,
     how: (issuer: string) =>
@@ -53,10 +53,10 @@ export const signIn = {
   },
 };
 
-/** A step of several: what it is, and what happens. */
+/** The steps of a procedure, each with a title and an explanation. */
 export type Steps = readonly (readonly [title: string, text: string])[];
 
-/** Founding, inviting, joining. */
+/** Texts for founding, inviting and joining. */
 export const joining = {
   link: {
     label: 'The link as a QR code',
@@ -64,7 +64,7 @@ export const joining = {
     send: 'Send the link',
     copied: 'Copied. Paste it into your message',
     read: 'Show the link',
-    /** Before the code: who scans it with a phone would find nothing there. */
+    /** Shown above the QR code when other devices cannot reach the service, so scanning it would fail. */
     hereAlone: 'No phone can open this yet',
     hereAloneWhy:
       'The service is only available on this computer, so the link works in a private window or another browser here, and nowhere else.',
@@ -73,7 +73,7 @@ export const joining = {
   join: {
     title: 'Invitation',
     invited: (name: string): readonly [string, string, string] => ['You are', 'invited', `to ${name}.`],
-    /** After the name of who invites. */
+    /** The parts of the sentence that follows the inviter's name. */
     invitedBy: (name: string): readonly [string, string, string] => ['', 'invites you', `to ${name}.`],
     actFor: (party: string) => `You will represent ${party} there.`,
     name: 'Your name',
@@ -316,7 +316,7 @@ export const joining = {
     confirm: (address: string) => `We sent a code to ${address}`,
     code: 'Code from the letter',
     unconfirmed: (address: string) => `${address} is not confirmed yet`,
-    /** Mail works now, and did not when the address was given; or the code has expired. */
+    /** Shown if the address was given before email worked, or if its confirmation code has expired. */
     notConfirmed: (address: string) => `Please confirm ${address}`,
     newCode: 'You do not have a valid code. We will send you one to enter here.',
     confirmFirst:

@@ -1,4 +1,4 @@
-// The route of tokens, and the token that comes with being linked.
+// The route that issues tokens, and the first token of a newly linked person.
 import { Controller, Post } from '@nestjs/common';
 import { IsISO8601, IsJWT, IsUUID } from 'class-validator';
 import {
@@ -21,7 +21,7 @@ import { Doc, Optional } from '#validation';
 
 type Minted = Extract<PersonEvent, { type: 'TokenMinted' }>;
 
-/** Of a minted token. */
+/** The response that carries a new token. */
 export class TokenAnswer extends Acknowledgement implements MintedToken {
   @Doc('The bearer token.')
   @IsJWT()
@@ -38,7 +38,7 @@ export class TokenAnswer extends Acknowledgement implements MintedToken {
   }
 }
 
-/** Of what links a person. */
+/** The response to a command that links a person. */
 export class LinkedAnswer extends Acknowledgement {
   @Doc('Id of the linked person.')
   @IsUUID()
@@ -64,7 +64,7 @@ export class LinkedAnswer extends Acknowledgement {
   }
 }
 
-/** Records the minting, then signs. The same token for the same command. */
+/** Records the token in the log, then signs it. A retry of the same command returns the same token. */
 async function mint(command: MintToken, acting: Acting, commands: Commands, issuer: LocalIssuer): Promise<TokenAnswer> {
   if (!issuer.enabled) throw communityRejections.TokensFromElsewhere({ issuer: issuer.issuer });
   const ack = await commands.run(command, acting);
@@ -72,10 +72,13 @@ async function mint(command: MintToken, acting: Acting, commands: Commands, issu
   return new TokenAnswer(ack, await issuer.mint(identity, tokenId, expiresAt));
 }
 
-/** The token of who was linked by a command just now: recorded under a command of its own, the same for a resend. */
+/**
+ * Mints the first token of a person who was just linked. It uses a derived command id, so a retry returns the same
+ * token.
+ */
 export async function firstToken(acting: Acting, commands: Commands, issuer: LocalIssuer): Promise<MintedToken> {
   const command = Object.assign(new MintToken(), { person: acting.actor });
-  // If-Match was about the stream of the command that linked.
+  // Drop If-Match, which referred to the linking command's stream.
   const { ifPosition: _, ...own } = acting;
   return mint(command, { ...own, commandId: derivedId(acting.commandId, 'token') }, commands, issuer);
 }

@@ -1,8 +1,12 @@
-// Numbers of a register as people and spreadsheets write them: `12345678-z` is 12345678Z, and 4711 is what a spreadsheet leaves of 04711.
+// Normalises register numbers as people and spreadsheets write them: `12345678-z` is 12345678Z, and 4711 is 04711
+// without its zero.
 
 const MONTH = '(?:jan|jän|feb|mar|märz?|mrz|apr|ma[iy]|jun[ei]?|jul[iy]?|aug|sept?|o[ck]t|nov|de[cz])';
 
-/** What a spreadsheet makes of a number that it misreads: a rounded one (1.2E+11), an error (#N/A, ###, NaN), or a date (12. Mrz, Mar-12). */
+/**
+ * Signs that a spreadsheet has mangled a number: rounding (1.2E+11), an error (#N/A, ###, NaN) or a date (12. Mrz,
+ * Mar-12).
+ */
 const SPOILED = [
   /^[-+]?\d+(?:[.,]\d+)?E\+\d+$/i,
   /^#(?:#+|N\/A|NV|DIV\/0!|\p{L}+[!?])$/iu,
@@ -11,10 +15,10 @@ const SPOILED = [
   new RegExp(String.raw`^${MONTH}[- ]\d{2}$`, 'i'),
 ];
 
-/** A number that was meant to stay as it is: `="0471"`, `'0471`. */
+/** A number escaped so that a spreadsheet keeps it as text: `="0471"`, `'0471`. */
 const KEPT_AS_TEXT = /^(?:="(.*)"|'(.*))$/;
 
-/** What was written in a cell, without what keeps a spreadsheet from changing it, and with mere spaces between words: some come from web pages and line breaks. */
+/** A cell's text without spreadsheet escaping. Line breaks and unusual spaces become single plain spaces. */
 export function cellText(cell: string): string {
   const [, formula, quoted] = KEPT_AS_TEXT.exec(cell) ?? [];
   return (formula ?? quoted ?? cell).replace(/[\s\p{Cc}]+/gu, ' ').trim();
@@ -22,7 +26,7 @@ export function cellText(cell: string): string {
 
 export const isSpoiled = (number: string): boolean => SPOILED.some((form) => form.test(number));
 
-/** The same for all ways in which people write one number: letter case, spaces and hyphens say nothing, nor do zeros at the beginning of mere digits. */
+/** Ignores letter case, spaces and hyphens, and leading zeros if the number is all digits. */
 export function plainNumber(number: string): string {
   const joined = number
     .normalize('NFKC')

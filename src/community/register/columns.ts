@@ -1,10 +1,13 @@
-// Which column of a register is which: by the heads that towns' programs and spreadsheets write, in the languages of the letters.
+// Recognises a register's columns from the headings that town software and spreadsheets use, in every supported
+// language.
 import { wordsOf } from '#runtime';
 
 export const REGISTER_MEANINGS = ['number', 'name', 'firstName', 'lastName', 'member'] as const;
 export type Column = (typeof REGISTER_MEANINGS)[number];
 
-/** Compared without spaces, signs and letter case. A running number is none: it is another one the next time. */
+/**
+ * Compared without spaces, punctuation or letter case. Row numbers are left out, because they change between exports.
+ */
 const HEADS: Readonly<Record<Column, readonly string[]>> = {
   number: [
     'number',
@@ -104,11 +107,11 @@ const KNOWN = new Map(
 export const columnOf = (head: string): Column | undefined => KNOWN.get(plain(head));
 
 export interface Columns {
-  /** Where each stands, from 0. */
+  /** Each column's index, from 0. */
   readonly at: ReadonlyMap<Column, number>;
-  /** Heads of which each could be the same column, and none is called by its own name. */
+  /** Headings that compete for the same column, where none has the column's exact name. */
   readonly unclear: readonly string[];
-  /** What the head line must have, and has not. */
+  /** Required columns that the header row lacks. */
   readonly missing: readonly ('number' | 'name')[];
 }
 
@@ -117,7 +120,7 @@ export const missingAmong = (has: (column: Column) => boolean): ('number' | 'nam
   ...(has('name') || has('lastName') ? [] : ['name' as const]),
 ];
 
-/** A head that is written as this service calls it goes before others. */
+/** If several headings fit a column, the one with the column's exact name wins. */
 export function columnsIn(heads: readonly string[]): Columns {
   const at = new Map<Column, number>();
   const unclear: string[] = [];
@@ -136,7 +139,7 @@ function contains(name: string, part: string): boolean {
   return wordsOf(part).every((word) => words.has(word));
 }
 
-/** First and last name together, also where one column has both already. */
+/** Joins the first and last name, without repeating a part if one column already holds both. */
 export function nameIn(cell: (column: Column) => string): string {
   const last = cell('lastName') || cell('name');
   // Beside a column of surnames, `Name` holds the first name or the whole name.

@@ -1,4 +1,4 @@
-// Members who came by a register have no stream of their own yet, so decisions about them ask the view.
+// Members imported from a register have no stream of their own yet, so decisions about them read the view.
 import type { Load } from '#runtime';
 import { admissionsOf } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
@@ -6,7 +6,7 @@ import { membership, memberStream } from '../membership/membership.ts';
 import type { Entered } from '../people/relinking.events.ts';
 import { register, REGISTER_STREAM } from './register.ts';
 
-/** Since when somebody is a member by a register alone. */
+/** When the person was imported, if they are a member only through a register. */
 export async function enteredAs(id: string, load: Load): Promise<Entered | undefined> {
   const { enteredAt } = load(register, REGISTER_STREAM);
   if (enteredAt === undefined || load(membership, memberStream(id)).status !== 'none') return undefined;

@@ -1,4 +1,4 @@
-// Guesses what the columns of a register hold. A known heading is trusted; anything less is a doubt that the steward settles.
+// Guesses what the columns of a register hold. A known heading is trusted. For anything else, the steward is asked.
 import { isUuid } from '#kernel';
 import { wordsOf } from '#runtime';
 import { ANOTHER } from '../membership/membership.ts';
@@ -13,7 +13,10 @@ export const WARNING_WORDS = warningWords({
     'dead died left moved former removed deleted ended pending prospect guest ruhend austritt wegzug tot óbito suspens[oa] † \\+',
 });
 
-/** What a heading that is not on the list may mean, by parts of its words. The first match counts. It only ever leads to a question. */
+/**
+ * Patterns that suggest what an unknown heading means. The first match wins. A hint only ever leads to a question for
+ * the steward.
+ */
 const HINTS = {
   other:
     /phone|tele|mobil|fax|mail|street|stra(ss|ß)e|address|adress|morada|\b(house|haus|rua|zip|plz|city|town|ort|iban|lfd|row|sex)|user ?name|since|join|eintritt|beitritt|admiss|geschlecht|newsletter|consent|gift aid|post|bank|konto|marital|familienstand|estado civil|birth|geburt|nascim|middle|nick|maiden|spouse|partner|emergency|company|organi[sz]|title|titel|gender|salutation|anrede/,
@@ -26,11 +29,11 @@ const HINTS = {
 } as const;
 type Hint = keyof typeof HINTS;
 
-/** These go before all hints: "Deceased since" is not about joining, and "Moved to town" is no address. */
+/** Checked before the hints: "Deceased since" is not a joining date, and "Moved to town" is not an address. */
 const ABOUT_STANDING =
   /death|deceas|sterbe|\btod|verstorb|obito|falec|austritt|ausgetr|wegzug|auszug|kundig|resign|\b(left|moved|dead)\b|lapsed|ina[ck]?tiv|suspend|entitled|eligib|stimmrecht/;
 
-/** Headings that may as well stand over row numbers or house numbers. */
+/** Headings that could also mean row numbers or house numbers. */
 const ANY_NUMBER = /^(no|nr|nummer|numero)$/;
 const STREET = /street|stra(ss|ß)e|\b(str|rua)\b/;
 const IN_GOOD_STANDING = /^(a[ck]?tiv[eoa]?|current|member|mitglied|ok|paid)$/i;
@@ -71,7 +74,7 @@ function guessesFor(columns: readonly SurveyedColumn[]): Guess<Column>[] {
   const free = () =>
     columns.filter(({ filled }, index) => filled > 0 && !guesses[index]?.meaning && !guesses[index]?.doubt);
   const hinted = (hint: Hint | undefined) => free().filter(({ heading }) => hintIn(heading) === hint);
-  /** One candidate is proposed. Among several, the steward chooses. */
+  /** Suggests a single candidate as the answer. If there are several, the steward chooses. */
   const ask = (meaning: Column, candidates: readonly SurveyedColumn[]): void => {
     for (const column of candidates)
       set(column, candidates.length === 1 ? { meaning, doubt: meaning } : { doubt: meaning });
@@ -109,7 +112,7 @@ function guessesFor(columns: readonly SurveyedColumn[]): Guess<Column>[] {
     !hasWholeNames &&
     ['name', 'firstName', 'lastName'].filter((part) => holder(part as Column)).length === 1
   ) {
-    // Half a name, and the other half may be in the next column.
+    // Only half of the name was found, so ask whether another column holds the rest.
     set(
       unknownNames.find((column) => !mayDecideLines(column)),
       { doubt: 'firstName' },

@@ -1,4 +1,5 @@
-// Bringing in a register, for routes and pages alike: read whole, held against the members of now, tried or staged and proposed.
+// Imports a register, for both routes and pages. It reads the file and compares it with the current members, then does
+// a dry run or stages and proposes the import.
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { Commands, Inquiries, inTurns, LogReader, notFound, Secrets, ServiceClock, Views, type Acting } from '#http';
@@ -21,20 +22,19 @@ import { MOST_NAMED, type Brought, type Concerned } from './register.schemas.ts'
 import { PART, REGISTER_KEY, registerRejections, type ImportEvent, type Registered } from './register.ts';
 import { stagedPersons } from './staged-persons.ts';
 
-/** Parts that are staged in one commit of the log. */
+/** How many parts are staged in one commit of the log. */
 const AT_ONCE = 4;
 
 export interface RegisterBrought {
   readonly table: RegisterTable;
-  /** Whether it has everybody: whoever is missing is struck off then. */
+  /** True if the file lists everybody, so that missing members are struck off. */
   readonly isWhole: boolean;
-  /** By line: who is who, where the file leaves it open. */
+  /** The steward's answers, by line, about which people are existing members. */
   readonly answers?: Answers;
 }
 
 type Comparison = Pick<Brought, 'known' | 'former'> & { readonly changes: readonly Change[] };
 
-/** By a steward, or by nobody. */
 export function assertSteward(viewer: Viewer): asserts viewer is Somebody {
   if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
 }
@@ -52,7 +52,7 @@ export class RegisterImports {
     private readonly namesakes: Namesakes,
   ) {}
 
-  /** Finds the table and settles its columns. @throws Rejection InvalidRegister, EmptyRegister */
+  /** Finds the table in the file and identifies its columns. @throws Rejection InvalidRegister, EmptyRegister */
   async opened(bytes: Buffer, answers: TableAnswers): Promise<RegisterTable> {
     const { tables } = await this.views.read(registerLayouts, { waitFor: this.log.head().position });
     const layouts = {
@@ -60,12 +60,15 @@ export class RegisterImports {
       recall: (key: string) => tables.layout.get(key)?.layout as Layout | undefined,
     };
     const timeZone = (await this.views.read(communityView)).tables.community.get(SELF)?.timeZone ?? 'UTC';
-    // Swedish writes days as 2026-05-20.
+    // The Swedish locale formats dates as 2026-05-20.
     const today = new Intl.DateTimeFormat('sv', { timeZone }).format(this.clock.now());
     return openRegister(bytes, answers, { layouts, today });
   }
 
-  /** What it would change, by name. Nothing of it is kept. @throws Rejection InvalidRegister, NobodyNew, ImportUnderWay … */
+  /**
+   * Lists what the import would change, with names, and records nothing. @throws Rejection InvalidRegister, NobodyNew,
+   * ImportUnderWay …
+   */
   async tries({ table, isWhole, answers }: RegisterBrought, viewer: Viewer): Promise<Brought> {
     assertSteward(viewer);
     const { rows, skipped } = await readRegister(table, this.secrets.key(REGISTER_KEY), {
@@ -96,12 +99,12 @@ export class RegisterImports {
     };
   }
 
-  /** Proposed, for other stewards to confirm. Sent again, it goes on where it was. */
+  /** Stages the import and proposes it to the other stewards. A retry resumes where it stopped. */
   async brings({ table, isWhole, answers }: RegisterBrought, acting: Acting, viewer: Viewer): Promise<Brought> {
-    // Before a line is read; the decisions judge again.
+    // Fail early, before reading the file. The deciders check again.
     assertSteward(viewer);
     const proposing = stepOf(acting, 'proposed');
-    // What is proposed already was clear then.
+    // Skip the namesake check on a retry of an import that was already proposed.
     const isProposed = this.log.findCommand(proposing.commandId) !== undefined;
     const unclearIn = async (some: readonly RegisterRow[]): Promise<readonly RowFault[]> =>
       isProposed ? [] : this.unclearIn(some);
@@ -114,7 +117,7 @@ export class RegisterImports {
       acting,
     );
     const { import: id } = begun.dataOf<Extract<ImportEvent, { type: 'ImportBegun' }>>('ImportBegun');
-    // As of the beginning, so that whoever sends it again means the same persons.
+    // Read as of the import's start, so that a retry computes the same changes.
     const { tables } = await patiently(() =>
       this.views.read(communityView, { asOf: begun.position, waitFor: begun.position }),
     );
@@ -123,14 +126,14 @@ export class RegisterImports {
     const staging: Promise<void>[] = [];
     for (let part = 0; part < parts; part += 1) {
       const staged = this.stage(id, part, changes.slice(part * PART, (part + 1) * PART), acting);
-      // If it fails meanwhile, that is met when it is waited for.
+      // Avoid an unhandled rejection. The error is thrown when the promise is awaited below.
       staged.catch(() => {});
       staging.push(staged);
-      // Sealing takes a while: others get their turn in between.
+      // Encrypting is slow, so yield to the event loop between parts.
       await (staging.length === AT_ONCE ? Promise.all(staging.splice(0)) : turn());
     }
     await Promise.all(staging);
-    // Others may have become members meanwhile; whoever does from now on is asked then.
+    // Check again, because people may have joined meanwhile. Later applicants are checked at their admission.
     const faults = await unclearIn(rows);
     if (faults.length > 0)
       throw registerRejections.InvalidRegister({ faults: faults.slice(0, FAULTS_TOLD), total: faults.length });
@@ -150,7 +153,7 @@ export class RegisterImports {
     };
   }
 
-  /** Whom an import concerns, part by part. Who reads it is put on record. */
+  /** Lists the people that one part of an import affects, and records the disclosure. */
   async concerned(
     id: string,
     part: number,
@@ -184,13 +187,13 @@ export class RegisterImports {
     return { changes, ...found };
   }
 
-  /** Lines that leave open who is who, as of now. */
+  /** Finds lines that may refer to a current member. */
   private async unclearIn(rows: readonly RegisterRow[]): Promise<readonly RowFault[]> {
     const now = { waitFor: this.log.head().position };
     return this.namesakes.unclearIn(rows, await patiently(() => this.views.read(communityView, now)));
   }
 
-  /** Each part is there once: one that a request before this one has brought is not brought again. */
+  /** Skips a part that an earlier request already staged. */
   private async stage(id: string, part: number, changes: readonly Change[], acting: Acting): Promise<void> {
     const step = stepOf(acting, `part ${part}`);
     if (this.log.findCommand(step.commandId)?.events.some((event) => !event.void)) return;
@@ -214,7 +217,7 @@ export class RegisterImports {
     try {
       await this.commands.run(Object.assign(new StageRows(), { import: id, part, rows }), step);
     } catch (error) {
-      // The same file comes twice at once.
+      // The same file is being uploaded twice at once.
       if (!(error instanceof Rejection && error.name === 'IdempotencyKeyReused')) throw error;
     }
   }
@@ -226,10 +229,10 @@ const countsOf = (changes: readonly Change[]): Changed => ({
   missing: countOf(changes, 'missing'),
 });
 
-/** One of the commands that a request takes, with an id of its own. */
+/** Gives one step of the request its own derived command id. */
 const stepOf = (acting: Acting, step: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, step) });
 
-/** As the decision to begin one would judge. */
+/** Mirrors the checks of `BeginImport`, for a dry run. */
 function mayBegin(tables: CommunityTables): Rejection | undefined {
   if (tables.community.get(SELF)?.status !== 'in-force') return communityRejections.CommunityNotInForce();
   const underWay = importUnderWay(tables);

@@ -1,4 +1,4 @@
-// What may be read of the import of a register: what it would change, and what votes would need then.
+// Queries on a register import: what it would change, and how that affects the quorum.
 import type { Instant } from '#kernel';
 import { quorumOf } from '../charter/decision-rule.ts';
 import type { Rules } from '../charter/rules.ts';
@@ -6,14 +6,14 @@ import { SELF } from '../directory/community.view.ts';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import { neededOf } from './register.ts';
 
-/** How many are new on a register, go by another name, or are on it no longer. */
+/** How many people on a register are new, renamed or missing. */
 export interface Changed {
   readonly persons: number;
   readonly renamed: number;
   readonly missing: number;
 }
 
-/** Now, and when all of it has happened. */
+/** A number before and after the import. */
 export interface Outlook {
   readonly now: number;
   readonly afterwards: number;
@@ -21,11 +21,11 @@ export interface Outlook {
 
 export interface Effect {
   readonly members: Outlook;
-  /** So many yes or no make an ordinary vote count. */
+  /** The number of yes or no ballots that an ordinary vote needs. */
   readonly quorum: Outlook;
 }
 
-/** Many who cannot vote yet can make every vote fail. */
+/** Shown as a warning: importing many people who cannot vote yet can make every vote miss its quorum. */
 export function effectOf({ community, member }: CommunityTables, { persons, missing }: Changed): Effect {
   const { rules } = community.get(SELF) as { readonly rules: unknown };
   const { ordinary } = (rules as Rules).decision;
@@ -39,13 +39,13 @@ export function effectOf({ community, member }: CommunityTables, { persons, miss
 
 export interface ImportShown extends Changed, Effect {
   readonly import: string;
-  /** Who has brought it, and who has confirmed it. */
+  /** The steward who uploaded it, and those who have confirmed it. */
   readonly by: readonly string[];
-  /** When it takes effect; null while stewards have to confirm it. */
+  /** When it takes effect. Null until enough stewards have confirmed it. */
   readonly entersAt: Instant | null;
 }
 
-/** The one that is not entered yet; undefined where there is none. */
+/** The import that has not yet taken effect, if any. */
 export function importUnderWay(tables: CommunityTables): ImportShown | undefined {
   const [row] = tables.import.list({ limit: 1 }).rows;
   if (!row) return undefined;
@@ -53,7 +53,7 @@ export function importUnderWay(tables: CommunityTables): ImportShown | undefined
   return { import: key, by: by as readonly string[], persons, renamed, missing, entersAt, ...effectOf(tables, row) };
 }
 
-/** How many more stewards have to confirm it; undefined where there are not that many. */
+/** How many more stewards must confirm the import. Undefined if the community has too few stewards. */
 export function stewardsWanting({ role }: CommunityTables, { by }: Pick<ImportShown, 'by'>): number | undefined {
   const stewards = new Set(
     [...role.scan({ role: 'steward' })].flatMap(({ person, resting }) => (resting ? [] : [person])),

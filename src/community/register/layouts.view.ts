@@ -1,4 +1,4 @@
-// How registers with certain headings are read, as stewards have said, and how many lines each import skipped for it.
+// Remembers how stewards mapped each set of headings, and how many lines each import skipped.
 import { temporal, view } from '#runtime';
 import type { ImportEvent } from './register.ts';
 

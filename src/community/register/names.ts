@@ -1,4 +1,4 @@
-// Names as registers and people write them: Dr. Tomás Luis Vega is who joined as Tomas Vega, and Juergen is Jürgen.
+// Matches names as registers and people write them: Dr. Tomás Luis Vega matches Tomas Vega, and Juergen matches Jürgen.
 import { wordsOf } from '#runtime';
 
 const TITLES = new Set([
@@ -28,17 +28,19 @@ const TITLES = new Set([
   'miss',
   'sir',
 ]);
-/** Names of more words are compared as a whole. */
+/** Longer names are compared only as a whole. */
 const MOST_WORDS = 5;
 
-/** Words of a name, without titles, in one order: registers write the last name first. Where the umlaut was is not told from where there was none. */
+/**
+ * A name's words without titles, sorted because registers put the last name first. "ü", "ue" and "u" are treated alike.
+ */
 function wordsIn(name: string): readonly string[] {
   const words = [...new Set(wordsOf(name).map((word) => word.replace(/([aou])e/g, '$1')))];
   const untitled = words.filter((word) => !TITLES.has(word));
   return (untitled.length > 0 ? untitled : words).toSorted();
 }
 
-/** Each choice of two words or more, but not all. */
+/** Every subset of two or more words, except the whole name. */
 function partsOf(words: readonly string[]): string[] {
   if (words.length > MOST_WORDS) return [];
   const parts: string[] = [];
@@ -56,7 +58,9 @@ export interface NameForms {
   readonly parts: readonly string[];
 }
 
-/** Two names can be one person's if their whole forms are the same, or the whole one of either is a part of the other. */
+/**
+ * Two names may be the same person's if their `whole` forms match, or if one's `whole` is among the other's `parts`.
+ */
 export function nameForms(name: string): NameForms {
   const words = wordsIn(name);
   return { words, whole: words.join(' '), parts: partsOf(words) };
@@ -72,5 +76,5 @@ const written = (name: string): string =>
     .toSorted()
     .join(' ');
 
-/** Whether a name has changed, and is not only written in another order. */
+/** Whether a name has really changed. Word order, case and punctuation do not count. */
 export const isRenamed = (before: string, now: string): boolean => written(before) !== written(now);

@@ -1,5 +1,6 @@
-// Namesakes: a register does not know who was invited, nor by which other number somebody was on the one before. Whoever has the same name there may be the same person,
-// and would have a second vote; so whoever brings the register says who is who, and so does whoever admits an applicant afterwards.
+// Finds namesakes, so that nobody gets a second vote. A register does not show who already joined by invitation or
+// under another number. So when names match, the steward who imports the register, or who later admits an applicant,
+// must say whether they are the same person.
 import { hmacOf, isUuid } from '#kernel';
 import { inTurns, type Snapshot } from '#runtime';
 import type { CommunityTables, Open } from '../directory/community.queries.ts';
@@ -9,63 +10,69 @@ import { nameForms } from './names.ts';
 import type { RegisterRow, RowFault } from './register-file.ts';
 import type { PartAsked, StagedPart } from './staged-persons.ts';
 
-/** Who has a vote or may get one; and who was expelled, and does not come back by a register. */
+/** People who have a vote or may get one, plus expelled members, who must not return through a register. */
 const HERE: readonly MembershipState[] = ['applied', 'member', 'suspended', 'expelled'];
 
-/** Rows looked at between two steps. */
+/** How many rows to process before yielding to the event loop. */
 const STEP = 200;
 
-/** Of a line. */
+/** The most namesakes reported for one line. */
 const NAMESAKES_TOLD = 10;
 
-/** Whoever has joined as Zara may be any Zara of a small register. Where there are more, it is left to the stewards to know their own. */
+/**
+ * A member who joined as just "Zara" could be any Zara on the register. If more lines than this match, none is
+ * reported.
+ */
 const FEW = 5;
 
 type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
 
-/** Whether somebody is here by a register, and not by an invitation. */
+/** Whether the member came from a register, not from an invitation. */
 export const isRegistered = ({ as, appliedAt }: Pick<MemberRow, 'as' | 'appliedAt'>): boolean =>
   as !== 'founder' && appliedAt === null;
 const isHere = (row: MemberRow | undefined): boolean =>
   row !== undefined && HERE.includes(row.status as MembershipState);
 
-/** PersonId of the member whose number on the register gives this one: the same, or that of an own identity. */
+/**
+ * Takes the person id derived from a register number, and returns the member's id. They differ if the member joined on
+ * their own.
+ */
 export const memberNumbered = ({ member, registered }: CommunityTables, person: string): string | undefined =>
   member.get(person) ? person : registered.get(person)?.member;
 
-/** The member who has a line's number, as it is written there or in its plain form. */
+/** Finds the member with a line's number, either as written or normalised. */
 export const memberOnLine = (
   tables: CommunityTables,
   { person, plain }: Pick<RegisterRow, 'person' | 'plain'>,
 ): string | undefined =>
   memberNumbered(tables, person) ?? (plain === undefined ? undefined : memberNumbered(tables, plain));
 
-/** PersonIds by keyed hashes of a form of their names. */
+/** Person ids, indexed by the keyed hash of each form of their name. */
 type Names = Map<number, string | string[]>;
 type Now = Snapshot<typeof communityView.tables>;
 
 /**
- * Who has which name: each is read once, so that an admission costs the same however many are here. Where somebody takes another one, as a representative, say, that
- * is read with the next register.
+ * An index of people's names. Each name is decrypted once, so an admission costs the same however large the community
+ * is. A name that changes without a correction, such as on becoming a representative, is picked up at the next import.
  */
 export class Namesakes {
   private readonly open: Open;
   private readonly key: () => Uint8Array;
   private readonly staged: (asked: PartAsked, asOf: number) => Promise<StagedPart | undefined>;
-  /** PersonIds by keyed hashes: of whom a name is erased for, none is left here. */
+  /** Holds only keyed hashes, so that an erased person's name does not stay in memory. */
   private readonly named: Names = new Map();
-  /** The last one whose name is known, and the position that this is as of. */
+  /** The last person indexed, and the log position that the index reflects. */
   private last: string | undefined;
   private position = 0;
-  /** Of the import that is not entered yet. */
+  /** The index of the pending import's names. */
   private coming: { readonly import: string; readonly named: Names } | undefined;
-  /** Whether an import may rename people whose names have been read. */
+  /** Whether an import may rename people who are already indexed. */
   private expectsRenaming = false;
-  /** How many corrections of names the index knows of. */
+  /** How many name corrections the index has seen. */
   private corrections = 0;
   private reading: Promise<void> = Promise.resolve();
 
-  /** `key`: the service's, for registers. `staged`: who is on an import, part by part. */
+  /** `key` returns the service's register key. `staged` reads one part of an import. */
   constructor(
     open: Open,
     key: () => Uint8Array,
@@ -76,7 +83,7 @@ export class Namesakes {
     this.staged = staged;
   }
 
-  /** PersonIds of members by a register, and of who would become one by an import, who have the name of an applicant. */
+  /** Ids of the imported members, including those in a pending import, who have the same name as the applicant. */
   async registered(applicant: string, { position, tables }: Now): Promise<readonly string[]> {
     const [onItsWay] = tables.import.list({ limit: 1 }).rows;
     await this.afterOthers(async () => {
@@ -93,10 +100,10 @@ export class Namesakes {
     return [...new Set([...here, ...(this.coming ? namedIn(this.coming.named, marks) : [])])];
   }
 
-  /** Lines of a register of which it is not clear whether they are of a member, or that name one who is none. */
+  /** Finds lines that may refer to an existing member, or that name a member who does not exist. */
   async unclearIn(rows: readonly RegisterRow[], { position, tables }: Now): Promise<readonly RowFault[]> {
     await this.afterOthers(() => {
-      // Whoever was known by another name, as a representative, say, is known by the present one here: a register comes once in a while.
+      // Rebuild the index to pick up changed names. Imports are rare enough to afford this.
       this.forget();
       this.expectsRenaming = true;
       return inTurns(this.readOn(position, tables));
@@ -116,7 +123,7 @@ export class Namesakes {
           faults.push({ line, fault: 'no-such-member' });
         continue;
       }
-      // Who is known by number is asked about no more.
+      // A line whose number is already known needs no question.
       if (memberOnLine(tables, row) !== undefined) continue;
       const persons = this.hereAs(this.marksLike(name), tables, { but: numbered, most: NAMESAKES_TOLD });
       if (persons.length > 0) faults.push({ line, fault: 'namesake', persons, text: name });
@@ -130,7 +137,7 @@ export class Namesakes {
     return [...faults, ...together([...byOneName.values()].filter(({ length }) => length <= FEW).flat())];
   }
 
-  /** Members who go by a single name, which is one of these. */
+  /** Members with a one-word name that is one of the words in `name`. */
   private calledByOne(name: string, tables: CommunityTables, but: ReadonlySet<string>): readonly string[] {
     const { words } = nameForms(name);
     return words.length < 2
@@ -142,7 +149,10 @@ export class Namesakes {
         );
   }
 
-  /** Who is here and has a name that is not erased; `most`: thousands may have it. */
+  /**
+   * The people under these hashes who could have a vote and are not erased. `most` caps the list, as thousands may
+   * share a name.
+   */
   private hereAs(
     marks: readonly number[],
     { member, person }: CommunityTables,
@@ -161,7 +171,7 @@ export class Namesakes {
     return found;
   }
 
-  /** Names are read by one at a time, so that none is read twice. */
+  /** Runs index updates one at a time, so that no name is indexed twice. */
   private afterOthers(read: () => Promise<void>): Promise<void> {
     const reading = this.reading.then(read);
     this.reading = reading.catch(() => undefined);
@@ -206,19 +216,19 @@ export class Namesakes {
     for (const part of parts) addTo(named, this.markOf(partly(part)), person);
   }
 
-  /** Of everybody who may have this name: with the same forenames, with more, or with fewer. */
+  /** The hashes to look up for a name. They match people with the same, more or fewer forenames. */
   private marksLike(name: string): readonly number[] {
     const { whole, parts } = nameForms(name);
     return [whole, partly(whole), ...parts].map((form) => this.markOf(form));
   }
 
-  /** 48 bits: of a million names hardly two that differ have the same, and then somebody is asked once more. */
+  /** 48 bits is enough: collisions are rare even among a million names, and only cause one extra question. */
   private markOf(form: string): number {
     return Number.parseInt(hmacOf(this.key(), form, 'hex').slice(0, 12), 16);
   }
 }
 
-/** One fault a line. */
+/** Merges faults, so that each line has only one. */
 function together(faults: readonly RowFault[]): RowFault[] {
   const byLine = Map.groupBy(faults, ({ line }) => line);
   return [...byLine.values()].map((all) => ({
@@ -227,7 +237,7 @@ function together(faults: readonly RowFault[]): RowFault[] {
   }));
 }
 
-/** Some of a name's words are kept apart from names that have no others. */
+/** Prefixes a partial name, to keep it distinct from a whole name with the same words. */
 const partly = (form: string): string => `… ${form}`;
 
 function addTo(named: Names, mark: number, person: string): void {

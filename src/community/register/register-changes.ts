@@ -1,23 +1,23 @@
-// What a register would change: who is new on it, who is called otherwise, whose number is new, and who is on it no longer.
+// Works out what a register would change: who is new, renamed, given a number or missing.
 import { ANOTHER } from '../membership/membership.ts';
 import type { CommunityTables, Open } from '../directory/community.queries.ts';
 import { isRegistered, memberNumbered, memberOnLine } from './namesakes.ts';
 import { isRenamed } from './names.ts';
 import type { RegisterRow } from './register-file.ts';
 
-/** `plain`: a member who came before numbers were found in their plain form, and has it from here on. */
+/** `plain` adds the normalised number to a member who was imported before numbers were normalised. */
 export type ChangeKind = 'new' | 'renamed' | 'number' | 'plain' | 'missing';
 
 export interface Change {
   readonly kind: ChangeKind;
-  /** PersonId; of `number` and `plain`, the one that the number gives. */
+  /** The person's id. For `number` and `plain`, it is the id derived from the number. */
   readonly person: string;
-  /** Of who is missing, the one on record. */
+  /** The name in the file or, for a missing member, the name on record. */
   readonly name: string;
   readonly plain?: string;
-  /** PersonId of the member whose number it is. */
+  /** Id of the existing member who gets the number. */
   readonly member?: string;
-  /** The name on record, where it is another one. */
+  /** The name on record, if it differs. */
   readonly before?: string;
 }
 
@@ -26,10 +26,10 @@ const RANK: Readonly<Record<ChangeKind, number>> = { missing: 0, renamed: 1, new
 
 const ENDED = ['left', 'expelled'];
 
-/** Rows looked at between two steps. */
+/** How many rows to process before yielding to the event loop. */
 const STEP = 200;
 
-/** The member who somebody on a register is, where it says so. */
+/** The existing member that the line says it refers to, if any. */
 const saidOn = ({ member }: RegisterRow): string | undefined => (member === ANOTHER ? undefined : member);
 
 function changeBy(row: RegisterRow, tables: CommunityTables, open: Open): Change | undefined {
@@ -45,7 +45,7 @@ function changeBy(row: RegisterRow, tables: CommunityTables, open: Open): Change
     };
   }
   const registered = tables.member.get(known);
-  // Whoever came by an invitation goes by the name that they have given.
+  // A register never renames a member who joined by invitation.
   const before = registered && isRegistered(registered) ? open(tables.person.get(known)?.name ?? '') : undefined;
   if (before !== undefined && isRenamed(before, name)) return { kind: 'renamed', person: known, name, before };
   return plain !== undefined && memberNumbered(tables, plain) === undefined
@@ -53,7 +53,7 @@ function changeBy(row: RegisterRow, tables: CommunityTables, open: Open): Change
     : undefined;
 }
 
-/** `isWhole`: the file has everybody, so that who is not on it any more is missing. */
+/** If `isWhole`, the file lists everybody, so members who are not in it count as missing. */
 export function* changesIn(
   rows: readonly RegisterRow[],
   tables: CommunityTables,
@@ -72,7 +72,7 @@ export function* changesIn(
   return changes.toSorted((a, b) => RANK[a.kind] - RANK[b.kind]);
 }
 
-/** Members who came by a register or were found on one, and are not on this one. Whom two stewards have struck off already is left to that. */
+/** Finds members who were on an earlier register but not on this one. It skips those already being struck off. */
 function* missingIn(
   here: ReadonlySet<string>,
   tables: CommunityTables,
@@ -111,7 +111,7 @@ export function* formerMembersIn(
   return former;
 }
 
-/** Whether anybody would notice. */
+/** A `plain` change is internal bookkeeping that nobody sees. */
 export const isNoticed = ({ kind }: Change): boolean => kind !== 'plain';
 
 export const countOf = (changes: readonly Change[], kind: ChangeKind): number =>

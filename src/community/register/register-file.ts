@@ -1,4 +1,4 @@
-// The people in a register's table. What is wrong with it is told line by line.
+// Reads the people in a register's table, and reports errors line by line.
 import { createHmac, type Hmac } from 'node:crypto';
 import { isUuid } from '#kernel';
 import { ANOTHER } from '../membership/membership.ts';
@@ -9,10 +9,15 @@ import { TOTAL, walk, type RegisterTable } from './register-table.ts';
 import { personNumbered, registerRejections } from './register.ts';
 
 /**
- * What a line can have wrong. `duplicate`: the number stands on another line, perhaps written in another way. `spoiled-number`: a spreadsheet has rounded it, or made a date or an
- * error of it. `not-utf-8`: letters are garbled by how the file was saved. `malformed`: a quote that never ends, or more fields than the head line has. `not-csv`: neither CSV nor .xlsx.
- * `no-such-column`, `unclear-column`: of the head line. `namesake`: a member whose number is not on the register has the name, and nobody says whether it is the same person. `no-such-member`: who
- * is said to be.
+ * What can be wrong with a line:
+ * - duplicate: another line has the same number, perhaps written differently
+ * - spoiled-number: a spreadsheet has rounded the number, or turned it into a date or an error
+ * - not-utf-8: the file's encoding has garbled some letters
+ * - malformed: an unclosed quote, or more fields than the header row has
+ * - not-csv: the file is neither CSV nor .xlsx
+ * - no-such-column, unclear-column: a problem with the header row
+ * - namesake: a member has the same name, and the line does not say whether they are the same person
+ * - no-such-member: the member that the line refers to does not exist
  */
 export const ROW_FAULTS = [
   'no-number',
@@ -33,39 +38,39 @@ export const ROW_FAULTS = [
 export type RowFaultKind = (typeof ROW_FAULTS)[number];
 
 export interface RowFault {
-  /** From 1, the head included. */
+  /** Counted from 1, including the header row. */
   readonly line: number;
   readonly fault: RowFaultKind;
-  /** The line on which the number stands as well. */
+  /** The other line with the same number. */
   readonly sameAs?: number;
-  /** Columns that the head line must have, or those of which it is not clear which one is meant. */
+  /** The missing columns, or the ambiguous ones. */
   readonly columns?: readonly string[];
-  /** PersonIds of those who have the name. */
+  /** Ids of the members with the same name. */
   readonly persons?: readonly string[];
-  /** What is written there. */
+  /** The offending text. */
   readonly text?: string;
 }
 
 export interface RegisterRow {
-  /** PersonId that the number gives as it is written. */
+  /** The person id derived from the number as it is written. */
   readonly person: string;
-  /** The one that it gives in its plain form, where that is another one. */
+  /** The id derived from the normalised number, if that differs. */
   readonly plain?: string;
   readonly name: string;
   readonly line: number;
-  /** PersonId of the member who it is, by an own identity; or `new`: another one than who has the same name. */
+  /** Id of the existing member that this line refers to, or `new` if the person only shares a member's name. */
   readonly member?: string;
 }
 
 export interface RegisterFile {
   readonly rows: readonly RegisterRow[];
-  /** How many lines a column keeps from counting. */
+  /** How many lines a filter column excluded. */
   readonly skipped: number;
   /** Keyed hash over all rows, in order. */
   readonly digest: string;
 }
 
-/** Characters of a number or a name. */
+/** The most characters in a number or a name. */
 const LONGEST = 100;
 export const REGISTER_UPLOAD: UploadLimit = {
   bytes: 64 * 1024 * 1024,
@@ -80,13 +85,13 @@ const GARBLED =
 
 const NAMES = ['name', 'lastName', 'firstName'] as const;
 
-/** By line: PersonId of the member who it is, or `new`. */
+/** For each line number, the id of the existing member that it refers to, or `new`. */
 export type Answers = ReadonlyMap<number, string>;
 
 interface HowToRead {
-  /** Faults of lines that have none by themselves. */
+  /** Checks the well-formed lines against existing members. */
   readonly unclearIn?: (rows: readonly RegisterRow[]) => Promise<readonly RowFault[]>;
-  /** In place of the column `member`. */
+  /** Overrides the `member` column. */
   readonly answers?: Answers | undefined;
 }
 
@@ -95,12 +100,12 @@ class Reading {
   readonly faults: RowFault[] = [];
   total = 0;
   skipped = 0;
-  /** Lines that have an empty field more than the head line: all of them, where a program ends each with a separator. */
+  /** Lines with an extra empty field. Some programs end every line with a separator. */
   private readonly wider: number[] = [];
   private readonly table: RegisterTable;
   private readonly key: Uint8Array;
   private readonly lines = new Map<string, number>();
-  /** Over all rows, in order. */
+  /** Keyed hash over all rows, in order. */
   readonly digest: Hmac;
 
   private readonly answers: Answers;
@@ -117,7 +122,7 @@ class Reading {
     if (this.faults.length < FAULTS_TOLD) this.faults.push(fault);
   }
 
-  /** When all is read. A comma in a name moves what follows by a field, also where the last one is empty. */
+  /** Call after the last line. An extra empty field can mean that a comma in a name shifted the other fields. */
   end(): void {
     const { width, step } = this.table;
     const isEach = this.wider.length > 1 && this.wider.length === this.rows.length + this.total + this.skipped;
@@ -132,7 +137,7 @@ class Reading {
     const cell = (column: Column): string => cellText(record[step.meanings.indexOf(column)] ?? '');
     const [number, name, member] = [cell('number'), nameIn(cell), this.answers.get(line) ?? cell('member')];
     if (isTotal(record, number, name)) return;
-    // As where a name has a comma and no quotes: half of it would be taken for the whole.
+    // Extra fields usually mean an unquoted comma in a name, and only half of the name would be read.
     if (record.slice(width).some((more) => more !== '')) return this.fault({ line, fault: 'malformed' });
     if (record.length > width) this.wider.push(line);
     if (step.objecting((index) => cellText(record[index] ?? '')).length > 0) {
@@ -160,7 +165,7 @@ class Reading {
   }
 }
 
-/** A line that counts the others is nobody's. */
+/** Detects a "Total" line, which is not a person. */
 function isTotal(record: readonly string[], number: string, name: string): boolean {
   const [label] = TOTAL.exec(record.find((cell) => cell !== '') ?? '') ?? [];
   // Count Basie is a person, even where his number is missing.
@@ -168,7 +173,7 @@ function isTotal(record: readonly string[], number: string, name: string): boole
 }
 
 /**
- * Reads a register. `key`: the service's, from which PersonIds are derived.
+ * Reads a register. `key` is the service's key from which person ids are derived.
  * @throws Rejection InvalidRegister with the first thousand faults, EmptyRegister, RegisterTooLarge
  */
 export async function readRegister(
@@ -180,7 +185,7 @@ export async function readRegister(
   const { brokenAt } = await walk(table.csv, (record, line) => reading.take(record, line));
   if (brokenAt === undefined) {
     reading.end();
-    // Not where the file cannot be read to its end: who is on the rest of it is not known.
+    // Check for namesakes only if the whole file was readable, because the result depends on every line.
     for (const fault of (await unclearIn?.(reading.rows)) ?? []) reading.fault(fault);
   } else reading.fault({ line: brokenAt, fault: 'malformed' });
   if (reading.rows.length + reading.total === 0) throw registerRejections.EmptyRegister();

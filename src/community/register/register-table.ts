@@ -18,16 +18,16 @@ import { columnOf, columnsIn, type Column } from './columns.ts';
 import { registerTable, WARNING_WORDS } from './guesses.ts';
 import { registerRejections } from './register.ts';
 
-/** Bytes of a line. */
+/** In bytes. */
 const LONGEST_LINE = 10_000;
-/** Lines looked at before others get their turn: what has arrived by then may be hundreds of thousands. */
+/** How many lines to parse before yielding to the event loop. A file may have hundreds of thousands. */
 const AT_ONCE = 500;
-/** What programs write below the last person. */
+/** Matches the label of a totals row below the last person. */
 export const TOTAL = /^(?:summe|gesamt\p{L}*|insgesamt|zusammen|anzahl|totals?|sum|count|grand total)\b:?/iu;
 
 export interface RegisterTable {
   readonly csv: Buffer;
-  /** How many columns it has. */
+  /** The number of columns. */
   readonly width: number;
   readonly step: ColumnStep<Column>;
 }
@@ -35,21 +35,21 @@ export interface RegisterTable {
 interface Walked {
   readonly headings: readonly string[];
   readonly headLine: number;
-  /** The line from which the file cannot be read. */
+  /** The first line that could not be parsed. */
   readonly brokenAt?: number;
 }
 
 const isSame = (record: readonly string[], headings: readonly string[]): boolean =>
   headings.every((heading, index) => heading.toLowerCase() === (record[index] ?? '').toLowerCase());
 
-/** Hands over each record but the headings, which printed lists repeat on every page. */
+/** Calls `take` for each record. It skips header rows, which printed lists repeat on every page. */
 export async function walk(
   csv: Buffer,
   take: (record: readonly string[], line: number, headings: readonly string[]) => void,
 ): Promise<Walked> {
   const { text, delimiter, above, hasHeadings, hasLines } = sheetText(csv, columnOf);
   if (!hasLines) throw registerRejections.EmptyRegister();
-  // Lines of one file may end in different ways, where somebody has added some in another program.
+  // One file can mix line endings if it was edited in several programs.
   const parser = parse({
     bom: true,
     delimiter,
@@ -72,7 +72,7 @@ export async function walk(
     }>) {
       last = info.lines + above;
       headings ??= hasHeadings ? record : record.map(() => '');
-      // Spreadsheets save rows that are empty as separators alone.
+      // Spreadsheets save an empty row as a line of separators.
       if (record.some((cell) => cell !== '') && !(hasHeadings && isSame(record, headings)))
         take(record, last, headings);
       if ((records += 1) % AT_ONCE === 0) await turn();
@@ -80,7 +80,7 @@ export async function walk(
     return { headings: headings ?? [], headLine: above + 1 };
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    // What cannot be read begins below the last line that could.
+    // The broken part starts after the last line that was parsed.
     return { headings: headings ?? [], headLine: above + 1, brokenAt: last + 1 };
   } finally {
     source.destroy();
@@ -94,7 +94,7 @@ const invalid = (
 
 const unreadable = (fault: TableFault) => invalid({ line: 1, fault });
 
-/** The fault names the headings, and `question` has all that is needed to answer. */
+/** Builds the rejection for missing or ambiguous columns. Its `question` holds all that the steward needs to answer. */
 function unclear({ headings, headLine: line }: Walked, { report }: ColumnStep<Column>, isAnswered: boolean) {
   const known = columnsIn(headings);
   const missing = isAnswered || report.remembered ? report.missing : known.missing;

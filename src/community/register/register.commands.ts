@@ -1,10 +1,10 @@
-// Commands on a register of inhabitants that is taken in. Those without a route are made by the one that takes the file, or owed.
+// Commands for importing a register of residents. Those without a route are sent by the upload code or by a process.
 import { IsUUID } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import type { Layout } from '../sheets/index.ts';
 import type { Registered } from './register.ts';
 
-/** Made from the file: what it says is found, not stated. */
+/** The service builds this from the file. No client supplies its fields. */
 export class BeginImport {
   readonly digest!: string;
   readonly layout?: Layout;

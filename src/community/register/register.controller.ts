@@ -1,4 +1,4 @@
-// Routes of registers: bringing one in, deciding on it, and finding somebody by the number that the register has.
+// Routes for uploading, confirming and rejecting a register, and for finding a person by their register number.
 import { Controller, Get, Post } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsString, Length, Max, Min } from 'class-validator';

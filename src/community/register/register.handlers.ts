@@ -24,10 +24,13 @@ import {
   type Registered,
 } from './register.ts';
 
-/** `none`: a member by a register alone. */
+/** `none` is the status of a member who exists only through a register. */
 const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended'];
 
-/** Of the part that comes next, what still was to be done when the import was confirmed: who was new, and who was there to be renamed or struck off. */
+/**
+ * The next part's rows that still applied when the import was confirmed: new people who were not yet members, and
+ * existing members to rename or strike off.
+ */
 async function nextRows({ last }: Register, load: Load): Promise<readonly Registered[]> {
   if (last?.confirmedAt === undefined) return [];
   const staged = load(staging, partStream(last.import, last.entered));
@@ -47,7 +50,7 @@ function isDue(
   return (change === 'renamed') === (row !== undefined);
 }
 
-/** How many stewards want the import that is proposed, with who confirms it now, and how many there are. */
+/** Counts the stewards who back the proposed import, including the sender, and all stewards. */
 const stewardsFor = ({ last }: Register, actor: string, load: Load) => ({
   wantedBy: [...(last?.by ?? []), actor].filter((one) => holdsRole(load(membership, memberStream(one)), 'steward'))
     .length,

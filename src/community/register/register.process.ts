@@ -1,4 +1,4 @@
-// What a confirmed import is owed: its members, one part after the other.
+// Admits a confirmed import's members in batches.
 import { owes, process } from '#runtime';
 import type { EnterMembers } from './register.commands.ts';
 import type { RegisterEvent } from './register.ts';

@@ -1,4 +1,4 @@
-// What the registry takes of registers: events, views and processes.
+// The events, views and processes that register imports add to the registry.
 import { registerLayouts } from './layouts.view.ts';
 import { enteringMembers } from './register.process.ts';
 import { importEvents, registerEvents } from './register.ts';

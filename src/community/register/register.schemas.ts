@@ -1,33 +1,33 @@
-// What answers about registers look like.
+// Response types and schemas for register imports.
 import { objectOf } from '#http';
 import type { ReadColumn } from '../sheets/index.ts';
 import { READ_COLUMNS } from '../sheets/table.schemas.ts';
 import type { Changed, Effect, ImportShown, Outlook } from './import.queries.ts';
 import type { ChangeKind, FormerMember } from './register-changes.ts';
 
-/** What would change, by name; of each kind the first ones. */
+/** The names of the people who would be affected, up to `MOST_NAMED` in each group. */
 export interface Named {
   readonly new: readonly string[];
   readonly renamed: readonly { readonly from: string; readonly to: string }[];
   readonly missing: readonly string[];
 }
 
-/** Of each kind. */
+/** The most names listed in each group. */
 export const MOST_NAMED = 1_000;
 
 export interface Brought extends Changed, Effect {
-  /** null: it was only tried. */
+  /** Null for a dry run. */
   readonly import: string | null;
   readonly known: number;
   readonly former: readonly FormerMember[];
   readonly position: number;
-  /** Of what was only tried; else the import has them. */
+  /** Set only for a dry run. Otherwise the names are read from the import. */
   readonly names: Named | null;
   readonly columns?: readonly ReadColumn[];
   readonly skipped?: number;
 }
 
-/** Somebody whom an import concerns. */
+/** A person on a register. */
 export interface OnRegister {
   readonly person: string;
   readonly name: string | null;
@@ -35,7 +35,7 @@ export interface OnRegister {
 
 export interface Concerned extends OnRegister {
   readonly change: Exclude<ChangeKind, 'plain'>;
-  /** The name on record, where the register has another one. */
+  /** The name on record, if the register has a different one. */
   readonly before: string | null;
 }
 

@@ -1,4 +1,5 @@
-// Taking in a register of inhabitants: staged whole, confirmed by most stewards, and entered part by part, while no roll is fixed.
+// Decides the import of a register of residents. The file is staged in full, confirmed by a majority of stewards, then
+// entered in parts. No roll can be frozen while it is being entered.
 import {
   accept,
   after,
@@ -31,34 +32,36 @@ import type {
   StageRows,
 } from './register.commands.ts';
 
-/** What is decided about imports: one at a time. */
+/** All decisions on imports share one stream, so that only one import runs at a time. */
 export const REGISTER_STREAM = 'register';
-/** Who brings it, and what one part of it would bring. */
+/** One stream records who began an import. Each part of its rows has a stream of its own. */
 export const importStream = (id: string): string => `register-${id}`;
 export const partStream = (id: string, part: number): string => `${importStream(id)}-${part}`;
 
-/** Somebody on a register. The number by which the register knows the person is kept nowhere: the PersonId is derived from it. */
+/** A person on a register. Their register number is never stored, only the person id derived from it. */
 export interface Registered {
   readonly person: PersonId;
   readonly name: Sealed;
-  /** PersonId of the member who it is, by an own identity: then only the number is new. */
+  /** Id of the existing member that this row refers to. If set, only the number is new. */
   readonly member?: PersonId;
-  /** PersonId that the plain form of the number gives, where that is another one. */
+  /** The id derived from the normalised number, if that differs. */
   readonly plain?: PersonId;
-  /** Of who is on the register already, or no longer; `plain`: only another form of the number is new. */
+  /** Set for existing members. `plain` means that only the normalised form of their number is new. */
   readonly change?: 'renamed' | 'missing' | 'plain';
 }
 
 const REGISTER = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b04';
 
-/** Purpose of the service's key from which PersonIds of a register are derived, so that nobody can find them by trying numbers. */
+/**
+ * Names the service's key for deriving person ids from register numbers. Without it, nobody can find an id by trying
+ * numbers.
+ */
 export const REGISTER_KEY = 'register';
 
-/** Who has a number on the register. */
 export const personNumbered = (key: Uint8Array, number: string): PersonId =>
   derivedId(REGISTER, keyedHash(key, number));
 
-/** Persons in one event: with the longest names it is still one that can be appended. */
+/** The number of people per event. Even with the longest names, the event stays small enough to append. */
 export const PART = 1_000;
 
 interface OfImport {
@@ -66,7 +69,10 @@ interface OfImport {
 }
 
 export type ImportEvent =
-  /** `digest`: keyed hash over all that the file says. `layout`: how to read the next file with these headings. `skipped`: lines that did not count. */
+  /**
+   * `digest` is a keyed hash of the file's contents. `layout` says how to read the next file with these headings.
+   * `skipped` counts the lines filtered out.
+   */
   | Event<
       'ImportBegun',
       OfImport & { readonly by: PersonId; readonly digest: string; readonly layout?: Layout; readonly skipped?: number }
@@ -85,14 +91,18 @@ export type RegisterEvent =
         readonly missing?: number;
       }
     >
-  /** Another steward wants it, too; more of them are needed. */
+  /** Another steward has backed the import, but more are needed. */
   | Event<'ImportSupported', OfImport & { readonly by: PersonId }>
-  /** `by`: the last one whom it needed. `entersAt`: until then it can be rejected. */
+  /** `by` is the steward who completed the majority. The import can still be rejected until `entersAt`. */
   | Event<'ImportConfirmed', OfImport & { readonly by: PersonId; readonly entersAt: Instant }>
   | Event<'ImportRejected', OfImport & { readonly by: PersonId; readonly reason: string }>
   /**
-   * They are members from here on. `left`: how many parts are still to come. `known`: members who are found by these numbers from here on. `renamed`: members under their new names.
-   * `missing`: members who are on the register no longer, and are struck off.
+   * One part of an import has taken effect.
+   * - `members`: the new members
+   * - `left`: how many parts remain
+   * - `known`: existing members who now have a register number
+   * - `renamed`: members with their new names
+   * - `missing`: members who are no longer on the register and will be struck off
    */
   | Event<
       'MembersEntered',
@@ -106,7 +116,7 @@ export type RegisterEvent =
       }
     >;
 
-/** `person`: the PersonId that the number gives. */
+/** Maps `person`, the id derived from a register number, to an existing `member`. */
 type Known = Required<Pick<Registered, 'person' | 'member'>>;
 
 export const importEvents = describeEvents<ImportEvent>({
@@ -163,7 +173,7 @@ export const registerRejections = defineRejections({
   ],
 });
 
-/** An import, or a part of one: what its stream says of it. */
+/** The state of an import's stream, or of one of its parts. */
 export interface Staged {
   readonly begun?: { readonly by: PersonId; readonly digest: string };
   readonly rows: readonly Registered[];
@@ -176,7 +186,7 @@ function stagedAfter(state: Staged, event: Recorded<ImportEvent>): Staged {
 
 export const staging = { name: 'import', initial: { rows: [] } as Staged, evolve: stagedAfter };
 
-/** Why no other import can begin; undefined when one can. */
+/** Returns a rejection if another import is still in progress. */
 const underWay = ({ last }: Register): Rejection | undefined =>
   last && last.status !== 'settled' ? registerRejections.ImportUnderWay({ import: last.import }) : undefined;
 
@@ -214,27 +224,29 @@ export const stagingImport = decider<ImportEvent, Staged>()({
   },
 });
 
-/** So many stewards decide who has a vote, however few there are: two who agree would fill every roll with people who do not exist. */
+/**
+ * An import always needs at least three stewards. Otherwise two could collude to fill the roll with invented people.
+ */
 const FEWEST = 3;
 
-/** More than half of them. */
+/** More than half of the stewards, and at least three. */
 export const neededOf = (stewards: number): number => Math.max(FEWEST, Math.floor(stewards / 2) + 1);
 
-/** The last import that was proposed. */
+/** The state of the most recently proposed import. */
 export interface Register {
   readonly last?: {
     readonly import: string;
-    /** Who has brought it, and who has confirmed it. */
+    /** The steward who uploaded it, and those who have backed it. */
     readonly by: readonly PersonId[];
     readonly parts: number;
     readonly status: 'proposed' | 'confirmed' | 'settled';
     readonly entersAt?: Instant;
-    /** Where it was confirmed. */
+    /** The log position at which it was confirmed. */
     readonly confirmedAt?: number;
-    /** Parts that are entered. */
+    /** How many parts have been entered. */
     readonly entered: number;
   };
-  /** Position at which persons were entered last. */
+  /** The log position at which members were last entered. */
   readonly enteredAt?: number;
 }
 
@@ -267,20 +279,23 @@ function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
 
 export const register = { name: 'register', initial: {} as Register, evolve };
 
-/** Whether part of an import is there at an instant, and part of it not yet. What has begun has begun: another replica's clock may be behind. */
+/**
+ * Whether an import is being entered right now. Once a part is in, the time is ignored, because another replica's clock
+ * may be behind.
+ */
 export const isBeingEntered = ({ last }: Register, now: Instant): boolean =>
   last?.status === 'confirmed' && (last.entered > 0 || (last.entersAt !== undefined && now >= last.entersAt));
 
 interface Context extends Bringing {
   readonly begun: Staged['begun'];
-  /** How many stewards want it, with who confirms it now, and how many there are. */
+  /** How many stewards back the import, including the sender. `stewards` is the total. */
   readonly wantedBy: number;
   readonly stewards: number;
-  /** Of the next part, those who are no members by the register yet. */
+  /** The rows of the next part that still need to be applied. */
   readonly rows: readonly Registered[];
 }
 
-/** By which numbers somebody is found who is here by another one. */
+/** The additional register numbers under which this row's member should be found. */
 function numbersOf({ person, member, plain }: Registered): Known[] {
   const numbers = [...(member === undefined ? [] : [person]), ...(plain === undefined ? [] : [plain])];
   return numbers.map((number) => ({ person: number, member: member ?? person }));
@@ -289,7 +304,7 @@ function numbersOf({ person, member, plain }: Registered): Known[] {
 export const registering = decider<RegisterEvent, Register>()({
   ...register,
   decide: {
-    /** When all of it is staged. */
+    /** Sent once every part has been staged. */
     ProposeImport(
       { import: id, persons, parts, renamed, missing }: ProposeImport,
       state,

@@ -1,4 +1,4 @@
-// Who is on a register that was brought in, part by part: for the stewards who decide whether it is the right one.
+// Reads the people in an uploaded register, one part at a time, for the stewards who must confirm it.
 import type { Inquiry } from '#runtime';
 import { importStream, partStream, staging, type Registered } from './register.ts';
 
@@ -10,11 +10,11 @@ export interface PartAsked {
 
 export interface StagedPart {
   readonly rows: readonly Registered[];
-  /** null: this is the last part. */
+  /** Null if this is the last part. */
   readonly next: number | null;
 }
 
-/** undefined where there is no such import. */
+/** Answers undefined if the import does not exist. */
 export const stagedPersons: Inquiry<PartAsked, StagedPart | undefined> = {
   name: 'staged-persons',
   answer(log, { import: id, part }) {

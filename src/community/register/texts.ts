@@ -1,11 +1,11 @@
-// A town’s register: bringing it in, confirming it, and the letters to whoever is on it.
+// Texts for importing and confirming a town's register, and for the letters to the people on it.
 import type { RowFaultKind } from '../index.ts';
 import { columns } from '../sheets/texts.ts';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 const people = (n: string, many: number): string => `${n} ${count(many, 'person', 'people')}`;
 
-/** Unclear sheets and columns are asked about instead. */
+/** The faults that are shown as errors. Unclear sheets and columns lead to a question instead. */
 export type ToldFault = Exclude<RowFaultKind, 'unclear-sheet' | 'no-such-column' | 'unclear-column'>;
 type FaultTexts = Readonly<Record<ToldFault, (of: { readonly sameAs: string; readonly text: string }) => string>>;
 
@@ -32,7 +32,7 @@ export const register = {
   everybody: 'Everybody on the register. Members who are missing from it are struck off.',
   some: 'Only some people. Nobody is struck off.',
   look: 'See what it says',
-  /** In the head of the example. */
+  /** The sample table that shows what a register file can look like. */
   example: {
     caption: 'It can look like this',
     rows: [

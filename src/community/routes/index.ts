@@ -1,4 +1,5 @@
-// Controllers that pages send their forms through, where the API does more than hand a command on. Worker threads load index.ts, and could not load these.
+// Controllers and services that pages call when a route does more than run a command. They are kept out of the main
+// index, which worker threads must be able to load.
 export { MemberController } from '../membership/membership.controller.ts';
 export { assertSteward, RegisterImports, type RegisterBrought } from '../register/import.controller.ts';
 export { REGISTER_MEANINGS } from '../register/columns.ts';

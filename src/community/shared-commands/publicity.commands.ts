@@ -2,7 +2,7 @@
 import { IsBoolean } from 'class-validator';
 import { Doc, Optional } from '#validation';
 
-/** Given whole: what is left out is not public. */
+/** Replaces the whole rule: anything omitted is not public. */
 export class StatedPublicity {
   @Doc('Whether totals of material may be published.')
   @Optional()

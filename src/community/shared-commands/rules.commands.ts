@@ -1,4 +1,4 @@
-// Rules as commands state them: at the founding, and in a measure that changes them.
+// The charter's rules as they appear in commands: at the founding, and in a proposal to change them.
 import {
   ArrayMaxSize,
   ArrayMinSize,
@@ -63,7 +63,7 @@ export class StatedDecisionRule {
   readonly floor!: StatedFraction;
 }
 
-/** Per class of proposal. */
+/** A decision rule for each class of proposal. */
 export class StatedDecisionRules {
   @Doc('The rule for everything except rule changes and expulsions of members.')
   @Optional()
@@ -76,7 +76,7 @@ export class StatedDecisionRules {
   readonly charter?: StatedDecisionRule;
 }
 
-/** The parts add up. */
+/** The units are added together. */
 export class StatedDuration {
   @Doc('Days, added to the other units.')
   @Optional()
@@ -107,7 +107,7 @@ export class StatedDuration {
   readonly seconds?: number;
 }
 
-/** By class of proposal; a class that is not named stays as it is. */
+/** A period for each class of proposal. An omitted class is unchanged. */
 export class StatedTimes {
   @Doc('The period for ordinary proposals. Unchanged if left out.')
   @Optional()
@@ -218,7 +218,7 @@ export class StatedDelegation {
   readonly cap?: number;
 }
 
-/** Who can read what ballots say, and when. Given whole: what is not said is as usual. */
+/** Who can read ballots, and when. Replaces the whole rule: anything omitted takes its default. */
 export class StatedPrivacy {
   @Doc('The default privacy of a vote.')
   @Optional()
@@ -252,7 +252,7 @@ export class StatedPrivacy {
   readonly release: StatedDuration = Object.assign(new StatedDuration(), USUAL_PRIVACY.release);
 }
 
-/** Limits of emergency sessions, given whole. */
+/** The limits on emergency sessions. Replaces the whole rule. */
 export class StatedEmergency {
   @Doc('The roles that may convene and chair an emergency session. An empty list turns these sessions off.')
   @IsArray()
@@ -285,7 +285,7 @@ export class StatedEmergency {
   readonly every!: StatedDuration;
 }
 
-/** Rules that differ from the usual ones. */
+/** The rules to set. Omitted rules keep their current or default values. */
 export class StatedRules {
   @Doc('Rules for delegating votes. Without them, delegation is off.')
   @Optional()

@@ -1,9 +1,9 @@
-// The column step of every import: what each column is read as, which lines count, and what has to be asked first.
-// An answer goes before what is remembered for the layout, and that goes before a guess. A doubtful guess is never used.
+// The column step of every import. It decides what each column means, which lines count and what to ask the user. The
+// user's answer beats a remembered layout, which beats a guess. A doubtful guess is never used without asking.
 import { keyedHash } from '#kernel';
 import type { SurveyedColumn, ValueGroup } from './survey.ts';
 
-/** Meanings that every kind of table has: the column decides which lines count, or is left out. */
+/** Two meanings that every table supports: a filter column decides which lines count, and an unused one is ignored. */
 export const FILTER = 'filter';
 export const UNUSED = '-';
 
@@ -11,20 +11,20 @@ export type Meaning<M extends string> = M | typeof FILTER | typeof UNUSED;
 
 export interface Guess<M extends string> {
   readonly meaning?: M | typeof FILTER;
-  /** The column may have this meaning, but somebody has to say so. */
+  /** A possible meaning that the user must confirm. */
   readonly doubt?: M;
 }
 
-/** What differs between tickets and registers. */
+/** Describes one kind of table, such as tickets or a register. */
 export interface TableKind<M extends string> {
   readonly meanings: readonly M[];
   /** Meanings that several columns can have. */
   readonly repeatable?: readonly M[];
   /** One for each column. */
   readonly guesses: readonly Guess<M>[];
-  /** Which meanings are needed and lacking. */
+  /** Returns the required meanings that no column has. */
   readonly missing: (meanings: readonly Meaning<M>[]) => M[];
-  /** Whether a line with this cell counts, where that is beyond doubt. */
+  /** Whether a line with this cell counts. Returns undefined if that is not obvious. */
   readonly counts?: (heading: string, cell: string) => boolean | undefined;
 }
 
@@ -36,10 +36,12 @@ export interface ColumnAnswers {
   readonly lines?: readonly string[] | undefined;
 }
 
-/** What is remembered. It holds only keyed hashes of headings and cells, since they may be personal. */
+/**
+ * The remembered way to read a file. Headings and cells are stored only as keyed hashes, because they may be personal.
+ */
 export interface Layout {
   readonly key: string;
-  /** '' for a column that was left out while it was empty. */
+  /** One per column. It is '' for a column that was ignored while it was empty. */
   readonly meanings: readonly string[];
   /** Whether lines count, by column and value. */
   readonly values: Readonly<Record<string, boolean>>;
@@ -55,11 +57,16 @@ export const NO_MEMORY: LayoutMemory = { hashKey: new Uint8Array(32), recall: ()
 export interface ReadValue {
   readonly value: string;
   readonly lines: number;
-  /** null until somebody says. */
+  /** Null until the user decides. */
   readonly counts: boolean | null;
 }
 
-/** `meaning`: confirm or choose it. `twice`: another column has it too. `values`: say which lines count. */
+/**
+ * What to ask about a column:
+ * - meaning: confirm or choose its meaning
+ * - twice: another column has the same meaning
+ * - values: say which lines count
+ */
 export const COLUMN_QUESTIONS = ['meaning', 'twice', 'values'] as const;
 
 export interface ReadColumn {
@@ -67,29 +74,29 @@ export interface ReadColumn {
   readonly column: number;
   readonly heading: string;
   readonly samples: readonly string[];
-  /** null where there is not even a proposal. */
+  /** Null if there is not even a suggestion. */
   readonly meaning: string | null;
   readonly question?: (typeof COLUMN_QUESTIONS)[number];
   readonly values?: readonly ReadValue[];
 }
 
-/** How a file is read, for people and programs to see. */
+/** Tells the user how a file is being read. */
 export interface ColumnReport {
   readonly columns: readonly ReadColumn[];
   readonly missing: readonly string[];
-  /** Answers that name no column of this file, no meaning, or a value that cannot be picked out. */
+  /** Answers that name an unknown column or meaning, or a value that cannot be selected on its own. */
   readonly unmatched: readonly string[];
   readonly remembered: boolean;
 }
 
 export interface ColumnStep<M extends string> {
   readonly report: ColumnReport;
-  /** No line may be read until it is. */
+  /** True if no question is open. Lines must not be read until then. */
   readonly isClear: boolean;
   readonly meanings: readonly Meaning<M>[];
-  /** What to remember, if anything was answered. */
+  /** The layout to remember, if the user answered anything. */
   readonly layout: Layout | undefined;
-  /** The columns, from 0, whose cells keep a line from counting. */
+  /** Returns the indexes of the filter columns that exclude a line. */
   readonly objecting: (cellAt: (index: number) => string) => number[];
 }
 
@@ -188,10 +195,10 @@ class Settling<M extends string> {
     const meaning = this.memory?.meanings[index] as Meaning<M> | '' | undefined;
     if (!meaning) return guess;
     if (meaning === FILTER) return { meaning };
-    // Without headings, only the number of columns is the same, so the memory is no more than a proposal.
+    // Without headings, only the number of columns matches, so treat the remembered meaning as a suggestion.
     const hasHeadings = this.columns.filter(({ heading }) => heading !== '').length > 1;
     if (meaning !== UNUSED) return hasHeadings ? { meaning } : { meaning, doubt: meaning };
-    // A column that was left out may since have got values such as "void".
+    // Ask again if an ignored column now has new values, such as "void".
     const hasNews = guess.meaning === FILTER && this.groupsOf(index).some(({ value }) => !this.recalled(index, value));
     return hasNews ? guess : {};
   }
@@ -218,7 +225,7 @@ class Settling<M extends string> {
       : { ...shown, values };
   }
 
-  /** Leaving out an empty column says nothing about what a later file has in it. */
+  /** Ignoring an empty column is not remembered, because a later file may fill it. */
   private layout(meanings: readonly Meaning<M>[], read: readonly ReadColumn[]): Layout {
     const isUntried = (index: number): boolean =>
       this.columns[index]?.filled === 0 && this.memory?.meanings[index] !== UNUSED;
@@ -229,7 +236,7 @@ class Settling<M extends string> {
     };
   }
 
-  /** Leaving out a column that looks like a filter says that all its present values count. */
+  /** If the user ignores a column that looks like a filter, remember that all its current values count. */
   private toRemember(read: readonly ReadColumn[]): Layout['values'] {
     const verdicts = read.flatMap(({ meaning, values = [] }, index) => {
       const isDismissed = meaning === UNUSED && this.kind.guesses[index]?.meaning === FILTER;

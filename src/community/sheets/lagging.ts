@@ -1,10 +1,10 @@
-// A large file makes views fall behind for a while. That is no reason to fail the request that brought it.
+// Retries reads while a view is behind. A large upload makes views lag for a while, and that must not fail the upload.
 import { Rejection } from '#kernel';
 
 /** Each try waits five seconds. */
 const TRIES = 12;
 
-/** A view that has failed is not merely behind. */
+/** False for a view that has failed, which will never catch up. */
 export const isLagging = (error: unknown): boolean =>
   error instanceof Rejection && error.name === 'ViewLagging' && error.details['state'] !== 'failed';
 
@@ -19,7 +19,7 @@ export async function patiently<T>(read: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Undefined if a view is behind. */
+/** Resolves to undefined if the view is behind. */
 export const unlessLagging = <T>(reading: Promise<T>): Promise<T | undefined> =>
   reading.catch((error: unknown) => {
     if (isLagging(error)) return undefined;

@@ -1,4 +1,4 @@
-// Whether a date in a cell has come yet: somebody who leaves next year is still a member today.
+// Tells whether a date in a cell is past or future: somebody who leaves next year is still a member today.
 
 export const PAST_DATES = '(past)';
 export const FUTURE_DATES = '(future)';
@@ -7,13 +7,13 @@ const YEAR_FIRST = /^(\d{4})[./-](\d\d?)[./-](\d\d?)(?!\d)/;
 const YEAR_LAST = /^(\d\d?)([./-]) ?(\d\d?)[./-] ?(\d{4}|\d\d)(?!\d)/;
 const WITH_MONTH_NAME = /^(?:\d\d?[. -]+\p{L}{3,9}|\p{L}{3,9}\.? \d\d?)[., -]+(\d{4}|\d\d)(?!\d)/u;
 
-/** A year of two digits lies at most thirty years ahead. */
+/** Expands a two-digit year, assuming that it is at most thirty years ahead. */
 function fullYear(year: string, today: string): string {
   if (year.length === 4) return year;
   return `${Number(year) <= Number(today.slice(2, 4)) + 30 ? 20 : 19}${year}`;
 }
 
-/** The date as written, and the days that it may mean. Of a month's name, only the year is told. */
+/** Returns the date as written, then every day that it could mean. If the month is a word, only the year is read. */
 function readingsOf(cell: string, today: string): readonly [written: string, ...days: string[]] | undefined {
   const day = (year = '', month = '', date = ''): string =>
     `${fullYear(year, today)}-${month.padStart(2, '0')}-${date.padStart(2, '0')}`;
@@ -28,7 +28,7 @@ function readingsOf(cell: string, today: string): readonly [written: string, ...
   return dayFirst.length + monthFirst.length > 0 ? [written, ...dayFirst, ...monthFirst] : undefined;
 }
 
-/** Today counts as past. A date that could be either stands for itself. Undefined if the cell is no date. */
+/** Today counts as past. An ambiguous date is returned as written. Undefined if the cell is not a date. */
 export function pastOrFuture(cell: string, today: string): string | undefined {
   const [written, ...days] = readingsOf(cell, today) ?? [];
   if (written === undefined) return undefined;

@@ -1,15 +1,15 @@
-// The text of an uploaded table: its encoding, where its headings are, and what separates its columns.
+// Detects an uploaded table's encoding, header row and delimiter.
 import { isUtf8 } from 'node:buffer';
 
 /** What a heading means, if the reader knows it. */
 type ColumnOf = (heading: string) => string | undefined;
 
-/** Bytes that are handed on at once. */
+/** How many bytes to decode at a time. */
 const PIECE = 64 * 1024;
-/** A head line stands so far above at most, below a title and whatever else. */
+/** How many lines to search for the header row, which may follow a title. */
 const LINES_ABOVE = 30;
 const LONGEST_HEAD = 100_000;
-/** Spreadsheets of other countries part with these. */
+/** The delimiter varies with the spreadsheet's country. */
 const DELIMITERS = [',', ';', '\t', '|'];
 const LINE = /\r\n|\n|\r/;
 const UTF16 = [
@@ -17,7 +17,7 @@ const UTF16 = [
   [0xfe, 0xff, 'utf-16be'],
 ] as const;
 
-/** Older programs and many spreadsheets save in the encoding of Windows, and some in UTF-16, which says so. */
+/** Many spreadsheets save in Windows-1252. Some use UTF-16, which starts with a byte order mark. */
 export function encodingOf(bytes: Buffer): string {
   const marked = UTF16.find(([first, second]) => bytes[0] === first && bytes[1] === second);
   return marked?.[2] ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252');
@@ -34,29 +34,32 @@ const separatorSaid = (line: string): string | undefined => /^"?sep=(.)"?/i.exec
 
 export interface SheetText {
   readonly delimiter: string;
-  /** Lines above the table. */
+  /** The number of lines above the table. */
   readonly above: number;
-  /** The last of those that is not empty, as its filled cells. */
+  /** The filled cells of the last non-empty line above the table. */
   readonly title: readonly string[];
-  /** Some programs write no headings, so the table's first line is a record. */
+  /** False if the table's first line is already a record. */
   readonly hasHeadings: boolean;
-  /** From the table's first line on, piece by piece. */
+  /** The text from the table's first line on, in chunks. */
   readonly text: Iterable<string>;
-  /** Whether there is any line break: without one, all is head line. */
+  /** False if the file has no line break, and so only a header row. */
   readonly hasLines: boolean;
 }
 
-/** Good enough for finding the table. A CSV parser reads it afterwards. */
+/** A rough split, good enough to find the table. A real CSV parser reads it afterwards. */
 const roughCells = (line: string, delimiter: string): string[] =>
   line
     .replace(/"([^"]*)"/g, (_, quoted: string) => quoted.replaceAll(delimiter, ' '))
     .split(delimiter)
     .map((cell) => cell.trim());
 
-/** A number, a code or a date, which headings rarely are. */
+/** Whether a cell is a number, a code or a date. Headings rarely are. */
 const isFigure = (cell: string): boolean => cell.replace(/\D/g, '').length * 2 >= cell.length && /\d/.test(cell);
 
-/** The separator that gives the most lines the same number of cells. A comma may only be a decimal mark, so it loses a tie. */
+/**
+ * The delimiter that gives the most lines the same number of cells. A comma loses a tie, because it may be a decimal
+ * mark.
+ */
 function steadiest(lines: readonly string[], delimiters: readonly string[]): string {
   const steadiness = (delimiter: string): number => {
     const widths = lines.map((line) => roughCells(line, delimiter).length).filter((width) => width > 1);
@@ -71,7 +74,10 @@ interface Head {
   readonly hasHeadings: boolean;
 }
 
-/** The line with the most known headings. Without one, the table starts at the first line that fills most of its width. */
+/**
+ * Picks the line with the most known headings. Failing that, it picks the first line that fills most of the table's
+ * width.
+ */
 function headIn(all: readonly string[], columnOf: ColumnOf): Head {
   const said = separatorSaid(all[0] ?? '');
   const [lines, delimiters] = said === undefined ? [all, DELIMITERS] : [all.with(0, ''), [said]];
@@ -90,7 +96,7 @@ function headIn(all: readonly string[], columnOf: ColumnOf): Head {
     .toSorted((a, b) => b.known - a.known || b.filled - a.filled);
   if (named) return { line: named.line, delimiter: named.delimiter, hasHeadings: true };
   const wide = parted.filter(({ filled }) => filled * 2 > width);
-  // A line such as "From, 1 May, To, 31 May" may stand above the headings.
+  // A line such as "From, 1 May, To, 31 May" may come before the headings.
   const worded = wide.slice(0, 3).find(({ figures }) => figures === 0);
   const first = worded && worded.filled >= (wide[0]?.filled ?? 0) ? worded : wide[0];
   return { line: first?.line ?? 0, delimiter: steady, hasHeadings: !first || first.figures === 0 || first.known > 1 };

@@ -1,11 +1,11 @@
-// What a column holds, gathered line by line in little memory: a register may have half a million lines.
+// Summarises a column's values line by line. It uses little memory, because a register may have half a million lines.
 import { pastOrFuture } from './past-or-future.ts';
 
-/** A column with more different values than this is offered by groups of them. */
+/** If a column has more distinct values than this, the user chooses among groups of them. */
 const MOST_VALUES = 20;
-/** Dates, amounts and sentences differ from file to file, so an answer about one of them would be no use. */
+/** Dates, amounts and sentences differ from file to file, so it is pointless to ask about each one. */
 const ONE_OFF = /\d{3}|\d[./-]\d+[./-]\d|.{40}/;
-/** Unlike amounts, codes such as 101 for a receipt and 601 for a delivery are few, or come again. */
+/** Matches codes such as 101 for a receipt and 601 for a delivery. Unlike amounts, codes are few or they repeat. */
 const CODE = /^[\p{L} -]{0,20}\d{3,4}[\p{L} -]{0,20}$/u;
 const FEW_CODES = 3;
 
@@ -17,7 +17,7 @@ export const OTHER_VALUES = '(other)';
 export interface ValueGroup {
   readonly value: string;
   readonly lines: number;
-  /** Some of its cells. */
+  /** Sample cells from the group. */
   readonly cells: readonly string[];
 }
 
@@ -25,9 +25,9 @@ export class SurveyedColumn {
   readonly heading: string;
   filled = 0;
   private empty = 0;
-  /** The first different cells, and how often each occurs. */
+  /** The first distinct values, and how often each occurs. */
   private readonly counts = new Map<string, number>();
-  /** Cells by the warning word in them. */
+  /** Cells that contain a warning word, grouped by that word. */
   private readonly warnings = new Map<string, string[]>();
   /** How many dates are past, and how many are still to come. */
   private readonly dates = new Map<string, number>();
@@ -35,8 +35,8 @@ export class SurveyedColumn {
   private readonly today: string | undefined;
 
   /**
-   * @param warningWords such as "void" or "deceased": a line that has one may not count
-   * @param today as `2026-05-20`, where it matters whether a date has come yet
+   * @param warningWords words such as "void" or "deceased", which suggest that a line should not count
+   * @param today the date as `2026-05-20`, if past and future dates should be told apart
    */
   constructor(heading: string, warningWords: RegExp, today?: string) {
     this.today = today;
@@ -66,7 +66,7 @@ export class SurveyedColumn {
     return this.warnings.size > 0;
   }
 
-  /** Whether its lines differ at all. */
+  /** Whether the column has more than one value, counting empty as a value. */
   get varies(): boolean {
     return this.counts.size + Math.sign(this.empty) > 1;
   }
@@ -75,7 +75,7 @@ export class SurveyedColumn {
     return this.empty > 0 && this.filled > 0;
   }
 
-  /** Whether it sorts the lines by a letter, a mark, or yes and no. What those stand for, only people can tell. */
+  /** Whether the column holds flags such as a letter, a mark or yes/no. Only a person can say what they mean. */
   get holdsFlags(): boolean {
     return this.varies && this.filled > 0 && this.counts.size <= 4 && this.samples.every((cell) => FLAG.test(cell));
   }
@@ -85,12 +85,15 @@ export class SurveyedColumn {
     return [...this.counts.values()].every((count) => count === 1);
   }
 
-  /** Allows for a few typing errors. */
+  /** Whether three quarters of the samples fit, which allows for a few typing errors. */
   mostly(fits: (cell: string) => unknown): boolean {
     return this.filled > 0 && this.samples.filter((cell) => fits(cell)).length >= this.counts.size * 0.75;
   }
 
-  /** The values to choose lines by, and the one that a cell falls under. Call it after the last line. */
+  /**
+   * The groups of values that the user can filter by, and a function that finds a cell's group. Call it after the last
+   * line.
+   */
   grouped(): { readonly groups: readonly ValueGroup[]; readonly valueOf: (cell: string) => string } {
     const empty = { value: '', lines: this.empty, cells: [''] };
     const present = (groups: readonly ValueGroup[]) => [...groups, empty].filter(({ lines }) => lines > 0);
@@ -119,7 +122,7 @@ export class SurveyedColumn {
     return this.today === undefined ? undefined : pastOrFuture(cell, this.today);
   }
 
-  /** Whether lines with this value could only be chosen together with all other values. */
+  /** True if this value falls into the `(other)` group, and so cannot be selected on its own. */
   hides(value: string): boolean {
     const namesGroup = /^(\(.+\))?$/.test(value) || this.dates.has(value) || this.warningIn(value) !== undefined;
     return !this.listsEachValue && !namesGroup;
@@ -138,6 +141,9 @@ export class SurveyedColumn {
 
 const anyOf = (words: string): string => words.trim().split(/\s+/).join('|');
 
-/** `anywhere`: beginnings of words that warn wherever they stand. `alone`: words that warn only as a whole cell. */
+/**
+ * Builds the pattern of warning words. `anywhere` lists prefixes that match anywhere in a cell. `alone` lists words
+ * that must be the whole cell.
+ */
 export const warningWords = ({ anywhere, alone }: { readonly anywhere: string; readonly alone: string }): RegExp =>
   new RegExp(String.raw`(?<!\p{L})(?:${anyOf(anywhere)})\p{L}{0,12}|^(?:${anyOf(alone)})(?=[.!]?$)`, 'iu');

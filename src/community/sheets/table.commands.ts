@@ -1,9 +1,9 @@
-// What people and programs can say about the table in any upload.
+// The parameters with which a client says how to read an uploaded table.
 import { Transform } from 'class-transformer';
 import { IsString, Length, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
 
-/** A parameter that is given once arrives as a single text. */
+/** Wraps the value in an array, because a query parameter that is given once arrives as a string. */
 export const AsList = (): PropertyDecorator => Transform(({ value }: { value: unknown }) => [value].flat());
 
 export class TableAnswers {

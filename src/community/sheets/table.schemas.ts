@@ -1,4 +1,4 @@
-// How answers describe the columns of an upload.
+// Response schemas that describe an upload's columns.
 import { objectOf } from '#http';
 import { COLUMN_QUESTIONS, type ReadColumn, type ReadValue } from './column-step.ts';
 

@@ -1,4 +1,4 @@
-// Words for the columns of an uploaded table. Tickets and registers add what their columns can mean.
+// Texts for mapping the columns of an uploaded table. Tickets and registers add their own column meanings.
 
 export const columns = {
   sheets: 'This workbook has several sheets',
@@ -13,7 +13,7 @@ export const columns = {
   read: 'Columns that are read',
   leftOut: 'Columns that are left out',
   unnamed: (column: number) => `Column ${column}`,
-  /** Names for columns that the reader adds. */
+  /** Labels for the extra columns that the file parser generates. */
   added: new Map<string, string>() as ReadonlyMap<string, string>,
   choose: 'Choose',
   filter: 'Decides which lines count',

@@ -1,4 +1,4 @@
-// Opens an upload as a table. A sheet of an Excel workbook becomes CSV, row for line, so that both are read in one way.
+// Opens an upload as a table. An Excel sheet is converted to CSV, one line per row, so that the same code reads both.
 import { setImmediate as turn } from 'node:timers/promises';
 import { Unzip, UnzipInflate, zipSync } from 'fflate';
 
@@ -7,7 +7,7 @@ export type TableFault = 'not-csv' | 'too-large';
 
 export type OpenedTable =
   | { readonly csv: Buffer; readonly sheet?: string }
-  /** Somebody has to choose one. */
+  /** The workbook has several sheets, and the user must choose one. */
   | { readonly sheets: readonly string[] }
   | { readonly fault: TableFault };
 
@@ -16,14 +16,17 @@ const MOST_UNPACKED = 64 * 1024 * 1024;
 const MOST_CELLS = 5_000_000;
 /** Excel's own limit. */
 const MOST_ROWS = 2 ** 20;
-/** Unpacks to 16 MiB at most. */
+/** Compressed bytes per step. They can expand to 16 MiB at most. */
 const PIECE = 16 * 1024;
 
 const ZIP = 'PK\x03\x04';
 /** Old or encrypted workbooks, PDFs, and the web pages that some programs save as .xls. */
 const OTHER_FORMAT = /^(\xD0\xCF.\xE0|%PDF|(\xEF\xBB\xBF)?\s*<(\?xml|!doctype|html|table))/i;
 
-/** Counts what really comes out, since the sizes that an archive states may be false. Undefined if it is too much. */
+/**
+ * Counts the bytes actually unpacked, because an archive can lie about its sizes. Returns undefined if there are too
+ * many.
+ */
 async function unpacked(bytes: Buffer): Promise<Map<string, Buffer> | undefined> {
   const parts = new Map<string, Uint8Array[]>();
   let size = 0;
@@ -47,7 +50,9 @@ async function unpacked(bytes: Buffer): Promise<Map<string, Buffer> | undefined>
   return new Map([...parts].map(([name, pieces]) => [name, Buffer.concat(pieces)]));
 }
 
-/** The library fills every gap, so one cell in a far corner would cost gigabytes. Gives how many cells it would make. */
+/**
+ * Counts the cells that the library would create. It fills every gap, so one cell in a far corner could cost gigabytes.
+ */
 function extentOf(xml: Buffer): number {
   let [row, lastRow, lastColumn] = [0, 0, 0];
   for (const [tag, name] of xml.toString('latin1').matchAll(/<(?:\w+:)?(row|c)\s[^<>]*>/g)) {
@@ -75,7 +80,7 @@ function dateText(date: Date): string {
 function numberText(number: number): string {
   // Excel keeps fifteen digits. The exponent shows that the others are lost.
   if (Math.abs(number) >= 1e15) return number.toExponential().toUpperCase();
-  // A fourth decimal keeps 1.125 from being read as a thousand and more.
+  // Add a fourth decimal, so that the point in 1.125 is not read as a thousands separator.
   return String(Number(number.toPrecision(15))).replace(/\.\d{3}$/, '$&0');
 }
 
@@ -89,14 +94,14 @@ function quoted(cell: unknown): string {
 async function sheetsIn(bytes: Buffer) {
   const parts = await unpacked(bytes);
   if (!parts || [...parts.values()].reduce((cells, xml) => cells + extentOf(xml), 0) > MOST_CELLS) return 'too-large';
-  // Loaded only here: every thread of the service imports this file.
+  // Loaded lazily, because every thread of the service imports this file.
   const { default: readWorkbook } = await import('read-excel-file/universal');
-  // Packed again without compression, so that the library sees only what was measured.
+  // Zip it again without compression, so that the library sees only the parts that were measured.
   const sheets = await readWorkbook(new Blob([zipSync(Object.fromEntries(parts), { level: 0 })]));
   return sheets.filter(({ data }) => data.length > 0);
 }
 
-/** @param sheet needed only where several sheets are filled */
+/** @param sheet needed only if several sheets have data */
 export async function openTable(bytes: Buffer, sheet?: string): Promise<OpenedTable> {
   const start = bytes.toString('latin1', 0, 100);
   if (OTHER_FORMAT.test(start)) return { fault: 'not-csv' };
@@ -110,7 +115,7 @@ export async function openTable(bytes: Buffer, sheet?: string): Promise<OpenedTa
   const lines: string[] = [];
   let size = 0;
   for (const cells of chosen.data) {
-    // Many cells can refer to one long text.
+    // Check the size again, because many cells can refer to one long shared text.
     size += cells.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
     if (size > MOST_UNPACKED) return { fault: 'too-large' };
     if (lines.push(cells.map(quoted).join('\t')) % 1_000 === 0) await turn();

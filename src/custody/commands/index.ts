@@ -1,4 +1,5 @@
-// Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
+// The command classes that pages have forms for. They are not in the main index, because worker threads cannot load
+// them.
 export {
   AcceptOffer,
   ConfirmTransfer,

@@ -1,10 +1,10 @@
-// Commands on containers.
+// Commands for packing, moving and handing over containers.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID } from 'class-validator';
 import { Doc, IsText, Optional } from '#validation';
 import { PASSES, type Passes } from '../lots/lot.events.ts';
 import { MOST_LOTS } from '../movements/movement.ts';
 
-/** Optional, since a form with no box ticked sends no list: the decision says what is missing. */
+/** `lots` is optional because a form with no box ticked sends no list. The decider reports the missing lots. */
 class WithLots {
   @Doc('Ids of the lots, at least one.')
   @Optional()

@@ -1,4 +1,4 @@
-// Routes of containers.
+// API routes for containers.
 import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {

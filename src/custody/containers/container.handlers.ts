@@ -1,4 +1,4 @@
-// What the acts on a container are decided with: always every lot inside.
+// Command handlers for containers. Each one loads every lot in the container.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { defined, type Act } from '#kernel';
@@ -35,7 +35,7 @@ const loadContents = ({ container, lots }: KnownContainer, load: Load): HeldLot[
     .map((id) => load(lotFold, lotStream(id)))
     .filter((lot): lot is HeldLot => lot.status === 'held' && lot.container === container);
 
-/** A new container has the holder of its first lot. */
+/** A new container takes its holder from its first lot. */
 function loadNew({ lots = [], place }: RegisterContainer, load: Load, act: Act) {
   const movement = loadMovement(lots, load, act);
   const [first] = movement.lots;
@@ -49,7 +49,7 @@ function loadNew({ lots = [], place }: RegisterContainer, load: Load, act: Act) 
   };
 }
 
-/** A container follows its lots when the community takes them in trust. */
+/** The holder is read from the lots inside, so that the container follows them if the community takes them in trust. */
 function loadKnown(
   { lots = [], place }: Partial<PackLots & MoveContainer>,
   load: Load,

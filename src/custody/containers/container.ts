@@ -1,4 +1,5 @@
-// A container: lots of one holder that are moved and handed over together. Its acts are on its stream, and touch the lots.
+// A container groups one holder's lots so that they move and change hands together. Its commands append to the
+// container's stream, and their events also appear in the lots' streams.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
@@ -25,7 +26,7 @@ export type ContainerEvent =
   | Event<'ContainerRegistered', Placed & { readonly name: string }>
   | Event<'ContainerMoved', Placed>
   | Event<'ContainerOffered', Offer>
-  /** `unplaced`: an outside party took it without naming a place. */
+  /** `unplaced` is set if an outside party accepted the container without naming a place. */
   | Event<'ContainerAccepted', Offer & { readonly unplaced?: true }>;
 
 export const containerEvents = describeEvents<ContainerEvent>({
@@ -40,9 +41,9 @@ export const containerEvents = describeEvents<ContainerEvent>({
 
 export interface KnownContainer extends Omit<Placed, 'place'> {
   readonly place: string | null;
-  /** A count may have emptied one since: the lot itself says whether it is still inside. */
+  /** May include a lot that a stock count has since emptied. Check the lot's own `container` to be sure. */
   readonly lots: readonly LotId[];
-  /** The last one made. It is open as long as any of the lots is on offer. */
+  /** The latest offer. It stays open as long as any of the lots is on offer. */
   readonly offer?: Offer;
 }
 
@@ -67,7 +68,7 @@ export const containerFold: Fold<ContainerEvent | AnyLotEvent, Container> = {
   },
 };
 
-/** A packed lot as its container's own acts judge it: being packed is no obstacle to them. */
+/** Returns the lot as if it were unpacked, so that the container's own commands are not refused with `LotIsPacked`. */
 export function asLoose(lot: HeldLot): HeldLot {
   const { container: _, ...loose } = lot;
   return loose;

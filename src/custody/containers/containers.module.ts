@@ -1,4 +1,4 @@
-// The wiring for packing lots.
+// The Nest module for containers.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ContainerController } from './container.controller.ts';

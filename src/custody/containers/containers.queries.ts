@@ -1,4 +1,4 @@
-// Who may see a container: members, its holder, and the party that it is offered to.
+// Container queries. A container is visible to members, its holder and the party that it is offered to.
 import { paging, visiblePage, type PageOf } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';

@@ -1,4 +1,4 @@
-// What worker threads need for packing lots.
+// Registers the container events and view for worker threads.
 import type { Registered } from '#runtime';
 import { containerEvents } from './container.ts';
 import { containersView } from './containers.view.ts';

@@ -1,4 +1,4 @@
-// Containers, and which lots are inside them. The lots themselves are in `material-custody`.
+// The view of containers and the lots inside them. The lots' details are in the `material-custody` view.
 import { temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import type { ContainerEvent } from './container.ts';
@@ -12,9 +12,9 @@ const tables = {
     offer: 'text?',
     offeredTo: 'text?',
   }),
-  /** By lot. */
+  /** The container that each packed lot is in, keyed by lot id. */
   packed: temporal({ container: 'text' }, [['container']]),
-  /** By container: how many of its lots are on offer. */
+  /** How many of each container's lots are on offer, keyed by container id. */
   offered: temporal({ lots: 'integer' }),
 } as const;
 

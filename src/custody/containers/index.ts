@@ -1,4 +1,4 @@
-// What pages need for containers.
+// The container commands, queries and view that pages use.
 export * from './container.commands.ts';
 export * from './containers.queries.ts';
 export * from './containers.view.ts';

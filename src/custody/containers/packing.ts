@@ -1,4 +1,4 @@
-// Packing, unpacking and moving a container, by whoever acts for its holder.
+// Decides on packing, unpacking and moving a container. The actor must act for the container's holder.
 import { accept, decider, type Act } from '#kernel';
 import { placeFor, type Destination } from '../heaps/destination.ts';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
@@ -12,7 +12,7 @@ import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './c
 import { asLoose, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
 
-/** The destination is where the container stands after the act. */
+/** The destination is the place where the container will be after the command. */
 export interface PackingContext extends MovementContext, Destination, Act {
   readonly holder: Holder;
   readonly contents: readonly HeldLot[];
@@ -20,7 +20,9 @@ export interface PackingContext extends MovementContext, Destination, Act {
 
 type Packing = ContainerEvent | AnyLotEvent;
 
-/** The actor acts for the holder, and nothing inside is on offer or held in trust. */
+/**
+ * Starts a movement, after checking that the actor acts for the holder and that no lot inside is on offer or in trust.
+ */
 function begin(context: PackingContext): Movement {
   const { holder, membership, contents, lots } = context;
   if (!actsFor(holder, { act: context, membership }, 'transfers')) throw custodyRejections.NotTheCustodian();

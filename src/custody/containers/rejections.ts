@@ -1,4 +1,4 @@
-// Why an act on a container is refused.
+// Rejections of container commands.
 import { defineRejections } from '#kernel';
 
 export const containerRejections = defineRejections({

@@ -1,4 +1,4 @@
-// Handing a container over. Each lot is judged as if it travelled alone, and the first one refused stops them all.
+// Decides on handing over a container. Each lot is checked separately, and one refused lot stops the whole handover.
 import { accept, decider, refuse, Rejection, type Act, type Decision } from '#kernel';
 import { denied } from '../enforcement/denial.ts';
 import { UNRECKONED } from '../limits/account.ts';
@@ -22,11 +22,14 @@ interface Offering extends Act {
 interface Answering extends Act {
   /** The lots that are still on offer. */
   readonly offered: readonly { readonly lot: HeldLot; readonly transfer: string; readonly context: AnswerContext }[];
-  /** Those whose offer has lapsed. */
+  /** The lots whose offer has lapsed. */
   readonly lapsed: readonly HeldLot[];
 }
 
-/** The refusal names the lot, and keeps whatever record it would leave for that lot alone. */
+/**
+ * Accepts only if every lot is accepted. Otherwise returns the first refusal, with the lot's id and any events that
+ * record it.
+ */
 function allOrNone<T extends { readonly lot: HeldLot }>(
   contents: readonly T[],
   decide: (one: T) => Decision<AnyLotEvent>,
@@ -36,7 +39,7 @@ function allOrNone<T extends { readonly lot: HeldLot }>(
     const decision = decide(one);
     if (!decision.accepted) {
       const { rejection, record } = decision;
-      // Somebody with no say in the step does not learn what is inside.
+      // An unauthorised actor must not learn which lots are inside.
       if (rejection.status === 403) return decision;
       return refuse(
         Rejection.fromJSON({ ...rejection.toJSON(), details: { ...rejection.details, lot: one.lot.lot } }),
@@ -48,7 +51,10 @@ function allOrNone<T extends { readonly lot: HeldLot }>(
   return accept(...events);
 }
 
-/** Quotas and shares are reserved for one transfer at a time, which cannot be done for all lots or none. */
+/**
+ * Whether the lot would count towards a quota or share. Such a lot cannot travel in a container, because quotas and
+ * shares are reserved one transfer at a time, not atomically for several lots.
+ */
 export function drawsOnAccount(
   { material, madeOf, quantity }: HeldLot,
   gets: Passes,
@@ -88,7 +94,7 @@ export const offeringContainer = decider<Shipping, Container>()({
   },
 });
 
-/** An answer names its offer, so that nobody accepts a container that was repacked since they looked. */
+/** An answer must name the open offer, so that nobody accepts a container that was repacked after they saw it. */
 function openOffer(id: string, state: Container, { offered }: Answering) {
   if (state?.offer?.offer !== id || offered.length === 0) throw custodyRejections.NoSuchOffer();
   return state.offer;

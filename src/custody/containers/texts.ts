@@ -1,4 +1,4 @@
-// Words for packing lots.
+// Texts for packing lots into containers.
 import { strong, type Link, type Sentence } from '#web/kit/phrase.tsx';
 
 export const containers = {

@@ -1,4 +1,4 @@
-// What follows when an entry changes by some amount: bookings, quotas, and the acts that would then be impossible.
+// Works out the effects of correcting an entry: the bookings, the quota changes, and the later steps that block it.
 import {
   add,
   compare,
@@ -27,7 +27,9 @@ export const causeOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'>): E
 const lossIn = (difference: Quantity): Quantity =>
   isNegative(difference) ? difference : { ...difference, amount: '0' };
 
-/** Changes the difference that a measurement found, which can turn a loss into a find or the reverse. */
+/**
+ * The bookings that adjust the difference found by a count or weighing. A loss can turn into a find, or the reverse.
+ */
 function lostOrFound(trail: Trail, measurement: Entry, change: Quantity): Booking[] {
   const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
   const lost = subtract(lossIn(add(difference, change)), lossIn(difference));
@@ -45,26 +47,29 @@ function ownBookings(trail: Trail, change: Quantity): Booking[] {
   return lostOrFound(trail, trail.entry, change).map((one) => ({ ...one, reweighed }));
 }
 
-/** How much more, or less, of a count's difference a late entry explains once it is corrected. */
+/** When a late entry is corrected, returns the change in how much of a count's difference that entry explains. */
 function newlyExplained(trail: Trail, change: Quantity): Quantity {
   const { entry, explained } = trail;
   if (!explained) return { ...change, amount: '0' };
   const grows = isNegative(change) === isNegative(entry.change);
-  // The difference only comes back once the late entries together no longer exceed it.
+  // The count's difference reappears only once the late entries' total no longer exceeds it.
   return grows ? overlap(explained.rest, change) : add(change, overlap(explained.excess, negated(change)));
 }
 
-/** The part of a correction that reaches whatever happened to the lot after the entry. */
+/** The part of a correction that affects the lot's later amounts. The rest only re-explains a count's difference. */
 export const carriedForward = (trail: Trail, change: Quantity): Quantity =>
   subtract(change, newlyExplained(trail, change));
 
-/** Handovers that passed the wrong amount on. */
+/** The handovers between the entry and the next measurement. These passed on the wrong amount. */
 const handoversOn = ({ since, measurement }: Trail) =>
   since
     .filter((step) => step.kind === 'handed-over')
     .filter(({ position }) => position < (measurement?.position ?? Infinity));
 
-/** If the lot was measured since, it keeps its amount, and the correction changes what was lost or found then. */
+/**
+ * The bookings that carry out a correction. If the lot has been measured since the entry, its amount stays the same,
+ * and the loss or find at that measurement changes instead.
+ */
 export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
   const { entry, measurement, explained, end } = trail;
   const correcting = ({ lot, position }: Pick<Entry, 'lot' | 'position'>) => ({
@@ -94,11 +99,11 @@ export function bookingsFor(trail: Trail, change: Quantity): Booking[] {
       ...passed,
     });
   }
-  // Additions go first, so that the lot is never below zero.
+  // Book additions first, so that the lot's amount never drops below zero.
   return isNegative(change) ? [...others, ...own] : [...own, ...others];
 }
 
-/** The receiver still holds the lot, and turns out to have got no more than was offered. */
+/** Whether the receiver still holds the lot, and the corrected arrival is no more than was offered. */
 export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boolean {
   const arrival = arrivalOf(trail);
   if (!trail.entry.weighed || arrival?.receiver !== lot.custodian) return false;
@@ -106,7 +111,7 @@ export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boo
   return compare(add(arrival.arrived, change), offered) <= 0;
 }
 
-/** Each handover of the wrong amount, once for each account that it counted against. */
+/** Lists each affected handover once for every quota or share account that it counted against. */
 export const takingsOn = (trail: Trail) =>
   handoversOn(trail).flatMap(({ lot, transfer, accounts }) => accounts.map((party) => ({ party, lot, transfer })));
 
@@ -115,7 +120,7 @@ export function correctedTakings(trail: Trail, change: Quantity): AccountEvent[]
   return mass ? takingsOn(trail).map((taking) => ({ type: 'TakingCorrected', data: { ...taking, change: mass } })) : [];
 }
 
-/** Acts that took material out of the lot since the entry, and have not been struck out. */
+/** The steps that have taken material out of the lot since the entry, except those that were struck out. */
 export function outflows(trail: Trail): Step[] {
   const changes = correctedChanges(trail);
   return trail.since.flatMap((step) => {
@@ -124,7 +129,7 @@ export function outflows(trail: Trail): Step[] {
   });
 }
 
-/** No more can have come back than was taken. */
+/** The recoveries that block reducing a theft: more material cannot have come back than was taken. */
 function recoveriesInTheWay({ entry, since }: Trail, change: Quantity): Step[] {
   if (causeOf(entry) !== 'taken' || isNegative(change)) return [];
   const bookings = [entry, ...since].filter((step) => 'cause' in step).filter(({ cause }) => cause === 'taken');
@@ -132,7 +137,7 @@ function recoveriesInTheWay({ entry, since }: Trail, change: Quantity): Step[] {
   return isPositive(surplus) ? bookings.filter((step) => step.corrects === undefined && isPositive(step.change)) : [];
 }
 
-/** undefined if the correction can be made. */
+/** The later steps that block the correction, or undefined if it can be made. */
 export function stepsInTheWay(trail: Trail, lot: HeldLot, change: Quantity): readonly Step[] | undefined {
   const latest = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
   if (lot.offer) return latest('offered');
@@ -144,13 +149,13 @@ export function stepsInTheWay(trail: Trail, lot: HeldLot, change: Quantity): rea
     : undefined;
 }
 
-/** An act, as a refusal names it. */
+/** A step that blocks a correction, as listed in the `CorrectionBlocked` rejection. */
 export interface ActInTheWay {
   readonly act: Exclude<Step['kind'], Entry['kind']> | EntryCause;
   readonly position: number;
   readonly at: Instant;
   readonly by: string;
-  /** Where it can be undone: for a split, the part. */
+  /** The lot on which the step can be undone. For a split, this is the part that was split off. */
   readonly lot: LotId;
   readonly quantity?: Quantity;
   readonly partOf?: Booking['partOf'];

@@ -1,4 +1,4 @@
-// Corrections on record. The quantities themselves change by the bookings that follow `CorrectionMade` in the same append.
+// Correction events. They change no quantities: the bookings appended together with `CorrectionMade` do that.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold, type Quantity } from '#kernel';
 import type { AccountEvent } from '../limits/account.events.ts';
@@ -8,25 +8,28 @@ import { CAUSES } from '../movements/movement.events.ts';
 
 export const correctionStream = (correction: string): string => `correction-${correction}`;
 
-/** `recovered`: taken material came back, which is booked against `taken`. `arrival`: what a receiver says has arrived. */
+/**
+ * `recovered` means that stolen material came back; it is booked against `taken`. `arrival` is the amount that a
+ * receiver reported.
+ */
 export const ENTRY_CAUSES = [...CAUSES, 'recovered', 'arrival'] as const;
 export type EntryCause = (typeof ENTRY_CAUSES)[number];
 
-/** Why one person cannot make a correction alone. */
+/** The reasons why a correction may need a second person's confirmation. */
 export const GROUNDS_FOR_A_SECOND = ['large', 'relied-on', 'not-the-author', 'arrival'] as const;
 export type GroundForASecond = (typeof GROUNDS_FOR_A_SECOND)[number];
 
 export interface CorrectionTerms {
   readonly correction: string;
   readonly lot: LotId;
-  /** Position of the entry. */
+  /** The entry's log position. */
   readonly entry: number;
   readonly cause: EntryCause;
   readonly material: string;
-  /** When the entry was made; for an arrival, the receiver. */
+  /** The party that held the lot when the entry was made. For an arrival, the receiver. */
   readonly custodian: PartyId;
   readonly was: Quantity;
-  /** Zero strikes the entry out. */
+  /** The corrected amount. Zero strikes the entry out. */
   readonly quantity: Quantity;
   readonly reason?: string;
   readonly proposedBy: string;
@@ -34,7 +37,7 @@ export interface CorrectionTerms {
 
 export type CorrectionEvent =
   | Event<'CorrectionProposed', CorrectionTerms & { readonly because: GroundForASecond }>
-  /** `bookedOn`: the lot that has the material now. `told`: the other parties whose books it changes. */
+  /** `bookedOn` is the lot that holds the material now. `told` lists the other affected parties, who are notified. */
   | Event<'CorrectionMade', CorrectionTerms & { readonly bookedOn: LotId; readonly told: readonly PartyId[] }>
   | Event<'CorrectionDropped', Pick<CorrectionTerms, 'correction' | 'custodian'>>
   | Event<'CorrectionAcknowledged', { readonly correction: string; readonly party: PartyId }>;

@@ -1,4 +1,5 @@
-// Correcting an entry. Its author does so alone while it is a small matter and nothing rests on it. Otherwise a second person confirms.
+// Decides on corrections. An entry's author may correct it alone if the change is small and nothing later depends on
+// it. Otherwise a second person must confirm.
 import { holdsRole, isLargeDifference, isMember, isOnlyOfficer, type PartyId } from '#community';
 import {
   accept,
@@ -44,22 +45,22 @@ import {
 import { arrivalOf, correctedChanges, partyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 
-/** `membership` is the proposer's. `lot`, `owner` and `custodian` are where the material is now. */
+/** `membership` belongs to the proposer. `lot`, `owner` and `custodian` describe where the material is now. */
 export interface TrailContext extends IntakeContext {
   readonly trail: Trail;
   readonly lot: HeldLot;
 }
 
 export interface CorrectionContext extends TrailContext {
-  /** Who held the lot when the entry was made; for an arrival, the receiver. */
+  /** The party that held the lot when the entry was made. For an arrival, the receiver. */
   readonly heldBy: Holder;
-  /** Who can confirm. */
+  /** Ids of the people who may confirm the correction. */
   readonly seconds: readonly string[];
 }
 
 type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 
-/** A refusal names the latest acts only. */
+/** The most blocking steps that a rejection lists. It keeps the latest ones. */
 const MOST_NAMED = 20;
 
 const amountOf = (trail: Trail): Quantity =>
@@ -72,7 +73,7 @@ function groundForASecond(
 ): GroundForASecond | undefined {
   const { entry, since } = trail;
   if (arrivalOf(trail)) return 'arrival';
-  // Measured from the first amount too, so that many small corrections cannot add up to a large one.
+  // Also compare with the original amount, so that many small corrections cannot add up to a large one.
   if ([was, sizeOf(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from)))) return 'large';
   if (outflows(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.explained)
     return 'relied-on';
@@ -80,7 +81,10 @@ function groundForASecond(
   return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';
 }
 
-/** A holder who took the lot under a quota may have more within that quota. For anybody else, more is like an intake. */
+/**
+ * Checks an increase against the protocols. If the holder took the lot under a quota, the increase must fit that quota.
+ * Otherwise it is checked like an intake.
+ */
 function deniedMore(quantity: Quantity, context: TrailContext): Denied | undefined {
   const {
     lot,
@@ -94,7 +98,7 @@ function deniedMore(quantity: Quantity, context: TrailContext): Denied | undefin
   const isUnderQuota =
     takingsOn(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
   if (!isUnderQuota) return deniedIntake(lot, context);
-  // Otherwise a receiver could understate a load, use up the quota, and so block the correction.
+  // Skip the quota check, or a receiver could understate a load, use up the quota and so block the correction.
   if (isWithinOffer(trail, lot, quantity)) return undefined;
   const gets = owner.id === holder.id ? 'ownership-and-custody' : 'custody';
   const asked = {
@@ -120,7 +124,7 @@ function assertPossible(change: Quantity, context: CorrectionContext): void {
   assertMayHave(change, context);
 }
 
-/** Protocols judge whatever a correction adds to the lot that has the material now. */
+/** Throws if the protocols forbid the amount that a correction adds to the lot now holding the material. */
 export function assertMayHave(change: Quantity, context: TrailContext): void {
   const { trail, lot } = context;
   const more = carriedForward(trail, change);
@@ -130,7 +134,10 @@ export function assertMayHave(change: Quantity, context: TrailContext): void {
   if (denied) throw denial(denied);
 }
 
-/** Later holders, the giver of a reweighed load, and an owner or holder whose books somebody else corrects. */
+/**
+ * The parties to notify: later holders, the giver of a reweighed load, and any owner or holder for whom the proposer
+ * does not speak.
+ */
 function partiesToTell({ proposedBy }: CorrectionTerms, context: TrailContext): PartyId[] {
   const { trail, owner, custodian, membership, charter } = context;
   const proposer = { act: { ...context, actor: proposedBy }, membership };
@@ -212,7 +219,8 @@ export const correcting = decider<Events, Correction>()({
       if (!may) return refuse(rejections.MayNotCorrect());
       if (!isInNameOf(context, heldBy)) return refuse(custodyRejections.InAnotherName());
       const terms = termsOf(command, context);
-      // Worked out even if it has to wait: nobody is asked to confirm what cannot be done.
+      // Work out the events even if confirmation is needed, so that nobody is asked to confirm an impossible
+      // correction.
       const events = carriedOut(terms, context);
       const because = groundForASecond(terms, context);
       if (because === undefined || isOnlyOfficer(context)) return accept(...events);
@@ -239,7 +247,7 @@ export const correcting = decider<Events, Correction>()({
 export const acknowledging = decider<CorrectionEvent, Correction>()({
   ...correctionFold,
   decide: {
-    /** `parties`: those that the actor acts for. */
+    /** `parties` lists the parties that the actor acts for. */
     AcknowledgeCorrection(
       { correction }: AcknowledgeCorrection,
       state,

@@ -1,4 +1,4 @@
-// Routes of corrections.
+// API routes for corrections.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import {

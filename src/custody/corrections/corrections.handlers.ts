@@ -1,4 +1,4 @@
-// What corrections are decided with.
+// Command handlers for corrections.
 import { charter, CHARTER_STREAM, loadSeconds, viewerOf } from '#community';
 import type { Act } from '#kernel';
 import { handles, type CommandBinding, type Load } from '#runtime';
@@ -24,7 +24,7 @@ export function loadTrailContext(of: EntryToCorrect, load: Load, act: Act): Trai
   const lot = load(lotFold, lotStream(trail?.end ?? of.lot));
   if (lot.status === 'absent') throw custodyRejections.NoSuchLot();
   if (!trail) throw correctionRejections.NoEntryToCorrect();
-  // The append touches these accounts, so it has to be guarded on them.
+  // The correction changes these accounts. Loading them makes the append fail if one changes concurrently.
   for (const { party } of takingsOn(trail)) load(accountFold, accountStream(party));
   return { ...act, ...loadIntake(lot, load, { ...act, actor: proposedBy }), trail, lot };
 }

@@ -1,4 +1,4 @@
-// The wiring for correcting entries.
+// The Nest module for corrections.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { CorrectionsController } from './corrections.controller.ts';

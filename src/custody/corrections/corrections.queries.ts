@@ -1,4 +1,4 @@
-// Reading entries and corrections. Members see them all; others see what concerns a party that they act for.
+// Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
 import { paging, secondsTo, visiblePage, type CommunityTables, type PageOf } from '#community';
 import { maySee, type Quantity, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
@@ -27,7 +27,7 @@ const ofCorrection = ({ custodian, told }: CorrectionRow) => membersAnd(custodia
 const partiesOf = ({ person, parties }: Viewer): readonly string[] =>
   person === undefined ? [] : [person, ...parties];
 
-/** Without a position, the lot's intake. */
+/** Finds an entry by its log position. If no position is given, finds the lot's intake. */
 export function entryOf(
   { entry }: CorrectionTables,
   viewer: Viewer,
@@ -61,7 +61,7 @@ export function correctionById(
 
 type Filter = Partial<Pick<CorrectionRow, 'state' | 'lot' | 'entry' | 'bookedOn'>>;
 
-/** Newest first. */
+/** Lists the matching corrections that the viewer may see, newest first. */
 export const correctionsWhere = (
   { correction }: CorrectionTables,
   viewer: Viewer,

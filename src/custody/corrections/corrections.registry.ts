@@ -1,4 +1,4 @@
-// What worker threads need for correcting entries.
+// Registers the correction events, view and process for worker threads.
 import type { Registered } from '#runtime';
 import { correctionEvents } from './correction.events.ts';
 import { correctionsView } from './corrections.view.ts';

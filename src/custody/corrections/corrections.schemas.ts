@@ -1,4 +1,4 @@
-// Entries and corrections as the API describes them.
+// API schemas for entries and corrections.
 import { rowOf } from '#http';
 import { UNITS } from '#kernel';
 import { ENTRY_CAUSES, GROUNDS_FOR_A_SECOND } from './correction.events.ts';

@@ -1,4 +1,4 @@
-// The entries that can be corrected, their corrections, and who has yet to read of one.
+// The view of correctable entries, their corrections, and the parties that have not yet read a correction.
 import { add, instantOf, quantityOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lots/lot.ts';
@@ -9,7 +9,7 @@ import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
 const about = { lot: 'text', entry: 'integer', cause: 'text', material: 'text', custodian: 'text' } as const;
 
 const tables = {
-  /** A registration by its lot's id, a booking by its position. A load is listed on the heap that it went into. */
+  /** Keyed by lot id for a registration, and by log position for a booking. A merged load is listed on its heap. */
   entry: temporal({ ...about, listedOn: 'text', amount: 'text', unit: 'text', by: 'text', at: 'instant' }, [
     ['listedOn'],
   ]),
@@ -30,9 +30,14 @@ const tables = {
     },
     [['state'], ['lot'], ['bookedOn']],
   ),
-  /** By transfer: the position of a difference found on arrival, until the acceptance names the receiver. */
+  /**
+   * The log position of a difference found on arrival, keyed by transfer. Kept until `OfferAccepted` names the
+   * receiver.
+   */
   weighed: temporal({ entry: 'integer' }),
-  /** By lot: what is in it, unless its intake still says so. An acceptance need not name the amount. */
+  /**
+   * Each lot's current amount, if it has changed since the intake. Needed because an acceptance may omit the amount.
+   */
   held: temporal({ amount: 'text', unit: 'text' }),
   unread: temporal({ party: 'text', correction: 'text' }, [['party']]),
 };
@@ -124,7 +129,7 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
       if (rows.correction.current(correction)) rows.correction.change(correction, made);
       else rows.correction.open(correction, { ...proposed(data, time), ...made });
       const key = rows.entry.current(lot)?.entry === entry ? lot : String(entry);
-      // What a run used or made is listed on the run instead.
+      // A run's inputs and outputs have no entry row here. They are listed on the run.
       if (rows.entry.current(key)) rows.entry.change(key, quantity);
       for (const party of told) rows.unread.open(unreadKey(correction, party), { party, correction });
     },

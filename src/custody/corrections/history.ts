@@ -1,4 +1,4 @@
-// A lot's history, as far as corrections need it: its entries, and the acts that came to rest on them.
+// The part of a lot's history that corrections need: its entries, and the later steps that depend on them.
 import type { PartyId } from '#community';
 import { add, instantOf, negated, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
@@ -11,12 +11,12 @@ interface Signed {
   readonly position: number;
   readonly at: Instant;
   readonly by: string;
-  /** After the step. */
+  /** The owner and custodian after the step. */
   readonly owner: PartyId;
   readonly custodian: PartyId;
 }
 
-/** An amount that was put on the books, or taken off them. */
+/** An amount that was added to the books or taken off them. */
 export interface Entry extends Signed {
   readonly kind: 'registered' | 'booked';
   readonly material: string;
@@ -25,7 +25,7 @@ export interface Entry extends Signed {
   readonly occurredAt: Instant;
   readonly partOf?: Booking['partOf'];
   readonly corrects?: number | undefined;
-  /** For a difference found on arrival, and for corrections of that weight. */
+  /** The weight on arrival. Set if the entry is a difference found on arrival, or a correction of that weight. */
   readonly weighed?: Booking['reweighed'];
   readonly passedOn?: Booking['passedOn'];
   readonly explains?: Booking['explains'];
@@ -39,7 +39,7 @@ interface Handover extends Signed {
   readonly occurredAt: Instant;
   readonly giver: Pick<Signed, 'owner' | 'custodian'>;
   readonly arrival: Arrival;
-  /** The quotas and shares that it counted against. */
+  /** Ids of the quota and share accounts that the handover counted against. */
   readonly accounts: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export type Step =
   | Handover
   | (Signed & { readonly kind: 'offered' | 'packed' | 'passed' });
 
-/** Newest first, and linked, so that a step costs the same however old a heap is. */
+/** A linked list, newest first, so that adding a step takes constant time however long the history is. */
 interface Steps {
   readonly last: Step;
   readonly earlier: Steps | undefined;
@@ -59,7 +59,7 @@ interface History {
   readonly lot: Lot;
   readonly registeredAt?: number;
   readonly steps?: Steps;
-  /** By the position of a count's booking: how far the late entries booked on this lot go beyond its difference. */
+  /** How far this lot's late entries exceed a count's difference, keyed by the log position of the count's booking. */
   readonly excess?: Readonly<Record<number, Quantity>> | undefined;
   readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
@@ -163,7 +163,10 @@ function stepsFrom({ steps }: History, position: number): Step[] {
   return found.toReversed();
 }
 
-/** A handover accepted as offered booked nothing. It stands for a difference of zero, which can be corrected like any other. */
+/**
+ * Returns the step as a correctable entry. A handover accepted as offered has no booking, so it is treated as a
+ * difference of zero.
+ */
 function entryAt(step: Step, corrections: readonly Entry[]): Entry | undefined {
   if ('cause' in step) return step;
   if (step.kind !== 'handed-over' || step.arrival.difference) return undefined;
@@ -176,7 +179,7 @@ function entryAt(step: Step, corrections: readonly Entry[]): Entry | undefined {
   return { lot, position, at, by, ...giver, material, occurredAt, ...nothingLost, weighed: { transfer, arrived } };
 }
 
-/** The steps of one lot since the material came into it. */
+/** One lot's steps since the entry's material came into that lot. */
 interface Leg {
   readonly lot: LotId;
   readonly start: Pick<Entry, 'position' | 'occurredAt' | 'explains'>;
@@ -189,13 +192,16 @@ function measurementIn({ start, steps }: Leg, corrections: readonly Entry[]): En
     if (step.kind === 'handed-over')
       return step.position > start.position && corrections.some(({ corrects }) => corrects === step.position);
     if (!('cause' in step) || step.corrects !== undefined) return false;
-    // A count that is entered late says nothing about what happened after the counting.
+    // Ignore a count that was entered late if it took place before the material came into this lot.
     return step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= start.occurredAt);
   });
   return found && entryAt(found, corrections);
 }
 
-/** A merge speaks for an entry only if the merged lot was that one load. */
+/**
+ * Finds the count whose difference a late entry explains. A merge into a heap counts only if the merged lot held just
+ * that load.
+ */
 function explainedBy(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['explained'] {
   const [own, heap] = legs;
   const leg = entry.kind === 'registered' && !own?.steps.some((step) => 'change' in step) ? heap : own;
@@ -206,13 +212,19 @@ function explainedBy(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['e
   return { lot: leg.lot, position, rest, excess: legs.map(({ excess }) => excess?.[position] ?? nothing).reduce(add) };
 }
 
-/** An entry, and what has happened since to its lot and to the heaps that the lot went into. */
+/** An entry, and everything that has since happened to its lot and to the heaps that the lot was merged into. */
 export interface Trail {
   readonly entry: Entry;
   readonly since: readonly Step[];
-  /** The first count or weighing on arrival to find a difference. From then on, the lot's amount no longer depends on the entry. */
+  /**
+   * The first later count or arrival weighing that found a difference. After it, the lot's amount no longer depends on
+   * the entry.
+   */
   readonly measurement: Entry | undefined;
-  /** For a late entry: the count's booking, the `rest` that is still unexplained, and the `excess` of all late entries over it. */
+  /**
+   * Set for a late entry that explains a count's difference. `rest` is the part still unexplained, and `excess` is how
+   * far all late entries together exceed the difference.
+   */
   readonly explained:
     | (Pick<Entry, 'lot' | 'position'> & { readonly rest: Quantity; readonly excess: Quantity })
     | undefined;
@@ -220,7 +232,7 @@ export interface Trail {
   readonly end: LotId;
 }
 
-/** @param position of the entry; without one, the lot's registration */
+/** @param position The entry's log position. Defaults to the lot's registration. */
 export function loadTrail(lot: LotId, position: number | undefined, load: Load): Trail | undefined {
   let history = load(historyFold, lotStream(lot));
   const start = position ?? history.registeredAt;
@@ -241,7 +253,7 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   return { entry, since, measurement, explained: explainedBy(entry, legs, end), end: end.lot };
 }
 
-/** The handover, if the entry is a weight on arrival. `arrived` is as last corrected. */
+/** If the entry is a weight on arrival, returns the handover's details. `arrived` includes all corrections so far. */
 export function arrivalOf({ entry, since }: Trail) {
   const acceptance = since.find((step) => step.kind === 'handed-over');
   if (!entry.weighed || entry.corrects !== undefined || !acceptance) return undefined;
@@ -255,10 +267,10 @@ export function arrivalOf({ entry, since }: Trail) {
   };
 }
 
-/** The party whose entry it is. */
+/** The party that the entry belongs to: the receiver of an arrival, or else the custodian at the time. */
 export const partyOf = (trail: Trail): PartyId => arrivalOf(trail)?.receiver ?? trail.entry.custodian;
 
-/** What each step that changed a quantity comes to after its corrections, by position. */
+/** Each step's change in quantity after all corrections, keyed by the step's log position. */
 export function correctedChanges({ entry, since }: Trail): ReadonlyMap<number, Quantity> {
   const changes = new Map<number, Quantity>();
   for (const step of [entry, ...since]) {

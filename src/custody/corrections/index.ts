@@ -1,4 +1,4 @@
-// Corrections, as pages use them.
+// The correction commands, queries and view that pages use.
 export type { ActInTheWay } from './consequences.ts';
 export * from './correction.commands.ts';
 export * from './corrections.queries.ts';

@@ -1,4 +1,4 @@
-// Why a correction is refused.
+// Rejections of correction commands.
 import { defineRejections } from '#kernel';
 
 export const correctionRejections = defineRejections({

@@ -1,4 +1,5 @@
-// Shares follow every corrected booking, a run's included: what a clause shares out changes on the day the wrong amount was counted.
+// Updates shares when a booking, including a run's, is corrected. The amount to share out is revised for the day on
+// which the wrong amount was counted.
 import type { Charter } from '#community';
 import { accept, decider, instantOf, massOf, type Act, type Quantity } from '#kernel';
 import { owes, process } from '#runtime';
@@ -6,9 +7,9 @@ import { dayOf, sharingsOf, type Sharing, type YieldsRevised } from '../limits/y
 import type { QuantityBooked } from '../movements/movement.events.ts';
 import type { Trail } from './history.ts';
 
-/** No route takes it. */
+/** Sent only by the service. It has no route. */
 export class ReviseYields {
-  /** Position of the correcting booking. */
+  /** The log position of the correcting booking. */
   readonly booking!: number;
   readonly bookedAt!: string;
   readonly lot!: string;
@@ -16,7 +17,10 @@ export class ReviseYields {
   readonly mass!: Quantity;
 }
 
-/** An entry was counted when it came in, or with the community's stock when the clause came into force, or not at all. */
+/**
+ * The day on which an entry was counted towards a clause's shares: the day of the entry, or the day the clause came
+ * into force if the community already owned the material. Undefined if it was never counted.
+ */
 function dayCounted({ entry, since }: Trail, sharing: Sharing, community: string): string | undefined {
   const { protocol, clause, from } = sharing;
   const isListed = entry.sharedOut?.some(
@@ -38,7 +42,7 @@ function revisedYields(
   if (!trail || charter.status === 'absent') return [];
   return sharingsOf(charter, trail.entry.material).flatMap((sharing) => {
     const { protocol, clause, since, from } = sharing;
-    // A clause that is newer than the correction began with the right amount.
+    // A clause that came into force after the correction already started from the right amount.
     const day = from <= bookedAt ? dayCounted(trail, sharing, charter.community) : undefined;
     return day === undefined ? [] : [{ protocol, clause: clause.id, since, day, mass, source: `booking ${booking}` }];
   });

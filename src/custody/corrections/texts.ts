@@ -1,4 +1,4 @@
-// Words for correcting entries.
+// Texts for correcting entries.
 export const corrections = {
   acts: {
     CorrectionProposed: 'Proposed a correction',

@@ -1,4 +1,4 @@
-// Routes for counting stock.
+// API routes for stock counts.
 import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {

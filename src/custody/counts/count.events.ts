@@ -1,4 +1,4 @@
-// Counting stock: what somebody saw at a place, what the books had at that time, and what became of each difference.
+// Stock count events: the amounts counted at a place, the amounts in the books, and the outcome of each difference.
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, touches } from '../lots/lot.events.ts';
 import type { OnLot } from '../movements/movement.events.ts';
@@ -21,7 +21,7 @@ export interface Comparison extends OnLot {
   readonly count: string;
   readonly occurredAt: Instant;
   readonly counted: Quantity;
-  /** What the books have for the time of the counting, in the same unit. */
+  /** The amount in the books at the time of the count, in the same unit as `counted`. */
   readonly book: Quantity;
   readonly outcome: Outcome;
 }
@@ -37,7 +37,7 @@ type PlaceCounted = Event<
   }
 >;
 
-/** `supersedes`: an earlier count whose difference for this lot was still waiting. */
+/** `supersedes` is the id of an earlier count whose difference for this lot was still waiting for confirmation. */
 export type LotCounted = Event<'LotCounted', Comparison & { readonly supersedes?: string }>;
 
 export type CountEvent = PlaceCounted | LotCounted | Event<'CountedLotReviewed', Comparison>;

@@ -1,4 +1,4 @@
-// What counts are decided with.
+// Command handlers for stock counts.
 import { loadSeconds } from '#community';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';

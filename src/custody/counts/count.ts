@@ -1,5 +1,7 @@
-// A count is compared lot by lot with the books as of the counting. A difference is booked at that time too, so a later count
-// finds it in the books, and an earlier count that is entered late is superseded: no difference is booked twice.
+// Decides on stock counts. Each lot is compared with the books as of the time of the count, and any difference is
+// booked at that time.
+// No difference is booked twice: a later count finds it already in the books, and an earlier count that is entered late
+// is marked as superseded.
 import { isLargeDifference, isOnlyOfficer } from '#community';
 import {
   accept,
@@ -27,7 +29,7 @@ import type { Comparison, CountEvent, Outcome } from './count.events.ts';
 import type { lotAsOf, LotBook, Tally } from './lot-book.ts';
 import { countRejections as rejections } from './rejections.ts';
 
-/** One lot of a count. */
+/** One counted lot, with the state needed to compare it with the books. */
 export interface Line {
   readonly tally: Tally;
   readonly lot: HeldLot;
@@ -104,11 +106,11 @@ function countLot(line: Line, { place, location }: ReturnType<typeof at>, isAlon
   return [{ type: 'LotCounted', data }, ...bookings(line, data)];
 }
 
-/** All that a decision needs to know of a count is in the books of its lots. */
+/** Counts need no state of their own. The deciders read everything from each lot's `LotBook`. */
 const stateless = { name: 'stock-count', initial: null, evolve: () => null };
 
 interface Review extends Act {
-  /** Who can confirm the difference. */
+  /** Ids of the people who may confirm the difference. */
   readonly seconds: readonly string[];
 }
 
@@ -129,11 +131,13 @@ export const counting = decider<Events[number], null>()({
 export const confirming = decider<Events[number], null>()({
   ...stateless,
   decide: {
-    /** What is confirmed is the amount counted. It is compared again, since an entry made meanwhile may explain the difference. */
+    /**
+     * Confirms the counted amount and compares it with the books again, since a newer entry may explain the difference.
+     */
     ConfirmCountedLot(_: ConfirmCountedLot, __, { actor, seconds, line }: Review & { readonly line: Line }) {
       if (!seconds.includes(actor)) throw rejections.MayNotReviewCount();
       const data = compared(line);
-      // A lock is temporary, so the difference keeps waiting.
+      // An offer or a trust locks the lot only temporarily, so refuse for now and leave the difference waiting.
       if (data.outcome === 'locked') assertFree(asLoose(line.lot));
       return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookings(line, data));
     },

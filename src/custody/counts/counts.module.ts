@@ -1,4 +1,4 @@
-// The wiring for counting stock.
+// The Nest module for stock counts.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { StockCountController } from './count.controller.ts';

@@ -1,4 +1,4 @@
-// Which lots there are to count, and who may read a count: members, and the person who counted.
+// Queries for stock counts and the lots to count. A count is visible to members and to the person who counted.
 import { paging, type PageOf } from '#community';
 import { maySee, quantityOf, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -23,7 +23,10 @@ export function countById({ count, line }: ReaderOf<Tables>, viewer: Viewer, id:
     : undefined;
 }
 
-/** A large place is counted on several sheets, each recorded by itself with the same time. This gives a count the lines of the others. */
+/**
+ * Adds the lines from a count's other sheets. A large place is counted on several sheets, each recorded as a separate
+ * count with the same time.
+ */
 export function withOtherSheets({ count, line }: ReaderOf<Tables>, own: Count): Count {
   const others = [...count.scan({ occurredAt: own.occurredAt })]
     .filter(({ place, countedBy }) => place === own.place && countedBy === own.countedBy)
@@ -31,7 +34,7 @@ export function withOtherSheets({ count, line }: ReaderOf<Tables>, own: Count): 
   return { ...own, lots: [...new Map([...others, ...own.lots].map((one) => [one.lot, one])).values()] };
 }
 
-/** The latest count of a lot that the books follow. */
+/** The lot's latest count that either matched the books or was booked. */
 export function lastCountOf({ count, line }: ReaderOf<Tables>, lot: string): LastCount | undefined {
   return ['agrees', 'booked']
     .flatMap((outcome) => line.list({ where: { lot, outcome }, order: 'newest', limit: 1 }).rows)
@@ -43,7 +46,7 @@ export function lastCountOf({ count, line }: ReaderOf<Tables>, lot: string): Las
     .at(-1);
 }
 
-/** Lots that name the place by its id, then those that only have its name as their location. */
+/** Yields the lots at a place: first those with its id, then those that only have its name as their location. */
 export function* lotsAt(
   { lot }: Pick<CustodyTables, 'lot'>,
   place: { readonly key: string; readonly name: string },

@@ -1,4 +1,4 @@
-// What worker threads need for counting stock.
+// Registers the stock count events and view for worker threads.
 import type { Registered } from '#runtime';
 import { countEvents } from './count.events.ts';
 import { stockCounts } from './counts.view.ts';

@@ -1,4 +1,4 @@
-// Counts of stock, each with a line for every lot that was counted.
+// The view of stock counts, with one line for each counted lot.
 import { add, convert, subtract, type Unit } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { QuantityBooked } from '../movements/movement.events.ts';
@@ -24,7 +24,7 @@ const tables = {
     },
     [['count'], ['lot', 'outcome']],
   ),
-  /** By position: the line whose difference was booked there. */
+  /** Maps a booking's log position to the line whose difference it booked. */
   booking: temporal({ line: 'text' }),
 } as const;
 

@@ -1,4 +1,4 @@
-// What pages need for counting stock.
+// The stock count commands, queries and view that pages use.
 export * from './count.commands.ts';
 export type { Comparison, Outcome } from './count.events.ts';
 export * from './counts.queries.ts';

@@ -1,11 +1,11 @@
-// A lot's recent changes by the time they happened, so that a count can be compared with the books as of the counting.
+// Tracks when a lot's recent changes happened, so that a count can be compared with the books as of its own time.
 import { instantOf, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import type { Comparison, CountEvent } from './count.events.ts';
 import { countRejections } from './rejections.ts';
 
-/** Keeps the fold small, however long a heap is in use. */
+/** How many changes to keep per lot. This keeps the state small, however long a heap is in use. */
 export const MOST_CHANGES = 500;
 
 type Whereabouts = Pick<HeldLot, 'owner' | 'custodian' | 'location'> & { readonly place?: string | undefined };
@@ -16,11 +16,11 @@ interface Change {
   readonly by: Quantity;
   /** The lot that was merged into this one. */
   readonly load?: LotId | undefined;
-  /** Where the lot was before, if it moved or changed hands. */
+  /** The lot's previous owner, holder and place, if it moved or changed hands. */
   readonly from?: Whereabouts | undefined;
 }
 
-/** What one person counted of a lot. */
+/** The amount that one person counted for one lot. */
 export interface Tally {
   readonly count: string;
   readonly countedBy: string;
@@ -32,17 +32,20 @@ export interface LotBook {
   readonly lot: Lot;
   readonly begunAt?: Instant;
   readonly changes: readonly Change[];
-  /** The latest time among the changes that are no longer kept. */
+  /** The time of the latest change that was dropped from `changes`. */
   readonly forgottenUpTo?: Instant;
   readonly countedAt?: Instant;
-  /** A large difference that needs a second person. */
+  /** A large difference that is waiting for a second person's confirmation. */
   readonly waiting?: (Comparison & Tally) | undefined;
 }
 
 const statedTime = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
   ('occurredAt' in data ? data.occurredAt : undefined) ?? instantOf(time);
 
-/** A correction takes the time of the entry that it corrects. Undefined if that entry precedes all changes that are kept. */
+/**
+ * When a change happened. A correction takes the time of the corrected entry, or undefined if that entry is older than
+ * all the kept changes.
+ */
 function timeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
   if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return statedTime(event);
   const { corrects, load } = event.data;
@@ -93,7 +96,7 @@ export const lotBook: Fold<AnyLotEvent | Exclude<CountEvent, { type: 'PlaceCount
   },
 };
 
-/** The lot without the changes that happened after a time. @throws Rejection NotAtCountedPlace, CountTooOld */
+/** The lot's amount and whereabouts at an earlier time. @throws Rejection NotAtCountedPlace, CountTooOld */
 export function lotAsOf(lot: HeldLot, book: LotBook, time: Instant): Whereabouts & { readonly quantity: Quantity } {
   const { begunAt = time, forgottenUpTo = time } = book;
   if (time < begunAt) throw countRejections.NotAtCountedPlace({ lot: lot.lot });

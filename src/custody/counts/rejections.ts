@@ -1,4 +1,4 @@
-// Why a count is refused.
+// Rejections of stock count commands.
 import { defineRejections } from '#kernel';
 
 export const countRejections = defineRejections({

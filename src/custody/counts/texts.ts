@@ -1,4 +1,4 @@
-// Words for counting stock.
+// Texts for counting stock.
 import { strong, type Sentence } from '#web/kit/phrase.tsx';
 
 export const counts = {

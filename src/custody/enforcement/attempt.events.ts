@@ -1,77 +1,87 @@
-// Attempts to get around a protocol, as they are recorded: one stream per attempt, never a hot one.
+// Events that record attempts to get around a protocol. Each attempt has its own stream, so recording one never
+// contends with other writes.
 import { describeEvents, type Event, type Quantity } from '#kernel';
 
 export type AttemptId = string;
 
-/** The stream of a refusal's record: named by the refused command, so a resent one meets its own record. */
+/** The stream is named after the refused command's id, so a retry of that command finds the existing record. */
 export const attemptStream = (attempt: AttemptId): string => `attempt-${attempt}`;
 
-/** The attempt that a stream records; undefined for other streams. */
+/** The attempt id in a stream's name, or undefined if it is not an attempt stream. */
 export const attemptOfStream = (stream: string): AttemptId | undefined =>
   stream.startsWith('attempt-') ? stream.slice('attempt-'.length) : undefined;
 
-/** A clause that decided, in the words of its protocol. */
+/** A clause that denied the transfer, with its wording in the protocol. */
 export interface DecidingClause {
   readonly protocol: string;
   readonly clause: string;
   readonly words: string;
 }
 
-/** A barrier that stood in its way. */
+/** A barrier that blocked the transfer. */
 export interface DecidingBarrier {
-  /** Id of the proposal that raised it. */
+  /** The id of the proposal that raised the barrier. */
   readonly barrier: string;
   readonly words: string;
 }
 
 type Passes = 'custody' | 'ownership-and-custody';
 
-/** What was to move, and what stood against it. */
+/** Fields shared by both kinds of refusal: the material that would have moved, and the rules that stopped it. */
 interface Refused {
   /** Id of the refused command. */
   readonly attempt: AttemptId;
-  /** Absent if the request was for an amount of a material. */
+  /** Omitted if the request was for an amount of material rather than a specific lot. */
   readonly lot?: string;
   readonly material: string;
   readonly quantity: Quantity;
-  /** Every clause that denied it. */
+  /** Every clause that denied the transfer. */
   readonly clauses: readonly DecidingClause[];
-  /** Every barrier that did; absent where none did. */
+  /** Every barrier that blocked the transfer. Omitted if there was none. */
   readonly barriers?: readonly DecidingBarrier[];
-  /** The charter's revision that it was judged under. */
+  /** The charter revision in force when the transfer was checked. */
   readonly charterRevision: number;
 }
 
 export type AttemptEvent =
-  /** A party's own request or acceptance that a protocol denies. Said in public only as a "refused request" until upheld. */
+  /**
+   * A party requested material or tried to accept an offer, and a protocol denied it. Users see it as a "refused
+   * request" until it is upheld.
+   */
   | Event<
       'SiphonAttempted',
       Refused & {
-        /** Found by the service itself at the moment of the act. */
+        /** The service detected the attempt itself, as it happened. */
         readonly kind: 'automatic';
         readonly act: 'request' | 'acceptance';
-        /** The party whose act it was. */
+        /** The party that made the attempt. */
         readonly party: string;
-        /** The person who acted for it. */
+        /** The person who acted for the party. */
         readonly actor: string;
-        /** The open offer that was to be accepted, and what it passes; absent for a request. */
+        /**
+         * The offer that the party tried to accept, and whether it would pass custody or ownership too. Both are
+         * omitted for a request.
+         */
         readonly transfer?: string;
         readonly passes?: Passes;
-        /** A clause in force counts a party's attempts on the material. */
+        /** Set if a clause in force counts the party's attempts on this material. */
         readonly counts?: true;
       }
     >
-  /** A holder's denied outward offer: policy-denied, no attempt by the outsider, who is named only as intended receiver. */
+  /**
+   * A holder offered a lot to an outside party, and a protocol denied it. This does not count as an attempt by the
+   * intended receiver.
+   */
   | Event<
       'OfferDenied',
       Refused & {
         readonly lot: string;
         readonly from: string;
-        /** The person who offered. */
+        /** The person who made the offer. */
         readonly actor: string;
         readonly intendedReceiver: string;
         readonly passes: Passes;
-        /** The request that the offer was to answer. */
+        /** The request that the offer responded to, if any. */
         readonly request?: string;
       }
     >;

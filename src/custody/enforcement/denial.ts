@@ -1,4 +1,5 @@
-// Denial by protocol: the question put to the protocols in force, the refusal with the clauses that decided, and its record.
+// Checks a transfer against the protocols and barriers in force. For a forbidden transfer, builds the rejection and the
+// event that records it.
 import {
   appliesTo,
   barriersRaised,
@@ -32,36 +33,42 @@ import type { HeldLot } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
 
 export interface Denied {
-  /** Every clause that denies, as a sentence. */
+  /** Every clause that forbids the transfer, with its wording. */
   readonly clauses: readonly Denial[];
-  /** Every barrier that stands in the way; absent where none does. */
+  /** Every barrier that blocks the transfer. Left out if there are none. */
   readonly barriers?: readonly DecidingBarrier[];
-  /** The charter's revision that it was judged under. */
+  /** The charter revision in force at the time of the check. */
   readonly charterRevision: number;
 }
 
-/** What would come to whom, by whose hands. */
+/** A transfer to check: the material, the party that would receive it, and the people involved. */
 export interface Asked extends Pick<Movement, 'act' | 'material' | 'madeOf' | 'gets'> {
   readonly holder: Holder;
-  /** Standing of the person who takes it over. */
+  /** The membership of the person who takes the material over. */
   readonly taker?: Membership;
-  /** Standing of each other person who has confirmed it. */
+  /** The membership of each other person who has confirmed the transfer. */
   readonly seconds?: readonly Membership[];
-  /** How much it is, where that counts. */
+  /** The amount, if a quota or share could apply. */
   readonly quantity?: Quantity;
-  /** What was taken under the quotas that the holder can draw on. */
+  /** The amounts already taken under the quotas that the receiver can use. */
   readonly takings?: Takings;
-  /** Clauses by which something is overdue from the holder. */
+  /** The clauses under which the receiver has an overdue report or lot. */
   readonly overdue?: readonly string[];
-  /** When the holder's requests were refused, where a clause counts that. */
+  /** The times of the receiver's earlier siphon attempts, if a clause counts them. */
   readonly attempts?: readonly Instant[];
-  /** What it would take of a share, where the community gives it away. */
+  /** The share that the transfer would use, if the community is giving the material away. */
   readonly allotted?: Allotted | undefined;
-  /** Goods would leave the community's hands; `inTransitSince`: position from which a carrier has them. Absent: they would not. */
+  /**
+   * Set only if the material would leave the community. `inTransitSince` is the log position at which a carrier took it
+   * over.
+   */
   readonly leaves?: { readonly inTransitSince?: number };
 }
 
-/** Whether a lot that is the community's, or in its hands, would come into those of a party outside. */
+/**
+ * Returns the `leaves` field of a check. It is set if a lot that is owned or held inside the community would go to an
+ * outside party.
+ */
 export function leaving(
   { heldSince }: HeldLot,
   { custodian, owner }: { readonly custodian: Holder; readonly owner: Holder },
@@ -74,7 +81,7 @@ export function leaving(
 const rolesOf = (standing: Membership | undefined): readonly Role[] =>
   standing ? ROLES.filter((role) => holdsRole(standing, role)) : [];
 
-/** The question as clauses are asked it. */
+/** Converts a check into the input that clauses are evaluated against. */
 export function movement(
   {
     act,
@@ -146,14 +153,16 @@ function deniedBy(
   };
 }
 
-/** undefined when nothing in force forbids any of it; else every clause and every barrier that does, once. */
+/**
+ * Returns each clause and barrier that forbids any of the transfers, without duplicates. Undefined if all are allowed.
+ */
 export const denied = (charter: Charter, at: Instant, ...asked: readonly Asked[]): Denied | undefined =>
   deniedBy(bindingsOf(charter, at), charter, at, asked);
 
-/** Kinds that say how much somebody may take. */
+/** The kinds of clause that limit how much a party may take. */
 const LIMITING: readonly ClauseKind[] = ['untouchable', 'allocation'];
 
-/** The same, of the clauses alone that say how much a party may take. */
+/** Like `checkTransfer`, but applies only the clauses that limit how much a party may take. Barriers still apply. */
 export const deniedByLimits = (charter: Charter, at: Instant, asked: Asked): Denied | undefined =>
   deniedBy(
     bindingsOf(charter, at).map((one) => ({
@@ -165,18 +174,20 @@ export const deniedByLimits = (charter: Charter, at: Instant, asked: Asked): Den
     [asked],
   );
 
-/** Whether a clause keeps parties out; the others say how a material may move, whoever gets it. */
+/**
+ * Whether a clause bars certain parties from a material. Other clauses only regulate how it moves, whoever receives it.
+ */
 const keepsOut = (clause: Clause): boolean =>
   clause.kind === 'untouchable' || (clause.kind === 'barrier-response' && clause.closes !== undefined);
 
-/** Whether a party was kept out: then its act is an attempt. */
+/** Whether a barrier or clause barred the party from the material. Only then is the refusal a siphon attempt. */
 export const isKeptOut = (charter: Charter, { clauses, barriers }: Denied): boolean =>
   barriers !== undefined ||
   clauses.some(({ protocol, clause: id }) =>
     inForceAs(charter, protocol)?.clauses.some((clause) => clause.id === id && keepsOut(clause)),
   );
 
-/** `attempt`: under which id the refusal is on record. */
+/** Builds the rejection for a forbidden transfer. `attempt` is the id under which the refusal is recorded, if it is. */
 export const denial = (by: Denied, attempt?: string): Rejection =>
   custodyRejections[by.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier'](
     attempt === undefined ? { ...by } : { ...by, attempt },
@@ -199,11 +210,13 @@ const closingClauses = (charter: Charter): readonly BarrierResponse[] =>
 export const countsAttempts = (charter: Charter, material: string, madeOf?: readonly string[]): boolean =>
   closingClauses(charter).some((clause) => appliesTo(clause, { material, madeOf }));
 
-/** Whether refused requests can close a lot of this material, whatever it is made of. */
+/**
+ * Whether repeated siphon attempts could bar a party from a lot of this material, directly or through its ingredients.
+ */
 export const canBeClosed = (charter: Charter, material: string): boolean =>
   closingClauses(charter).some((clause) => isAbout(clause, material) || bindsProducts(clause));
 
-/** How the clauses in force count refused requests. */
+/** The rules in force for barring a party after repeated siphon attempts. */
 export const closuresIn = (charter: Charter): readonly Closure[] =>
   closingClauses(charter).flatMap(({ closes }) => closes ?? []);
 
@@ -214,7 +227,7 @@ const attempted = (lot: HeldLot, by: Denied, act: Act & { readonly charter: Char
   kind: 'automatic' as const,
 });
 
-/** A party asked for what it may not have. */
+/** The siphon attempt recorded when a party requests material that it may not have. */
 export const attemptByRequest = (
   lot: HeldLot,
   party: string,
@@ -225,7 +238,7 @@ export const attemptByRequest = (
   data: { ...attempted(lot, by, act), act: 'request', party },
 });
 
-/** A party tried to accept an offer that has been forbidden since it was made. */
+/** The siphon attempt recorded when a party tries to accept an offer that has become forbidden since it was made. */
 export const attemptByAcceptance = (
   lot: HeldLot,
   { to, transfer, passes }: { readonly to: string; readonly transfer: string; readonly passes: Passes },
@@ -236,7 +249,7 @@ export const attemptByAcceptance = (
   data: { ...attempted(lot, by, act), act: 'acceptance', party: to, transfer, passes },
 });
 
-/** A holder made a forbidden offer. This does not count against the intended receiver. */
+/** The event recorded when a holder makes a forbidden offer. It does not count against the intended receiver. */
 export const deniedOffer = (
   lot: HeldLot,
   { to, passes, request }: { readonly to: string; readonly passes: Passes; readonly request?: string | undefined },

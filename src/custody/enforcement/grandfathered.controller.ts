@@ -1,4 +1,4 @@
-// The route of grandfathered holdings.
+// The API route that lists grandfathered holdings.
 import { Controller, Get } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import type { Viewer } from '#kernel';

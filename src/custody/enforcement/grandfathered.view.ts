@@ -1,4 +1,4 @@
-// Grandfathered: what parties had when a protocol came into force that they could not have acquired under it.
+// The view of grandfathered holdings: lots that a party already had when a protocol forbidding them came into force.
 import { paging, visiblePage, type PageOf } from '#community';
 import type { Viewer } from '#kernel';
 import { facts, view, type Page, type Read, type ReaderOf } from '#runtime';
@@ -39,7 +39,10 @@ export interface GrandfatheredFilter {
   readonly lot?: string | undefined;
 }
 
-/** In the order in which they were found: of a lot, of a party, under a protocol, or all. Members see all, others what is theirs. */
+/**
+ * Lists holdings in the order they were found, optionally by lot, party or protocol. Members see them all, others only
+ * their own.
+ */
 export function grandfatheredHoldings(
   { holding }: ReaderOf<typeof tables>,
   viewer: Viewer,

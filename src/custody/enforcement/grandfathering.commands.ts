@@ -1,12 +1,12 @@
-// What the service owes to an enactment; no route takes these.
+// Commands that the service sends itself after a protocol is enacted. They have no routes.
 import type { Because } from '../lots/lot.events.ts';
 
 export class ReviewEnactment {
   readonly protocol!: string;
   readonly charterRevision!: number;
-  /** Position of the enactment. */
+  /** The log position of the enactment. */
   readonly enactedAt!: number;
-  /** LotId up to which it has been looked at. */
+  /** The id of the last lot in the previous batch. The review continues after it. */
   readonly after?: string;
 }
 

@@ -1,4 +1,5 @@
-// What is owed when a protocol comes into force: a list of what stands against it, and the lapse of what was offered and asked for.
+// Processes that run after a protocol is enacted: one lists what conflicts with it, the other lapses forbidden offers
+// and requests.
 import type { CharterEvent } from '#community';
 import { owes, process } from '#runtime';
 import type { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './grandfathering.commands.ts';
@@ -39,7 +40,7 @@ const asked = (request: string): string => `request ${request}`;
 type Settled = { readonly data: { readonly transfer: string; readonly request?: string } };
 const settled = ({ data }: Settled): string => offered(data.transfer);
 
-/** Offers first, as a request waits while an offer answers it. */
+/** Lapses offers first, because a request cannot lapse while an offer for it is open. */
 export const lapsingForbidden = process<GrandfatheringEvent | LotEvent | RequestEvent>()({
   name: 'lapsing-forbidden',
   version: 1,

@@ -1,5 +1,5 @@
-// Grandfathering: when a protocol comes into force, what stands against it is listed: holdings stay where they are, open offers and
-// requests lapse.
+// Reviews the existing stock when a protocol comes into force. Holdings that it would forbid are listed but stay where
+// they are (they are grandfathered). Forbidden offers and requests lapse.
 import {
   bindsProducts,
   evaluate,
@@ -38,7 +38,7 @@ import { dayOf, sharingsOf } from '../limits/yield.ts';
 import { reportsAsked } from '../limits/report.ts';
 import type { CustodyTables, LotRow, RequestRow } from '../lots/material-custody.queries.ts';
 
-/** As rows show it, where something lapsed for such a reason. */
+/** The API schema of the `because` column, which names the protocol that made an offer or request lapse. */
 export const BECAUSE = {
   type: 'object',
   properties: {
@@ -56,7 +56,7 @@ export const BECAUSE = {
 
 export const HELD_AS = ['owner', 'custodian', 'owner-and-custodian'] as const;
 
-/** What a party has that it could not acquire any more. */
+/** A lot that a party owns or holds, but could no longer acquire under the new protocol. */
 export interface Holding {
   readonly lot: LotId;
   readonly material: string;
@@ -77,18 +77,21 @@ export interface Findings {
     readonly request: RequestId;
     readonly clauses: readonly string[];
   }[];
-  /** Lots that may stay where they have been `since` until `leaveBy`, or that are overdue, and judged anew then. */
+  /**
+   * Lots that have been with their holder from `since` and must be checked at `leaveBy`. Includes lots that are already
+   * overdue.
+   */
   readonly stays?: readonly { readonly lot: LotId; readonly since: Instant; readonly leaveBy: Instant }[];
-  /** Who has what a clause wants reported. */
+  /** The parties that hold material on which a clause requires reports. */
   readonly reporters?: readonly { readonly party: string; readonly clause: string }[];
-  /** What the community owns of what a clause shares out from now on. */
+  /** The community's current stock of the materials that an allocation clause now shares out. */
   readonly stock?: readonly {
     readonly clause: string;
     readonly mass: Quantity;
     readonly day: string;
     readonly since: number;
   }[];
-  /** The last lot looked at, where there are more. */
+  /** The last lot in this batch, if more lots remain to be reviewed. */
   readonly next?: LotId;
 }
 
@@ -100,7 +103,7 @@ export type GrandfatheringEvent = Event<
   Findings & {
     readonly protocol: string;
     readonly charterRevision: number;
-    /** Position of the enactment, as of which this was found. */
+    /** The log position of the enactment. The findings describe the state at that position. */
     readonly enactedAt: number;
   }
 >;
@@ -117,7 +120,7 @@ export const grandfatheringRejections = defineRejections({
   ],
 });
 
-/** Lot up to which it was looked at; `whole` when there are no more. */
+/** The review's progress. `upTo` is the last lot reviewed, and `whole` is true once all lots are done. */
 type Review = { readonly whole: boolean; readonly upTo?: LotId };
 
 const fold: Fold<GrandfatheringEvent, Review> = {
@@ -143,18 +146,18 @@ export const reviewing = decider<GrandfatheringEvent, Review>()({
   },
 });
 
-/** What one event lists at most: some milliseconds’ work for who follows the log. */
+/** The most findings in one event, so that each reader of the log can process it in a few milliseconds. */
 const MOST_LISTED = 500;
 
 export interface Stock {
   readonly tables: Pick<CustodyTables, 'lot' | 'transfer' | 'request'>;
   /** Whether a party is outside the community. */
   readonly isExternal: (party: string) => boolean;
-  /** PartyIds that take together with one. */
+  /** Returns the ids of a party's affiliates, which share its quotas. */
   readonly affiliatesOf: (party: string) => readonly string[];
 }
 
-/** Kinds by which a new text has to be held against what there is. */
+/** The kinds of clause that require a review of the existing stock when they are enacted. */
 const REVIEWED = ['untouchable', 'dwell', 'reporting', 'allocation'] as const satisfies readonly ClauseKind[];
 type Reviewed = Extract<Clause, { kind: (typeof REVIEWED)[number] }>;
 
@@ -164,7 +167,10 @@ export const isReviewed = (clause: Clause): clause is Reviewed =>
 const clausesOf = (state: CharterInForce, protocol: string): readonly Reviewed[] =>
   (inForceAs(state, protocol)?.clauses ?? []).filter(isReviewed);
 
-/** The text's clauses that keep parties out; beside it the codes of what is in force, as mandates name them. */
+/**
+ * Bindings with only this protocol's `untouchable` clauses. Other protocols are included without clauses, because a
+ * mandate can depend on one being in force.
+ */
 function keepingOut(state: CharterInForce, protocol: string): readonly Binding[] {
   const untouchable = clausesOf(state, protocol).filter(({ kind }) => kind === 'untouchable');
   return state.protocols.map(({ protocol: code, title }) => ({
@@ -176,7 +182,10 @@ function keepingOut(state: CharterInForce, protocol: string): readonly Binding[]
 
 type Goods = Pick<LotRow, 'material' | 'madeOf' | 'amount' | 'unit'>;
 
-/** Finds the protocol's clauses that would keep a lot from a party. Nothing counts as taken yet, so only a lot larger than a quota breaks it. */
+/**
+ * Returns a function that lists the protocol's clauses forbidding a party to get a lot. Quotas start unused, so only a
+ * lot larger than the whole quota breaks one.
+ */
 function denyingUnder(
   { isExternal, affiliatesOf }: Omit<Stock, 'tables'>,
   state: CharterInForce,
@@ -212,7 +221,10 @@ function denyingUnder(
 
 type Denying = ReturnType<typeof denyingUnder>;
 
-/** A request stands while it is being answered with a part that its party may still have. */
+/**
+ * The clauses that forbid a request. Returns none while the request has an open offer for a part that the party may
+ * still have.
+ */
 function denyingRequest(
   { lot, transfer }: Stock['tables'],
   denying: Denying,
@@ -225,7 +237,9 @@ function denyingRequest(
   return denying('request', goods, request.party, 'custody');
 }
 
-/** Forbidden requests for an amount of a material, as many as one event lists. Keepers can decline any others. */
+/**
+ * Finds forbidden requests for an amount of a material, up to the limit for one event. Keepers can decline the rest.
+ */
 function forbiddenAmounts(tables: Stock['tables'], denying: Denying, community: string): Findings['requests'] {
   const waiting = ['offered', 'open'].flatMap((state) => [...tables.request.scan({ holder: community, state })]);
   return waiting
@@ -238,12 +252,12 @@ function forbiddenAmounts(tables: Stock['tables'], denying: Denying, community: 
     .slice(0, MOST_LISTED);
 }
 
-/** Lots looked at between two steps: about a millisecond. */
+/** How many lots to review before pausing for other work. This takes about a millisecond. */
 const STEP = 100;
 
 /**
- * Everything of the stock that a protocol in force is to be held against, lot by lot after one, as much as one event lists. In steps between
- * which others may have their turn.
+ * Reviews the stock against a newly enacted protocol, starting after the lot `after`, until the findings fill one
+ * event. Yields regularly so that other work can run.
  */
 export function* findingsIn(
   { tables, ...parties }: Stock,
@@ -305,7 +319,7 @@ export function* findingsIn(
       if (clauses.length > 0) requests.push({ lot, request: id, clauses });
     }
     const by = leaveBy(state, { material, party: custodian, since: heldFrom }, at);
-    // What is overdue is so by the clauses of before: it is judged anew, at once.
+    // This lot became overdue under the previous clauses, so check it again immediately.
     if (row.overdue !== null) stays.push({ lot, since: heldFrom, leaveBy: by !== undefined && by < at ? by : at });
     else if (by !== undefined) stays.push({ lot, since: heldFrom, leaveBy: by });
     for (const asked of reportsAsked(
@@ -328,7 +342,10 @@ export function* findingsIn(
   return { ...found(), requests: [...requests, ...forbiddenAmounts(tables, denying, state.community)] };
 }
 
-/** Lots of the materials that the clauses are about, then products, from one on. Gives undefined for a lot that it passes over. */
+/**
+ * Yields the lots of the clauses' materials, then the products, starting after `after`. Yields undefined for each lot
+ * it skips.
+ */
 function* lotsOf(
   { lot }: Stock['tables'],
   clauses: readonly Reviewed[],

@@ -1,4 +1,4 @@
-// A refusal on record, put to the protocols once more.
+// Checks a recorded refusal against the protocols again, to verify it.
 import type { AttemptEvent } from './attempt.events.ts';
 import { defined, instantOf, type Act, type Recorded } from '#kernel';
 import type { Load, WholeLog } from '#runtime';
@@ -31,16 +31,17 @@ function deniedAgain(refusal: Recorded<AttemptEvent>, state: Lot, load: Load): D
   const taker = isUnrepresented(context.recipient, now) ? undefined : membership;
   const asked = { ...receiving(lot, passes, context), act: kind, ...defined({ taker }) };
   if (kind !== 'offer') return denied(charter, now, asked);
-  // A sale that a keeper enters is offered and accepted in one act, and is recorded as a denied offer.
+  // A keeper's sale is offered and accepted in one step but recorded as a denied offer, so check the acceptance too.
   return denied(charter, now, asked, { ...asked, act: 'acceptance' }, ...passingOn(lot, passes, context));
 }
 
 /**
- * Whether each clause and barrier that a refusal names does forbid the act. `before` ends just before the refusal. Without the lot,
- * the act is judged like a request for an amount. A refusal does not record an offer's purpose, so `false` does not prove it wrong.
+ * Whether every clause and barrier named in a refusal really forbids the transfer. `before` is the log up to just
+ * before the refusal. If the lot is absent, the transfer is checked like a request for an amount.
+ * A refusal does not record the offer's purpose, so `false` does not prove that the refusal was wrong.
  */
 export function isDeniedAgain(refusal: Recorded<AttemptEvent>, lot: Lot, before: WholeLog): boolean {
-  // Custody's contexts load nothing but folds.
+  // The cast is safe because custody's context loaders only load folds.
   const found = deniedAgain(refusal, lot, before.fold.bind(before) as Load);
   const { clauses, barriers = [] } = refusal.data;
   return (

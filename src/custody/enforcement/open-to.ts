@@ -1,11 +1,11 @@
-// What a party from outside could ask for: materials that nothing in force keeps from it, by what they are. How much it may have, and what it owes, only a request
-// tells.
+// Lists the materials that no protocol or barrier forbids an outside party to request. Quotas and overdue duties are
+// not checked here, only when the party makes a request.
 import { evaluate, stops, type Barrier, type BarrierScope, type Binding, type Clause, type Transit } from '#community';
 import type { GovernanceTables, mandatesView, SuspendedClause } from '#governance';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 
-/** Protocols and barriers that are looked at: there are never that many. */
+/** The most protocols and barriers to read. A community never has this many. */
 const MOST = 500;
 
 const bindingsIn = ({ protocol }: Pick<GovernanceTables, 'protocol'>, now: Instant): Binding[] =>

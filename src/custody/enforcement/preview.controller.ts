@@ -1,4 +1,4 @@
-// The route by which a proposal's clauses are tried on what has moved of late.
+// The API route that previews a proposal's clauses against recent movements.
 import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';

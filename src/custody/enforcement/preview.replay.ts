@@ -1,4 +1,4 @@
-// Replays the log for a preview, so that each movement is judged as things stood when it happened.
+// Replays the log for a preview, so that each movement is checked against the state at the time it happened.
 import {
   bindingsOf,
   charter,
@@ -35,7 +35,7 @@ import type { RequestEvent } from '../lots/request.events.ts';
 import { quantitiesAfter, QUANTITY_EVENTS, type QuantityEvent } from '../movements/quantities.ts';
 import type { Previewed } from './preview.ts';
 
-/** Folds of many streams, carried along in one pass over the log. */
+/** Keeps one folded state per stream, updated in a single pass over the log. */
 class Standings<E extends Event, S> {
   private readonly states = new Map<string, S>();
   private readonly fold: Fold<E, S>;
@@ -93,29 +93,29 @@ export const TYPES: readonly Told['type'][] = [
 export const isOf = <E extends Event>(types: readonly E['type'][], event: Recorded): event is Recorded<E> =>
   types.includes(event.type);
 
-/** How things stand at a place of the log, as far as clauses ask. */
+/** The state that clauses depend on, at the current position of the replay. */
 export class Ground {
   private charter: Charter = charter.initial;
 
-  /** The community's own PartyId. */
+  /** The community's own party id. */
   get community(): string {
     return this.charter.status === 'absent' ? '' : this.charter.community;
   }
 
   private readonly members = new Standings<MembershipEvent, Membership>(membership);
   private readonly parties = new Standings<PartyEvent, Party>(party);
-  /** Who has confirmed an open offer. */
+  /** The people who have confirmed each open offer, keyed by transfer id. */
   private readonly confirmed = new Map<string, string[]>();
   private readonly quantities = new Map<string, Quantity>();
   private readonly madeOf = new Map<string, readonly string[] | undefined>();
-  /** By LotId: who has it, and since when. */
+  /** Each lot's holder and the time they took it over, keyed by lot id. */
   readonly stays = new Map<string, Held>();
-  /** By PartyId: what it would have taken under the proposed quotas. */
+  /** The amounts that each party would have taken under the proposed quotas, keyed by party id. */
   private readonly taken = new Map<string, Taking[]>();
-  /** By PartyId: when it was refused what it may not have. */
+  /** The times of each party's siphon attempts, keyed by party id. */
   private readonly attempts = new Map<string, Instant[]>();
 
-  /** Takes an event in. Gives what it asks of clauses, where it is a movement. */
+  /** Applies an event. If it is a movement, returns the transfers to check against the clauses. */
   take(
     event: Recorded<Told>,
   ):
@@ -134,7 +134,10 @@ export class Ground {
     return undefined;
   }
 
-  /** The proposed clauses, beside what is in force: a mandate is in force or not, but nothing else of it is asked. */
+  /**
+   * The proposed protocol, plus the other protocols in force without their clauses. Those matter only because a mandate
+   * can depend on one being in force.
+   */
   bindings(proposed: Binding): readonly Binding[] {
     const others =
       this.charter.status === 'absent'
@@ -152,7 +155,9 @@ export class Ground {
     );
   }
 
-  /** The same movement, with what its party would have taken already under the proposed quotas. */
+  /**
+   * Adds the party's earlier siphon attempts to a check, and the amounts it would have taken under the proposed quotas.
+   */
   limited(one: Asked, { clauses }: Binding): Asked {
     const affiliatesOf = (id: string): readonly string[] => {
       const known = this.parties.of(partyStream(id));
@@ -170,7 +175,7 @@ export class Ground {
     };
   }
 
-  /** Something would have been taken under a quota. */
+  /** Counts a transfer against the party's proposed quota. */
   takes({ holder, material, quantity }: Asked, at: Instant): void {
     const mass = quantity && massOf(quantity);
     if (mass) this.taken.set(holder.id, [...(this.taken.get(holder.id) ?? []), { material, mass, at }]);

@@ -1,4 +1,4 @@
-// Shares as a preview counts them: as if the proposed clauses had come into force when the time that it looks at began.
+// Tracks shares for a preview, as if the proposed clauses had come into force at the start of the previewed period.
 import { clauseKey, isAbout, type Allocation, type Allotted, type Binding } from '#community';
 import { add, instantOf, massOf, msOf, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Drawn } from '../limits/account.events.ts';
@@ -18,7 +18,7 @@ export class PreviewedShares {
   private readonly protocol: string;
   private readonly from: Instant;
   private readonly shared: readonly { readonly clause: Allocation; readonly days: Record<string, Quantity> }[];
-  /** Lots of the community's. */
+  /** The lots that the community owns. */
   private readonly own = new Map<LotId, Owned>();
   private readonly taken = new Map<string, Drawn[]>();
   private begun = false;
@@ -29,7 +29,7 @@ export class PreviewedShares {
     this.shared = clauses.flatMap((clause) => (clause.kind === 'allocation' ? [{ clause, days: {} }] : []));
   }
 
-  /** What there is when the time begins is shared out, like what comes in after that. */
+  /** When the replay reaches the previewed period, adds the community's existing stock to the amount to share out. */
   begin(time: number): void {
     if (this.begun || time < msOf(this.from)) return;
     this.begun = true;
@@ -46,7 +46,10 @@ export class PreviewedShares {
     if (this.begun && came) this.enter({ material, mass: massOf(came) }, instantOf(event.time));
   }
 
-  /** What the community gives away with it; undefined where it does not. */
+  /**
+   * The share that this transfer would use. Undefined unless the community is giving away material that a clause shares
+   * out.
+   */
   allotted({ data: { lot, to, passes, purpose }, time }: Passing, community: string): Allotted | undefined {
     const owned = this.own.get(lot);
     if (!owned || passes !== 'ownership-and-custody' || to === community) return undefined;
@@ -69,7 +72,10 @@ export class PreviewedShares {
     return stands.length === 0 ? undefined : { to: account, of: Object.fromEntries(stands) };
   }
 
-  /** It was given away, whether a clause would have allowed it (`counts`) or not. */
+  /**
+   * Records that the community gave a lot away. It uses up a share only if `counts` is true, meaning that the clauses
+   * allow it.
+   */
   given({ data: { lot, to, passes, purpose, transfer }, time }: Passing, counts: boolean): void {
     const owned = this.own.get(lot);
     if (!owned || passes !== 'ownership-and-custody') return;

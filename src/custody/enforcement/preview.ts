@@ -1,5 +1,5 @@
-// Preview: what a proposal's clauses would have refused of what moved of late. Read from the log alone, each movement judged as things
-// stood at its own place.
+// Previews which recent movements a proposal's clauses would have refused. It reads only the log, and checks each
+// movement against the state at the time.
 import { evaluate, wordsOf, type Binding, type Clause, type Conflict, type Held } from '#community';
 import {
   isElection,
@@ -19,18 +19,18 @@ export const previewRejections = defineRejections({
   NothingToPreview: [422, 'this proposal has no clauses to preview', 'Choose one that adopts a protocol.'],
 });
 
-/** `stay`: a lot's time with somebody, over or not. */
+/** The kinds of act that a preview checks. A `stay` is the time that a lot spends with one holder, finished or not. */
 export const PREVIEWED = ['intake', 'request', 'offer', 'acceptance', 'stay'] as const;
 export type Previewed = (typeof PREVIEWED)[number];
 type ByAct = Record<Previewed, number>;
 
 export interface PreviewAsked {
   readonly proposal: string;
-  /** Code of the option, of a proposal that has several. */
+  /** The code of the option to preview, if the proposal has several. */
   readonly option?: string;
-  /** Movements from this instant on, by log time. */
+  /** The start of the previewed period, compared with each event's log timestamp. */
   readonly since: Instant;
-  /** What is somewhere still is judged by its time there until then; absent: until the last movement. */
+  /** Unfinished stays are measured up to this time. Defaults to the time of the last movement. */
   readonly until?: Instant;
 }
 
@@ -41,7 +41,7 @@ export interface PreviewCase {
   readonly act: Previewed;
   readonly lot: string | null;
   readonly material: string;
-  /** PartyIds of who would not have got it. */
+  /** Ids of the parties that would not have received the material. */
   readonly parties: readonly string[];
   /** Ids of the clauses that would have denied it. */
   readonly clauses: readonly string[];
@@ -51,14 +51,14 @@ export interface Preview {
   readonly proposal: string;
   readonly protocol: string;
   readonly since: Instant;
-  /** What happened … */
+  /** How many acts of each kind were checked. */
   readonly judged: Readonly<ByAct>;
-  /** … and how much of it would have been refused. */
+  /** How many acts of each kind would have been refused. */
   readonly refused: Readonly<ByAct>;
   readonly clauses: readonly { readonly clause: string; readonly words: string; readonly refused: number }[];
-  /** The first of them, in the order of the log. */
+  /** The first movements that would have been refused, in log order. */
   readonly cases: readonly PreviewCase[];
-  /** Clauses in force that it would be at odds with. */
+  /** The clauses in force that conflict with the proposal. */
   readonly conflicts: readonly Conflict[];
 }
 
@@ -66,7 +66,7 @@ const MOST_CASES = 50;
 
 const none = (): ByAct => ({ intake: 0, request: 0, offer: 0, acceptance: 0, stay: 0 });
 
-/** Ids of the proposed clauses that deny any of what was asked, in the order of the text. */
+/** Returns the proposed clauses that forbid any of the transfers, in the proposal's order, and the parties affected. */
 function denying(
   bindings: readonly Binding[],
   clauses: readonly Clause[],
@@ -83,7 +83,7 @@ function denying(
   return { clauses: clauses.flatMap(({ id }) => (found.has(id) ? [id] : [])), parties: [...parties] };
 }
 
-/** The text that would put clauses in force. @throws Rejection NothingToPreview */
+/** The protocol that the proposal, or its chosen option, would enact. @throws Rejection NothingToPreview */
 function proposedIn(text: ProposedText, option: string | undefined): Binding {
   const options = isElection(text.measure) ? text.measure.options : [];
   const { title, measure } = (option === undefined ? text : options.find((one) => one.option === option)) ?? text;
@@ -112,7 +112,7 @@ export const preview: Inquiry<PreviewAsked, Preview> = {
       for (const clause of found.clauses) byClause.set(clause, (byClause.get(clause) ?? 0) + 1);
       if (cases.length < MOST_CASES) cases.push(found);
     };
-    /** As if the clauses had come into force when the time looked at began. */
+    /** The proposed protocol, as if its clauses had come into force at the start of the previewed period. */
     const stands = { ...proposed, since: Object.fromEntries(clauses.map(({ id }) => [id, since])) };
     const judgeStay = (lot: string, held: Held | undefined, position: number, time: number): void => {
       if (!held || time < from) return;

@@ -1,4 +1,5 @@
-// What arrives is rarely what was offered. The giver's books are put right first, so that exactly what is accepted changes hands.
+// Handles differences between the amount offered and the amount that arrived. The giver's books are corrected first, so
+// that exactly the accepted amount changes hands.
 import {
   compare,
   convert,
@@ -15,10 +16,10 @@ import type { Arrival, LotId, TransferId } from '../lots/lot.events.ts';
 import { measured, type Movement } from '../movements/movement.ts';
 import { handoverRejections as rejections } from './rejections.ts';
 
-/** No two scales agree, and loads dry out on the way. */
+/** Small differences are tolerated, because no two scales agree and loads dry out on the way. */
 const TOLERANCE_PERCENT = 2;
 
-/** Pieces are counted, so they have to match. */
+/** Pieces can be counted exactly, so they have no tolerance. */
 export const tolerancePercent = ({ unit }: Quantity): number => (dimensionOf(unit) === 'count' ? 0 : TOLERANCE_PERCENT);
 
 export function differenceBetween(offered: Quantity, arrived: Quantity): Arrival['difference'] {
@@ -28,7 +29,7 @@ export function differenceBetween(offered: Quantity, arrived: Quantity): Arrival
   return compare(times(size, 100), times(offered, tolerancePercent(offered))) > 0 ? 'open' : 'tolerated';
 }
 
-/** What the receiver says about a load. */
+/** The receiver's report on a load. */
 export interface StatedArrival {
   readonly arrived?: Quantity;
   readonly refused?: Quantity;
@@ -36,7 +37,10 @@ export interface StatedArrival {
   readonly evidence?: readonly string[];
 }
 
-/** In the unit of the offer. @throws Rejection where the amounts cannot be right */
+/**
+ * Validates the receiver's amounts and converts them to the offer's unit. @throws Rejection if the amounts cannot be
+ * right
+ */
 export function weighedIn(
   offered: Quantity,
   stated: StatedArrival,
@@ -56,7 +60,10 @@ interface Ids {
   readonly refusedLot: LotId;
 }
 
-/** Books the difference and splits off the refused part. undefined if the receiver has said nothing about the load. */
+/**
+ * Books the difference and splits off the refused part. Returns undefined if the receiver reported nothing about the
+ * load.
+ */
 export function bookArrival(
   movement: Movement,
   { lot, transfer, refusedLot }: Ids,

@@ -1,4 +1,4 @@
-// The giver's answer to a difference.
+// The command with which a giver explains a difference between the amounts offered and received.
 import { IsBoolean } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import { OnOffer } from '../lots/lot.commands.ts';

@@ -1,4 +1,4 @@
-// The route by which a giver answers for a difference.
+// The API route for explaining a difference found on arrival.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { ExplainDifference } from './difference.commands.ts';

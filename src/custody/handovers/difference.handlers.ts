@@ -1,4 +1,4 @@
-// What an answer to a difference is decided with.
+// The command handler for explaining a difference found on arrival.
 import { handles } from '#runtime';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';

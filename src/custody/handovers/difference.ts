@@ -1,4 +1,5 @@
-// A difference beyond the tolerance waits for the giver's answer. The answer goes on record, and changes no quantity.
+// If the amount that arrived is outside the tolerance, the giver must explain the difference. The explanation is
+// recorded but changes no quantity.
 import type { Membership, PartyId } from '#community';
 import { accept, decider, describeEvents, refuse, type Act, type Event } from '#kernel';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
@@ -34,7 +35,7 @@ interface ExplainingContext extends Act {
   readonly giver: Holder | undefined;
 }
 
-/** Folds a lot's stream into the differences that are still open. */
+/** The state is the list of a lot's differences that are still unexplained. */
 export const explaining = decider<LotEvent | DifferenceEvent, readonly Difference[]>()({
   name: 'open-differences',
   initial: [],

@@ -1,4 +1,4 @@
-// The wiring for handing over loads.
+// The Nest module for handovers.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DifferenceController } from './difference.controller.ts';

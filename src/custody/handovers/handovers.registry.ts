@@ -1,4 +1,4 @@
-// What worker threads need for handing over loads.
+// Registers the handover events for worker threads.
 import type { Registered } from '#runtime';
 import { differenceEvents } from './difference.ts';
 import { photosEvents } from './photos.ts';

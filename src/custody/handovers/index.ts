@@ -1,4 +1,4 @@
-// Handing over loads, as pages need it.
+// The handover commands and checks that pages use.
 export { MATERIAL_CODE } from '../lots/material.commands.ts';
 export { tolerancePercent, weighedIn } from './arrival.ts';
 export { ExplainDifference } from './difference.commands.ts';

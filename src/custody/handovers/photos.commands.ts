@@ -1,4 +1,4 @@
-// Photos of a load that has been accepted.
+// The command for adding photos to an accepted load.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, Matches } from 'class-validator';
 import { Doc } from '#validation';
 import { OnOffer } from '../lots/lot.commands.ts';

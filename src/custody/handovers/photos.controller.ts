@@ -1,4 +1,4 @@
-// The route by which a receiver adds photos of a load.
+// The API route for adding photos to an accepted load.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { AddArrivalPhotos } from './photos.commands.ts';

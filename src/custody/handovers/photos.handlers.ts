@@ -1,4 +1,4 @@
-// What later photos of a load are decided with.
+// The command handler for adding photos to an accepted load.
 import { CommandHandler } from '@nestjs/cqrs';
 import { evidence, evidenceStream } from '#community';
 import { DeciderHandler } from '#http';

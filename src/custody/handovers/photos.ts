@@ -28,11 +28,11 @@ export const photosEvents = describeEvents<PhotosEvent>({
 interface AddingContext extends Act {
   readonly membership: Membership;
   readonly receiver: Holder | undefined;
-  /** The command's hashes that are not on file. */
+  /** The hashes in the command for which no evidence has been uploaded. */
   readonly unfiled: readonly string[];
 }
 
-/** Folds a lot's stream into its accepted handovers, each with the photos it has. */
+/** The state is the list of a lot's accepted handovers, each with its photos. */
 export const addingPhotos = decider<LotEvent | PhotosEvent, readonly Photos[]>()({
   name: 'arrival-photos',
   initial: [],

@@ -1,7 +1,7 @@
-// What is refused when loads are requested, weighed on arrival and answered for.
+// Rejections for requesting loads, weighing them on arrival and explaining differences.
 import { defineRejections } from '#kernel';
 
-/** Of one load. */
+/** The most photos that one handover can have. */
 export const MOST_PHOTOS = 10;
 
 export const handoverRejections = defineRejections({

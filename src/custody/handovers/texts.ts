@@ -1,4 +1,4 @@
-// Words for handing over loads.
+// Texts for handing over loads.
 export const handovers = {
   back: 'Back to the lot',
   acts: {

@@ -1,4 +1,5 @@
-// Where a holder may put material. It enters or leaves the community only by a handover, which protocols can judge.
+// Checks where a holder may move material. Entering or leaving the community takes a handover, so that the protocols
+// apply.
 import { charter, CHARTER_STREAM } from '#community';
 import type { Load } from '#runtime';
 import { isOutside, loadHolder, type Holder } from '../lots/holder.ts';
@@ -7,7 +8,7 @@ import { heapRejections } from './rejections.ts';
 
 export interface Destination {
   readonly place: Place;
-  /** Whose place it is. */
+  /** The party that the place belongs to. */
   readonly host: Holder | undefined;
 }
 
@@ -19,7 +20,10 @@ export function loadDestination(id: string | null | undefined, load: Load): Dest
   };
 }
 
-/** @throws Rejection PlaceIsInOtherHands */
+/**
+ * Returns the destination if the holder may move material there without a handover. @throws Rejection
+ * PlaceIsInOtherHands
+ */
 export function placeFor(holder: Holder, { place, host }: Destination): Place {
   if (host && host.id !== holder.id && [host, holder].some(isOutside)) throw heapRejections.PlaceIsInOtherHands();
   return place;

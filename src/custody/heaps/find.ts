@@ -1,4 +1,5 @@
-// Finding and recovering: a lot gains material that was not on the books, or that had been taken from it.
+// Decides on finds and recoveries. A find adds material that was not on the books. A recovery brings back stolen
+// material.
 import type { PartyId } from '#community';
 import {
   accept,
@@ -22,7 +23,7 @@ import { oneAct, workOn, type InHand } from './heap.ts';
 import type { RecordFind, RecoverTaken } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';
 
-/** What was taken from a lot and has not come back, by who owned it at the time. */
+/** The amounts stolen from a lot and not yet recovered, keyed by the owner at the time of the theft. */
 type Missing = Readonly<Record<PartyId, Quantity>>;
 
 export const missingFold: Fold<AnyLotEvent, Missing> = {
@@ -41,7 +42,7 @@ interface FindContext extends InHand {
   readonly missing: Missing;
 }
 
-/** Protocols judge material that turns up as they judge an intake. */
+/** Found or recovered material is checked against the protocols like an intake. */
 function assertMayHaveMore(lot: HeldLot, context: FindContext): void {
   if (!canHold(context.intake.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
   const denied = deniedIntake(lot, { ...context, ...context.intake });
@@ -61,7 +62,9 @@ export const finding = decider<AnyLotEvent, null>()({
       return accept(...movement.events);
     },
 
-    /** Booked against `taken`, so that this total is always what is still missing. */
+    /**
+     * A recovery is booked with the cause `taken`, so that the total for `taken` is always the amount still missing.
+     */
     RecoverTaken(command: RecoverTaken, _, context: FindContext) {
       const movement = workOn(command, context);
       const lot = movement.lot(command.lot);

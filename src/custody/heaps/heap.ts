@@ -1,4 +1,4 @@
-// Splitting, merging and moving: the holder rearranges material, and there is as much of it as before.
+// Decides on splitting, merging and moving lots. None of these changes the holder or the total amount.
 import { accept, decider, type Act } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
@@ -10,13 +10,13 @@ import { heapRejections } from './rejections.ts';
 
 export type InHand = MovementContext & Act;
 
-/** Each act has a stream of its own, so there is nothing to fold. */
+/** Each command appends to a new stream, so there is no state to fold. */
 export const oneAct = { name: 'heap-act', initial: null, evolve: () => null };
 
-/** The first part has the id that the acknowledgement names. */
+/** The id of a part that is split off. The first part gets the id that is returned to the caller. */
 export const partId = (act: Act, index = 0): LotId => (index === 0 ? act.newId() : act.newId(`part ${index}`));
 
-/** Begins a movement of a lot that the actor has in hand. */
+/** Starts a movement, after checking that the actor acts for the lot's holder and that the lot is free to change. */
 export function workOn({ lot, occurredAt }: ActOnLot, context: InHand): Movement {
   const movement = new Movement(context, context.lots, occurredAt);
   assertInHand(movement.lot(lot), context);

@@ -1,4 +1,4 @@
-// Routes for splitting, merging, moving and writing off lots.
+// API routes for splitting, merging, moving and writing off lots.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { MergeLots, MoveLot, RecordFind, RecoverTaken, SplitLot, WriteOff } from './heaps.commands.ts';

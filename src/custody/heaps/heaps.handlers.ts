@@ -1,4 +1,4 @@
-// What acts on heaps are decided with.
+// Command handlers for splitting, merging, moving and writing off lots, and for finds and recoveries.
 import type { Act } from '#kernel';
 import { handles, type CommandBinding } from '#runtime';
 import { loadIntake } from '../lots/intake.ts';

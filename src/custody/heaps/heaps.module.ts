@@ -1,4 +1,4 @@
-// The wiring for splitting, merging and writing off lots.
+// The Nest module for splitting, merging and writing off lots.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { HeapsController } from './heaps.controller.ts';

@@ -1,4 +1,4 @@
-// Reading about heaps: thefts, places, and which lots could be merged.
+// Queries for thefts, places and lots that could be merged.
 import { paging, visiblePage, type PageOf } from '#community';
 import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -11,10 +11,13 @@ export type HeapTables = ReaderOf<Tables>;
 export type TheftRow = Read<Tables['theft']['columns']> & { readonly taken: Quantity; readonly missing: Quantity };
 export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
 
-/** Members, and whoever owned or held the lot at the time. */
+/** A theft is visible to members, and to the parties that owned or held the lot at the time. */
 const audience = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian);
 
-/** A lot's row names only the source of its first load, so pages ask this before they show it. */
+/**
+ * Whether a lot contains several loads. Pages check this before showing a lot's source, which is only that of its first
+ * load.
+ */
 export const isMixed = ({ mixed }: HeapTables, lot: string): boolean => mixed.get(lot) !== undefined;
 
 export const thefts = ({ theft }: HeapTables, viewer: Viewer, page: PageOf): Page<TheftRow> =>
@@ -35,7 +38,7 @@ export function theftOf(
 
 export const seesPlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));
 
-/** The newest lots that could go into a heap. */
+/** The newest lots that could be merged into the heap. */
 export function mergeable({ lot }: CustodyTables, heap: LotRow, limit: number): readonly LotRow[] {
   const { material, owner, custodian, model } = heap;
   if (model === 'identity-preserved') return [];

@@ -1,4 +1,4 @@
-// What worker threads need for splitting, merging and writing off lots.
+// Registers the heaps view for worker threads.
 import type { Registered } from '#runtime';
 import { heapsView } from './heaps.view.ts';
 

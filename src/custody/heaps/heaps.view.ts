@@ -1,4 +1,4 @@
-// Which lots hold several loads, and what was taken without right.
+// The view of thefts, and of the lots that contain several loads.
 import { instantOf, isNegative, isPositive, negated, subtract, type Quantity, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { MovementEvent, QuantityBooked } from '../movements/movement.events.ts';
@@ -17,7 +17,7 @@ const tables = {
     taken: 'json',
     missing: 'json',
   }),
-  /** By position: correcting one of these changes what is missing, but not what was taken. */
+  /** Recoveries, keyed by log position. Correcting a recovery changes the amount missing, but not the amount taken. */
   recovery: temporal({ lot: 'text' }),
 };
 
@@ -30,7 +30,7 @@ function entryOf({ data, actor, time }: Recorded<QuantityBooked>) {
   return { lot, owner, custodian, reason: data.reason || null, by: actor, at: occurredAt };
 }
 
-/** Thefts from the same lot and owner add up. One that is struck out was never an incident. */
+/** Thefts from the same lot and owner are added up in one row. The row is removed if they are all struck out. */
 function noteTheft({ theft, recovery }: Rows, event: Recorded<QuantityBooked>): void {
   const { lot, owner, material, change, corrects } = event.data;
   const key = theftKey(lot, owner);

@@ -1,4 +1,4 @@
-// What pages need for splitting, merging and writing off lots.
+// The heap commands, queries and view that pages use.
 export * from './heaps.commands.ts';
 export * from './heaps.queries.ts';
 export * from './operations.ts';

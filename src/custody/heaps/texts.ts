@@ -1,4 +1,4 @@
-// Words for splitting, merging and writing off lots.
+// Texts for splitting, merging and writing off lots.
 export const heaps = {
   acts: {
     LotSplit: 'Split a lot',

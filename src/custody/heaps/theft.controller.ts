@@ -1,4 +1,4 @@
-// The route that lists what was taken without right.
+// The API route that lists thefts.
 import { Controller, Get } from '@nestjs/common';
 import {
   answer,

@@ -1,4 +1,4 @@
-// Writing off: material is used up, disposed of, lost, or taken without right.
+// Decides on write-offs: material that was used up, disposed of, lost or stolen.
 import { accept, decider, defined, negated } from '#kernel';
 import { actsFor } from '../lots/holder.ts';
 import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
@@ -33,7 +33,7 @@ export const writingOff = decider<AnyLotEvent, null>()({
       if (isEmpty(lot) && !command.quantity) throw movementRejections.LotIsEmpty({ lot: lot.lot });
       assertJustified(command, lot, context);
       const gone = command.quantity ? measured(command.quantity) : lot.quantity;
-      // A part that was taken becomes a lot of its own, so that it stays its owner's whoever gets the rest.
+      // A stolen part becomes a separate lot, so that it keeps its owner even if the rest changes hands.
       const from = cause === 'taken' && movement.hasMoreThan(lot.lot, gone) ? partId(context) : lot.lot;
       if (from !== lot.lot) movement.split(lot.lot, from, gone);
       movement.book(from, { cause, change: negated(gone), ...defined({ operation, reason }) });

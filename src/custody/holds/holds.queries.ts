@@ -1,4 +1,4 @@
-// Reading holds, and the lots that they cover.
+// Queries for holds and the lots that they cover.
 import { isHolding, needsVoteUntil } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
@@ -9,16 +9,19 @@ import { liesAt } from './on-hold.ts';
 export type HoldTables = ReaderOf<typeof holdsView.tables>;
 export type HoldRow = NonNullable<ReturnType<HoldTables['hold']['get']>>;
 
-/** Lots without a place are searched for by their location. */
+/** The most lots to find by location name. This search finds the lots that have no registered place. */
 const MOST_BY_NAME = 500;
 
-/** Those that stand, and those that only a vote can repeat. A place has at most one, so there are few. */
+/**
+ * The holds that are active, or were ordered so recently that only a vote can repeat them. There is at most one per
+ * place.
+ */
 export const recentHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
   [...hold.scan()].filter((row) => now < needsVoteUntil(row));
 
 const movedUnder = ({ moved }: HoldTables, lot: string) => (moved.get(lot)?.holds ?? []) as readonly string[];
 
-/** The hold on a lot that ends last; undefined if the lot is free. */
+/** The lot's active hold that ends last, or undefined if it has none. */
 export function holdOfLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {
   const moved = movedUnder(tables, lot.key);
   return [...tables.hold.scan()]
@@ -26,7 +29,7 @@ export function holdOfLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRo
     .toSorted((a, b) => b.until.localeCompare(a.until))[0];
 }
 
-/** The lots that a hold covers while it stands: those still at its site, and those moved to safety. */
+/** The lots that an active hold covers: those still at its site, and those moved to safety. */
 export function lotsOnHold(tables: HoldTables, { lot }: CustodyTables, hold: HoldRow) {
   const lists = [
     ...(hold.place === null ? [] : [{ place: hold.place }]),

@@ -1,4 +1,4 @@
-// Holds, and the lots that were moved to safety under them.
+// The view of holds, and of the lots that were moved to safety during a hold.
 import type { HoldEvent } from '#community';
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
@@ -20,7 +20,7 @@ const tables = {
     },
     [['incident'], ['place'], ['facility']],
   ),
-  /** By lot. */
+  /** The holds under which each lot was moved to safety, keyed by lot id. */
   moved: temporal({ holds: 'json' }),
 };
 

@@ -1,4 +1,4 @@
-// Which lots a hold covers, and the refusal that they meet. Every step of a movement, every offer and every handover asks here.
+// Finds the holds that cover a lot, and builds the rejection. Every movement, offer and handover runs this check.
 import { holdRejections, isHolding, type Charter, type Hold, type HoldSite } from '#community';
 import { defined, type Instant, type Rejection } from '#kernel';
 import type { HeldLot } from '../lots/lot.ts';
@@ -14,11 +14,13 @@ interface Moment {
   readonly now: Instant;
 }
 
-/** As in a count, a lot without a place is wherever its location says. */
+/**
+ * Whether a lot is at a hold's site. A lot without a registered place is matched by location name, as in a stock count.
+ */
 export const liesAt = (lot: Whereabouts, site: HoldSite & { readonly location: string }): boolean =>
   lot.custodian === site.facility || (lot.place ? lot.place === site.place : lot.location === site.location);
 
-/** The holds on a lot: where it lies, and where it was moved to safety from. */
+/** The active holds on the lot's current site, and on any site from which it was moved to safety. */
 export const holdsOn = (lot: HeldLot, { charter, now }: Moment): readonly Hold[] =>
   charter.status === 'absent'
     ? []
@@ -26,7 +28,7 @@ export const holdsOn = (lot: HeldLot, { charter, now }: Moment): readonly Hold[]
         (hold) => isHolding(hold, now) && (lot.movedUnder?.includes(hold.hold) || liesAt(lot, hold)),
       );
 
-/** Names the hold that ends last. undefined if the lot is free. */
+/** The `LotOnHold` rejection for the hold that ends last, or undefined if the lot is not on hold. */
 export function refusalByHold(lot: HeldLot, moment: Moment): Rejection | undefined {
   const [last] = holdsOn(lot, moment).toSorted((a, b) => b.until.localeCompare(a.until));
   if (!last) return undefined;

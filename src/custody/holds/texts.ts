@@ -1,4 +1,4 @@
-// Lots on hold.
+// Texts for lots on hold.
 export const holds = {
   onHold: 'On hold.',
   orderedBy: (name: string, place: string, until: string) => `${name} put the lots at ${place} on hold until ${until}.`,

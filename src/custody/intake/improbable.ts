@@ -1,20 +1,20 @@
-// Loads that are more likely a slip than a fact: over 40 tonnes net, or over a hundred times what the material usually brings.
+// Spots loads that are probably typing mistakes: over 40 tonnes net, or over a hundred times the material's usual load.
 import { compare, convert, dimensionOf, inBaseUnit, times, type Quantity, type Unit } from '#kernel';
 import { loadsKey, type YardTables } from './yard.view.ts';
 
 const HEAVIEST: Quantity = { amount: '40', unit: 'TNE' };
 const TIMES_THE_USUAL = 100;
-/** Fewer loads than this say nothing about what is usual. */
+/** The minimum number of earlier loads needed to work out a usual load. */
 const FEWEST_LOADS = 3;
 
 export interface LoadLimit {
-  /** The most that is recorded without a question. */
+  /** The largest load that is recorded without asking for confirmation. */
   readonly limit: Quantity;
-  /** The usual load, if the limit comes from it. */
+  /** The usual load, if the limit is based on it. */
   readonly usual?: Quantity;
 }
 
-/** The median of the latest loads, so that one slip does not make the next one look normal. */
+/** The median of the latest loads. Unlike the mean, it is not skewed by a single typing mistake. */
 export function usualLoad({ loads }: Pick<YardTables, 'loads'>, material: string, unit: Unit): Quantity | undefined {
   const amounts = (loads.get(loadsKey(material, unit))?.amounts ?? []) as readonly string[];
   if (amounts.length < FEWEST_LOADS) return undefined;

@@ -1,4 +1,4 @@
-// What pages need for taking loads in.
+// The intake commands, events, view and checks that pages use.
 export * from './improbable.ts';
 export * from './intake.commands.ts';
 export * from './intake.events.ts';

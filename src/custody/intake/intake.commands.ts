@@ -1,4 +1,4 @@
-// Commands of the yard.
+// Commands for taking in loads, and for tares and open matters.
 import { IsBoolean, IsIn, IsUUID, Matches, ValidateIf } from 'class-validator';
 import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';

@@ -1,4 +1,4 @@
-// Routes of the yard: loads, tares and open matters.
+// API routes for taking in loads, and for tares and open matters.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { paging } from '#community';

@@ -1,4 +1,5 @@
-// What the yard records besides lots: how a load was weighed, what vehicles weigh empty, and where the books and the yard disagree.
+// Intake events: how a load was weighed, the empty weights of vehicles, and open matters where the books and the yard
+// disagree.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
@@ -10,10 +11,10 @@ export type LoadTakenIn = Event<
     readonly owner: PartyId;
     readonly custodian: PartyId;
     readonly into?: LotId;
-    /** What the scale showed, if a tare was taken off. */
+    /** The scale's reading, if a tare was subtracted. */
     readonly gross?: Quantity;
     readonly tare?: Quantity;
-    /** The keeper vouched for the amount, however improbable. */
+    /** The keeper confirmed that the amount is right, even if it looks improbable. */
     readonly confirmed?: true;
   }
 >;

@@ -1,4 +1,4 @@
-// The streams that the yard's commands read and write.
+// Command handlers for loads, tares and open matters.
 import { material, materialStream } from '#community';
 import { handles, type CommandBinding } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
@@ -14,7 +14,7 @@ import { yardView } from './yard.view.ts';
 
 export const intakeBindings: readonly CommandBinding[] = [
   handles(takingIn, [TakeInLoad], {
-    // Loads for the same heap queue on one stream instead of racing for it.
+    // Loads for the same heap share a stream, so that they are queued instead of conflicting with each other.
     stream: ({ into }, act) => loadsStream(into ?? act.newId()),
     async context(command, load, act) {
       const {

@@ -1,4 +1,4 @@
-// The wiring for taking loads in.
+// The Nest module for intake.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { IntakeController } from './intake.controller.ts';

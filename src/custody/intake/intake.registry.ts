@@ -1,4 +1,4 @@
-// What worker threads need for taking loads in.
+// Registers the intake events and the yard view for worker threads.
 import type { Registered } from '#runtime';
 import { intakeEvents } from './intake.events.ts';
 import { yardView } from './yard.view.ts';

@@ -1,4 +1,5 @@
-// Taking in a load. It always becomes a lot of its own first, so that it can be traced and corrected after it has gone into a heap.
+// Decides on taking in a load. Every load first becomes its own lot, so that it can still be traced and corrected after
+// it is merged into a heap.
 import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '#kernel';
 import { placeFor, type Destination } from '../heaps/destination.ts';
 import { registration, type IntakeContext } from '../lots/intake.ts';
@@ -15,7 +16,7 @@ import { intakeRejections as rejections } from './rejections.ts';
 export const loadsStream = (heap: string): string => `loads-${heap}`;
 
 interface LoadContext extends IntakeContext, Destination {
-  /** The new lot, and the heap if there is one. */
+  /** The new lot, and the heap that it goes into, if any. */
   readonly lots: readonly Lot[];
   readonly usual: Quantity | undefined;
 }

@@ -1,4 +1,5 @@
-// An open matter: material has moved, but its entry was refused. It changes no quantity, and stays until somebody says what was done.
+// An open matter records that material moved although its entry was refused. It changes no quantity, and stays open
+// until somebody records what was done about it.
 import { communityRejections } from '#community';
 import { accept, decider, defined, quantity, refuse, type Act } from '#kernel';
 import type { Material } from '../lots/material.ts';
@@ -16,7 +17,7 @@ export const matters = decider<MatterEvent, Matter>()({
   initial: 'absent',
   evolve: (_, { type }) => (type === 'MatterOpened' ? 'open' : 'resolved'),
   decide: {
-    /** The lot and the party are recorded as stated: a wrong one may be the very reason for the refusal. */
+    /** The lot and the party are not validated, because a wrong one may be the reason why the entry was refused. */
     OpenMatter(command: OpenMatter, _, act: Act & { readonly material: Material }) {
       const {
         kind,

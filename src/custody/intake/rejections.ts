@@ -1,4 +1,4 @@
-// What the yard refuses.
+// Rejections of intake commands.
 import { defineRejections } from '#kernel';
 
 export const intakeRejections = defineRejections({

@@ -1,4 +1,5 @@
-// The list of empty weights. A load records the weight itself, so changing the list changes no load.
+// The list of tares (empty weights of vehicles and containers). Each load stores its own tare, so editing the list
+// changes no load.
 import { accept, decider, massOf, refuse, type Act } from '#kernel';
 import { measured } from '../movements/movement.ts';
 import type { RecordTare, RemoveTare } from './intake.commands.ts';

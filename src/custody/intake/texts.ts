@@ -1,4 +1,4 @@
-// Words of the yard. The keeper's phone loads this file, so it imports nothing.
+// Texts for the yard. The keeper's phone loads this file, so it imports nothing.
 export const intake = {
   locale: 'en-GB',
   acts: {

@@ -1,13 +1,13 @@
-// The yard: the latest loads of each material, what each keeper chose last, tares and open matters.
+// The yard view: each material's latest loads, each keeper's recent choices, tares and open matters.
 import { inBaseUnit, instantOf, type Unit } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { IntakeEvent } from './intake.events.ts';
 
 const tables = {
-  /** By `loadsKey`: the latest amounts, in the base unit. */
+  /** The latest loads' amounts in the base unit, keyed by `loadsKey`. */
   loads: temporal({ amounts: 'json' }),
-  /** By person, the latest first. */
+  /** Each person's last place, and their recent sources and heaps, newest first. */
   habit: temporal({ place: 'text?', sources: 'json', heaps: 'json' }),
   tare: temporal({ name: 'text', amount: 'text', unit: 'text' }),
   matter: temporal(

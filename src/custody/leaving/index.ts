@@ -1,2 +1,2 @@
-// What other modules may use to ask whether material may leave.
+// Exports the check of whether a lot may leave the community.
 export * from './leaving.ts';

@@ -1,4 +1,4 @@
-// May this leave? Puts a handover to an outsider through the real decisions, and records nothing.
+// Checks whether lots may leave the community, with a dry run of a handover to an outsider. Nothing is recorded.
 import { appliesTo, barriersRaised, bindingsOf, keepsIn, materialsWithin, type Charter, type Clause } from '#community';
 import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, type Rejection } from '#kernel';
 import type { Inquiry, Load, WholeLog } from '#runtime';
@@ -14,29 +14,30 @@ import { loadAcceptance, loadOffer, type TransferContext } from '../lots/transfe
 import { judgeOffer } from '../lots/transfer.ts';
 
 /**
- * Why a lot may leave or not. `depends`: a barrier or a rule can stop some outsiders, and nobody said who is taking it.
- * `not-for-sale`: custody may pass but ownership may not, and no offer says which is meant.
+ * The reasons why a lot may or may not leave.
+ * `depends`: a barrier or clause stops some outsiders, and no recipient was named.
+ * `not-for-sale`: custody may pass but ownership may not, and there is no offer to say which is intended.
  */
 export const LEAVING_GROUNDS = ['refused', 'depends', 'not-for-sale', 'free', 'offered', 'handed-over'] as const;
 
 export interface LotLeaving {
   readonly lot: string;
   readonly ground: (typeof LEAVING_GROUNDS)[number];
-  /** Who would take it; null for any outsider. */
+  /** The recipient's id, or null for any outsider. */
   readonly to: string | null;
   readonly refusal: ReturnType<Rejection['toJSON']> | null;
 }
 
 interface LeavingAsked {
   readonly lots: readonly string[];
-  /** By default, the outsider who has the lot or was offered it. */
+  /** The recipient. Defaults to the outsider who holds the lot or was offered it. */
   readonly to?: string;
   readonly now: Instant;
 }
 
 const NIL = '00000000-0000-0000-0000-000000000000';
 
-/** As `to`, it stands for somebody who is not registered. */
+/** Pass this as `to` to check for a recipient who is not registered. */
 export const ANY_OUTSIDER = NIL;
 
 /** An outsider with no exemption, no quota and no history. */
@@ -55,7 +56,10 @@ const STRANGER: Holder = {
   },
 };
 
-/** Offer and acceptance, as the lot's open offer has them if it is to the same party. Otherwise as `passes` says. */
+/**
+ * Dry-runs an offer and its acceptance. Uses the terms of the lot's open offer if it is to the same party, and
+ * otherwise `passes`.
+ */
 function refusalOfHandover(lot: HeldLot, to: string, passes: Passes, load: Load, act: Act): Rejection | undefined {
   const { offer, ...unoffered } = lot;
   const open = offer?.to === to ? offer : undefined;
@@ -73,7 +77,10 @@ function refusalOfHandover(lot: HeldLot, to: string, passes: Passes, load: Load,
   return by && denial(by);
 }
 
-/** The clauses allowed the handover when it was made. A barrier raised since still stops goods that remain ours. */
+/**
+ * Checks only the barriers, since the clauses already allowed the handover. A newer barrier still stops goods that the
+ * community owns.
+ */
 function refusalAfterHandover(lot: HeldLot, context: TransferContext): Rejection | undefined {
   const { material, madeOf } = lot;
   const { charter, custodian: holder, now } = context;
@@ -82,7 +89,7 @@ function refusalAfterHandover(lot: HeldLot, context: TransferContext): Rejection
   return by?.barriers && denial({ ...by, clauses: [] });
 }
 
-/** Whether a clause can refuse a known outsider what it allows a stranger. */
+/** Whether a clause could refuse a particular outsider although it allows an unknown one. */
 function dependsOnTaker(clause: Clause): boolean {
   if (clause.kind === 'barrier-response' || clause.kind === 'reporting') return Boolean(clause.closes);
   return clause.kind === 'untouchable' || clause.kind === 'dwell';
@@ -114,7 +121,10 @@ function judge(lot: HeldLot, asked: string | undefined, load: Load, act: Act): L
   return answer(refusalOf('ownership-and-custody')?.name === 'DeniedByProtocol' ? 'not-for-sale' : 'free');
 }
 
-/** Custody's contexts load nothing but folds. Each is read once, however many lots a container has. */
+/**
+ * A loader that reads each fold from the log only once, however many lots are checked. Custody's contexts need only
+ * folds.
+ */
 function loadFrom(log: WholeLog): Load {
   const states = new Map<string, unknown>();
   const load: WholeLog['fold'] = <E extends Event, S>(fold: Fold<E, S>, stream: string) => {

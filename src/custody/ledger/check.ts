@@ -1,4 +1,5 @@
-// Checks custody from events alone. After every event, the entries must agree with the lots as commands see them.
+// Audits custody using only the events. After each event, the ledger entries must match the lot state that commands
+// use.
 import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '#kernel';
 import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
@@ -6,11 +7,11 @@ import { accountKey, differenceOf, posted, postingsOf, type Account, type Holdin
 import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 
 export interface CustodyCheck {
-  /** How many events moved material or passed it on. */
+  /** How many events moved material or changed its owner or holder. */
   readonly events: number;
   readonly lots: number;
   readonly accounts: readonly Account[];
-  /** The first fault. The check stops there, because everything after it rests on wrong figures. */
+  /** The first fault found. The audit stops there, because all later figures would be wrong too. */
   readonly fault?: { readonly position: number; readonly problem: string };
 }
 
@@ -44,7 +45,7 @@ function problemOf(entry: Entry, before: HeldLot | undefined, after: HeldLot): s
   return isNegative(has) ? `is below zero, at ${shown(has)}` : undefined;
 }
 
-/** Enters an event in the books, and says what is wrong with it, if anything. */
+/** Applies an event to the books. Returns a description of the inconsistency, if there is one. */
 function enter({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
   const changed = new Map<string, Account>();
   for (const entry of entriesOf(event)) {
@@ -75,8 +76,9 @@ function enter({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>
 }
 
 /**
- * @param events from the start of the log, in order; other types than `LEDGER_EVENTS` are skipped
- * @param foldOf folds one lot's own stream. If given, every lot is compared with it at the end, which finds events that missed their lot.
+ * @param events All events from the start of the log, in order. Types outside `LEDGER_EVENTS` are skipped.
+ * @param foldOf Folds a lot's own stream. If given, each lot is compared with the result, to catch events missing from
+ * that stream.
  */
 export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) => Lot): CustodyCheck {
   const books: Books = { lots: new Map(), lineages: new Map(), accounts: new Map() };

@@ -1,4 +1,5 @@
-// Entries: what each event means for each lot that it concerns. The trace, the accounts and the exports are all read from them.
+// Turns events into ledger entries, one for each lot affected. Traces, accounts and exports are all built from these
+// entries.
 import { inBaseUnit, negated, type Quantity, type Unit } from '#kernel';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import { CAUSES } from '../movements/movement.events.ts';
@@ -31,15 +32,15 @@ export const LEDGER_EVENTS = [
 ] as const;
 export type LedgerEvent = Extract<AnyLotEvent, { type: (typeof LEDGER_EVENTS)[number] }>;
 
-/** Quantities are in the base unit of their dimension. */
+/** One event's effect on one lot. Quantities are in the base unit of their dimension. */
 export interface Entry {
   readonly lot: string;
   readonly kind: EntryKind;
   readonly owner: string;
   readonly custodian: string;
-  /** Signed. Absent, like `balance`, if the lot's quantity stays the same. */
+  /** Negative for a decrease. Both `change` and `balance` are left out if the quantity stays the same. */
   readonly change?: Quantity;
-  /** What the event says is in the lot afterwards. */
+  /** The lot's quantity afterwards, according to the event. */
   readonly balance?: Quantity;
   readonly otherLot?: string;
   readonly formerOwner?: string;
@@ -52,7 +53,7 @@ const changed = (change: Quantity, balance: Quantity) => ({ change: inBaseUnit(c
 
 const handsOf = ({ lot, owner, custodian }: Omit<Entry, 'kind'>) => ({ lot, owner, custodian });
 
-/** A split or a merge makes two entries: first for the lot that gives, then for the lot that gets. */
+/** A split or merge produces two entries: first for the source lot, then for the receiving lot. */
 export function entriesOf({ type, data }: LedgerEvent): readonly Entry[] {
   const { lot } = data;
   switch (type) {

@@ -1,4 +1,4 @@
-// A history as a GS1 EPCIS 2.0 document. A lot is a class of objects, identified by the address on its label.
+// Exports a history as a GS1 EPCIS 2.0 document. Each lot is an EPCIS object class, identified by the URL on its label.
 import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
 import { TURN } from './flows.ts';
@@ -9,15 +9,17 @@ import { ledgerRejections } from './rejections.ts';
 const MOST_ENTRIES = 20_000;
 
 export interface Publisher {
-  /** The service's public address. */
+  /** The service's public URL. */
   readonly url: string;
   readonly timeZone: string;
   readonly now: Instant;
 }
 
 /**
- * The nearest business step in GS1's Core Business Vocabulary (CBV) 2.0. `biolithic:kind` has the exact one. The CBV has no step
- * for using up, losing or recycling a quantity: its `decommissioning` is for the identifiers of single objects, not for lots.
+ * Maps each entry kind to the closest business step in GS1's Core Business Vocabulary (CBV) 2.0. The exact kind is
+ * exported as `biolithic:kind`.
+ * The CBV has no step for using up, losing or recycling a quantity. Its `decommissioning` applies to single objects,
+ * not to lots.
  */
 const BUSINESS_STEPS: Readonly<Record<EntryKind, string>> = {
   intake: 'collecting',
@@ -40,16 +42,19 @@ const BUSINESS_STEPS: Readonly<Record<EntryKind, string>> = {
 
 const urn = (id: string): string => `urn:uuid:${id}`;
 const isDecrease = ({ amount }: EntryRow): boolean => amount.startsWith('-');
-/** Both entries of a split or merge are one event, whichever lot's history is asked for. */
+/**
+ * The source lot of a split or merge. Both entries use it for their event id, so the id is the same in either lot's
+ * history.
+ */
 const givingLot = (row: EntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
 const sizeOf = ({ amount, balance }: EntryRow): string => (amount === '0' ? balance : amount.replace('-', ''));
 
-/** D1 to D12 end the material. Recovery (R) does not, and D13 to D15 only prepare it for disposal. */
+/** Codes D1 to D12 destroy the material. Recovery (R) codes do not, and D13 to D15 only prepare it for disposal. */
 const FINAL_DISPOSAL = /^D([1-9]|1[0-2])$/;
 
 function businessStep(row: EntryRow): { readonly bizStep: string; readonly disposition?: string } {
   const kind = row.kind as EntryKind;
-  // A correction changes a figure: nothing is made, destroyed or stolen a second time.
+  // A correction only changes a figure, so it must not repeat the business step of the corrected entry.
   if (row.corrects !== null) return { bizStep: 'other' };
   if (row.run !== null) return { bizStep: BUSINESS_STEPS.made };
   if (row.count !== null) return { bizStep: 'stock_taking' };
@@ -60,9 +65,12 @@ function businessStep(row: EntryRow): { readonly bizStep: string; readonly dispo
     : { bizStep: 'receiving', disposition: 'available' };
 }
 
-/** Where the material is afterwards, unless it has left the books. A place that is not registered is known by its holder and name. */
+/**
+ * The material's location afterwards, unless it has left the books. An unregistered place gets an id derived from its
+ * holder and name.
+ */
 function businessLocation({ entry }: LedgerTables, row: EntryRow): object {
-  // The second entry of a split or merge is that of the lot that gets the material.
+  // The second entry of a split or merge belongs to the receiving lot.
   const arrival = row.otherLot === null ? row : entry.get(`${row.since}.1`);
   if (!arrival || isDecrease(arrival)) return {};
   const { place, custodian, location } = arrival;
@@ -87,7 +95,7 @@ function handover({ owner, custodian, formerOwner, formerCustodian }: EntryRow):
 
 function whatHappened(row: EntryRow, url: string): object {
   const { lot, kind, unit, otherLot, run, container } = row;
-  // The standard counts pieces by leaving out the unit.
+  // In EPCIS, a quantity without a unit is a number of pieces.
   const listOf = (id: string) => [
     { epcClass: `${url}/lots/${id}`, quantity: Number(sizeOf(row)), ...(unit !== 'H87' && { uom: unit }) },
   ];
@@ -112,7 +120,7 @@ function whatHappened(row: EntryRow, url: string): object {
   return { type: 'ObjectEvent', action: isDecrease(row) ? 'DELETE' : 'ADD', quantityList: listOf(lot) };
 }
 
-/** What the standard has no field for, and the amount as an exact decimal. */
+/** Extension fields for the data that EPCIS has no field for, including the amount as an exact decimal. */
 function extensions(row: EntryRow): object {
   const { since: position, kind, material, provenance, ticket, reason, operation, corrects } = row;
   const parties = { owner: urn(row.owner), custodian: urn(row.custodian) };
@@ -142,7 +150,7 @@ function eventOf(tables: LedgerTables, row: EntryRow, url: string, zone: Intl.Da
     recordTime: row.recordedAt,
     ...businessStep(row),
     ...defined({
-      // The two lots of a merge may lie at different places.
+      // A merge has no read point, because its two lots may be at different places.
       readPoint: row.place === null || row.kind === 'merged' ? undefined : { id: urn(row.place) },
     }),
     ...businessLocation(tables, row),
@@ -150,7 +158,10 @@ function eventOf(tables: LedgerTables, row: EntryRow, url: string, zone: Intl.Da
   };
 }
 
-/** Oldest first, including the other inputs and outputs of each run. @throws Rejection HistoryTooLong */
+/**
+ * Builds the document, oldest event first. Includes all inputs and outputs of each run involved. @throws Rejection
+ * HistoryTooLong
+ */
 export function* epcisDocument(
   tables: LedgerTables,
   viewer: Viewer,

@@ -1,4 +1,5 @@
-// What must hold for every material, owner and dimension: all that came in is either still held or has gone out.
+// The ledger's balance equation. For each material, owner and dimension, the amount that came in equals the amount
+// still held plus the amount that went out.
 import { add, negated, subtract, type Quantity } from '#kernel';
 import { amountIn, type Entry } from './entries.ts';
 
@@ -15,7 +16,7 @@ export interface Posting {
   readonly quantity: Quantity;
 }
 
-/** What an owner has in one lot, in its base unit. */
+/** The amount that an owner has in one lot, in the base unit. */
 export type Holding = Omit<Posting, 'term'>;
 
 export const accountKey = ({ owner, material, quantity }: Holding): string => `${owner} ${material} ${quantity.unit}`;
@@ -26,8 +27,8 @@ const passing = (what: Holding, from: string, to: string): Posting[] => [
 ];
 
 /**
- * Why an owner has more or less. Splits and merges post nothing. A correction goes to the term and the owner that it corrects,
- * with its sign, and is passed along by the `givers` to the present owner.
+ * The postings that explain why an owner has more or less. Splits and merges post nothing. A correction is posted to
+ * the original entry's term and owner, then passed through the `givers` to the current owner.
  */
 function causes({ kind, owner, formerOwner, change }: Entry, lot: Holding, givers: readonly string[]): Posting[] {
   if (formerOwner !== undefined) return passing(lot, formerOwner, owner);
@@ -39,7 +40,10 @@ function causes({ kind, owner, formerOwner, change }: Entry, lot: Holding, giver
   return loss ? [{ ...changed, term: loss, quantity: negated(change) }, ...passed] : [];
 }
 
-/** `held` is taken from the lot before and after the entry, never from the other terms, so the two sides can disagree. */
+/**
+ * `held` is computed from the lot's state before and after the entry, not from the other terms, so that the equation
+ * can reveal errors.
+ */
 export function postingsOf(
   entry: Entry,
   before: Holding | undefined,
@@ -72,6 +76,6 @@ export function posted(account: Account | undefined, { owner, material, term, qu
 export const sumOf = (account: Account, terms: readonly Term[]): Quantity =>
   terms.map((term) => amountIn(account.unit, account[term])).reduce(add);
 
-/** What came in and is not accounted for: zero when it adds up. */
+/** The amount that came in but is not accounted for. Zero when the account balances. */
 export const differenceOf = (account: Account): Quantity =>
   subtract(sumOf(account, INCOMING), sumOf(account, ACCOUNTED));

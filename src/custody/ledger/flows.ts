@@ -1,4 +1,5 @@
-// What went into and out of each lot and run, as corrected since, and as far as one viewer may see it.
+// Reads the flows of material into and out of lots and runs. Applies corrections, and leaves out what the viewer may
+// not see.
 import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
 import { seesBooksOf, seesEntry } from './ledger.queries.ts';
@@ -7,14 +8,14 @@ import { ledgerRejections } from './rejections.ts';
 
 export interface Flow {
   readonly entry: EntryRow;
-  /** Its log position or, for a late load, just after that of the count it explains. */
+  /** The sort order: the entry's log position. A late load sorts just after the count that it explains. */
   readonly order: number;
-  /** A handover that only changes the amount because its weight was corrected. */
+  /** True for a handover whose only change in amount comes from a corrected weight. */
   readonly isReweighed: boolean;
   readonly way: 'in' | 'out';
-  /** Positive. */
+  /** Always positive. `way` gives the direction. */
   readonly quantity: Quantity;
-  /** All that was in the lot together with it: just after it came, or just before it left. */
+  /** The lot's total amount, including this flow: just after an inflow, or just before an outflow. */
   readonly pool: Quantity;
 }
 
@@ -24,13 +25,15 @@ export interface LotFlows {
   readonly last: EntryRow;
 }
 
-/** An input or output of a run. `way` is that of its lot: an input goes out. */
+/** An input or output of a run. `way` is seen from the lot, so a run's input is `out`. */
 export type RunFlow = Flow & { readonly mass: Quantity };
 
 const MOST_ENTRIES = 100_000;
-/** Entries worked on before other requests get a turn. */
+/** How many entries to process before letting other requests run. */
 export const TURN = 100;
-/** Small enough to fit backdated entries between two positions, in the order they were recorded. */
+/**
+ * A fraction of a log position, small enough to sort backdated entries between two positions in their recorded order.
+ */
 const BACKDATED_STEP = 2 ** -24;
 
 export class Flows {
@@ -46,13 +49,13 @@ export class Flows {
     this.viewer = viewer;
   }
 
-  /** Undefined if the viewer may see none of its entries. @throws Rejection TraceTooLarge */
+  /** A lot's flows, or undefined if the viewer may see none of its entries. @throws Rejection TraceTooLarge */
   *ofLot(lot: string): Generator<void, LotFlows | undefined> {
     if (!this.lots.has(lot)) this.lots.set(lot, yield* this.readLot(lot));
     return this.lots.get(lot);
   }
 
-  /** Empty unless the viewer may see all of the run, since its proportions would give away the rest. */
+  /** A run's flows. Empty unless the viewer may see them all, because the proportions would reveal the hidden ones. */
   *ofRun(run: string): Generator<void, readonly RunFlow[]> {
     const known = this.runs.get(run);
     if (known) return known;
@@ -82,7 +85,10 @@ export class Flows {
     return entries.toSorted((a, b) => a.order - b.order);
   }
 
-  /** By the position that they amend. For an outsider, a correction of an entry from before their time amends what they received. */
+  /**
+   * Groups corrections by the position of the entry they amend. If an outsider may not see that entry, the correction
+   * amends the amount they received instead.
+   */
   private amendmentsOf(lot: string, entries: readonly EntryRow[]) {
     const visible = [...this.tables.amendment.scan({ lot })].filter(({ owner, custodian }) =>
       seesBooksOf(this.viewer, owner, custodian),
@@ -102,7 +108,7 @@ export class Flows {
       lot,
       ordered.map(({ entry }) => entry),
     );
-    // Positions of the corrections that are already counted in the entry they correct.
+    // Positions of the corrections already applied to the entries that they correct.
     const applied = new Set<number>();
     const flows: Flow[] = [];
     let result: LotFlows | undefined;
@@ -127,7 +133,9 @@ export class Flows {
     return result;
   }
 
-  /** For an outsider, a lot begins when it reaches them and ends when they pass it on. */
+  /**
+   * The change as the viewer sees it. For an outsider, a lot starts when they receive it and ends when they pass it on.
+   */
   private changeIn(entry: EntryRow, before: Quantity): Quantity {
     const { owner, custodian, unit } = entry;
     if (!seesBooksOf(this.viewer, owner, custodian)) return negated(before);

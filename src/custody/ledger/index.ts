@@ -1,4 +1,4 @@
-// Tracing, adding up and exporting.
+// The ledger: tracing, balancing and exporting material flows.
 export * from './check.ts';
 export * from './entries.ts';
 export * from './epcis.ts';

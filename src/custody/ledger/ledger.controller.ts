@@ -1,4 +1,4 @@
-// Routes for tracing, adding up and exporting.
+// API routes for tracing lots, reading the ledger and exporting histories.
 import { Controller, Get } from '@nestjs/common';
 import { PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';

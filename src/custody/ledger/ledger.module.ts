@@ -1,4 +1,4 @@
-// The wiring for tracing and adding up.
+// The Nest module for the ledger.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { LedgerController } from './ledger.controller.ts';

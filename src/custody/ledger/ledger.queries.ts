@@ -1,4 +1,4 @@
-// Reading entries and accounts. Members see them all, and others see those that name them.
+// Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
 import { eachShown, paging, visiblePage, type PageOf } from '#community';
 import { defined, maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
@@ -18,7 +18,7 @@ export interface EntryFilter {
   readonly lot?: string | undefined;
   readonly party?: string | undefined;
   readonly material?: string | undefined;
-  /** Only entries after this position. */
+  /** Only entries after this log position. */
   readonly afterPosition?: number | undefined;
 }
 
@@ -34,7 +34,7 @@ function narrowestList(
   return { ...mentions, rows: mentions.rows.flatMap((row) => entry.get(row.entry) ?? []) };
 }
 
-/** A correction does not tell an outsider who had the material before. */
+/** Hides the former owner in a correction from an outsider who may not see that owner's books. */
 const shownTo = (viewer: Viewer, row: EntryRow): EntryRow =>
   row.bookedTo === row.owner || seesBooksOf(viewer, row.bookedTo) ? row : { ...row, bookedTo: null };
 
@@ -43,7 +43,7 @@ const fitting =
   (row: EntryRow): boolean =>
     (material ?? row.material) === row.material && (party === undefined || partiesOf(row).includes(party));
 
-/** Newest first. */
+/** Lists the matching entries that the viewer may see, newest first. */
 export function entries(tables: LedgerTables, viewer: Viewer, filter: EntryFilter & PageOf): Page<EntryRow> {
   const { afterPosition = 0 } = filter;
   const fits = fitting(filter);
@@ -57,7 +57,10 @@ export function entries(tables: LedgerTables, viewer: Viewer, filter: EntryFilte
   });
 }
 
-/** A correction gives the date of the entry that it corrects only to those who may see that entry. */
+/**
+ * The dates of a late entry or a correction. A correction's are returned only if the viewer may see the corrected
+ * entry.
+ */
 export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: EntryRow): Timing | undefined {
   const { at, recordedAt, corrects } = row;
   if (corrects === null) return isLate(at, recordedAt) ? { kind: 'late', happenedAt: at, recordedAt } : undefined;
@@ -68,8 +71,8 @@ export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: Entr
 }
 
 /**
- * Entries made after a past moment that change it: they happened before it, or correct an entry from before it.
- * Oldest first, one for each event. Gives other work a turn after each row.
+ * Finds the entries that were recorded after a past moment but affect it: they are dated before it, or correct an
+ * earlier entry. Returns one per event, oldest first. Yields after each row so that other work can run.
  */
 export function* entriesChanging(
   { belated, entry }: LedgerTables,
@@ -114,7 +117,10 @@ export function ledgerAccounts(
   );
 }
 
-/** The rows of all pages, giving other work a turn after each. Stops once it has more than `most`. */
+/**
+ * Collects the rows of all pages, yielding after each page so that other work can run. Stops once it has more than
+ * `most` rows.
+ */
 export function* allPages<R>(read: (page: PageOf) => Page<R>, most = Infinity): Generator<void, R[]> {
   const rows: R[] = [];
   for (let after: string | undefined; ; yield) {

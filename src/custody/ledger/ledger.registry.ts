@@ -1,4 +1,4 @@
-// What worker threads need for tracing and adding up.
+// Registers the ledger view for worker threads.
 import type { Registered } from '#runtime';
 import { ledgerView } from './ledger.view.ts';
 

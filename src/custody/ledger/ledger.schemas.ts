@@ -1,4 +1,4 @@
-// What the ledger's routes answer.
+// Response schemas for the ledger's routes.
 import { objectOf, rowOf } from '#http';
 import { namesOf } from '#community/services';
 import { UNITS } from '#kernel';

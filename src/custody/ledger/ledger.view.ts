@@ -1,4 +1,4 @@
-// The ledger: every entry of every lot, and each owner's account of each material.
+// The ledger view: every lot's entries, and each owner's account for each material.
 import { inBaseUnit, instantOf, negated, type Recorded } from '#kernel';
 import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
@@ -41,13 +41,19 @@ const tables = {
     },
     [['lot'], ['material'], ['run']],
   ),
-  /** The keys of the entries that name a party. */
+  /** An index from each party to the keys of the entries that name it. */
   mention: facts({ party: 'text', entry: 'text' }, [['party']]),
-  /** What a correction adds to an earlier entry of a lot. `owner` and `custodian` are those who may see the correction. */
+  /**
+   * The amount that a correction adds to a lot's earlier entry. `owner` and `custodian` are the parties that may see
+   * it.
+   */
   amendment: facts({ lot: 'text', entry: 'integer', amount: 'text', owner: 'text', custodian: 'text' }, [['lot']]),
-  /** Entries of a late load, with the position of the count that had already found the material. */
+  /**
+   * The entries of a load that was recorded late, with the log position of the count that had already found its
+   * material.
+   */
   backdated: facts({ lot: 'text', entry: 'integer', count: 'integer' }, [['lot']]),
-  /** The keys of late entries and corrections, under each lot whose past they change. */
+  /** The keys of late entries and corrections, indexed by each lot whose history they change. */
   belated: facts({ lot: 'text', entry: 'text' }, [['lot']]),
   account: temporal(
     {
@@ -67,7 +73,7 @@ const tables = {
     },
     [['owner'], ['material']],
   ),
-  /** What a lot's next entry needs to know of it. */
+  /** Each lot's current state, needed to build its next entry. */
   lot: temporal({
     owner: 'text',
     balance: 'text',
@@ -76,14 +82,14 @@ const tables = {
     place: 'text?',
     container: 'text?',
     lineage: 'json',
-    /** The position of its intake, until anything else happens to it. */
+    /** The log position of the lot's intake. Cleared as soon as anything else happens to the lot. */
     takenInAt: 'integer?',
   }),
-  /** By load: its source, if that was corrected. */
+  /** A load's corrected source, keyed by lot id. */
   source: temporal({ provenance: 'text' }),
-  /** By run and lot: the kilograms stated for an input or output. */
+  /** The stated kilograms of a run's input or output, keyed by run and lot. */
   mass: temporal({ kilograms: 'text' }),
-  /** By command: the run that it recorded. Outputs do not name their run. */
+  /** Maps a command id to the run that it recorded, because the events for a run's outputs do not name the run. */
   run: temporal({ run: 'text' }),
 } as const;
 
@@ -139,7 +145,7 @@ function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows)
   return { ...none, reason, operation, corrects, reweighed, run: idOf('run'), count: idOf('count') };
 }
 
-/** Gives the owner to whose account the entry's cause was posted. */
+/** Posts an entry to the accounts. Returns the owner whose account was charged or credited with the entry's cause. */
 function post(rows: Rows, event: LedgerEvent, entry: Entry, before: LotState | undefined, after: LotState): string {
   const { material } = event.data;
   const givers = giversOf(event, (lot) => lineageIn(rows.lot.current(lot)));
@@ -195,7 +201,10 @@ function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
   }
 }
 
-/** If a load weighed less than was typed, then less went into its heap, too: the correction amends every merge on the way. */
+/**
+ * Applies a correction to the load and to every merge since. If a load weighed less than was recorded, less went into
+ * its heap too.
+ */
 function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }: QuantityBooked, rows: Rows): void {
   if (corrects === undefined) return;
   const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
@@ -209,7 +218,10 @@ function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }
   for (const amendment of amendments) rows.amendment.add({ ...amendment, owner, custodian });
 }
 
-/** A load that explains a count's surplus takes its place in the trace, so that it is part of whatever has left the heap since. */
+/**
+ * Backdates a late load to the count whose surplus it explains, so that traces include it in whatever has left the heap
+ * since.
+ */
 function backdate({ data: { lot, into, explains }, position }: Recorded<LotMerged>, rows: Rows): void {
   const takenInAt = explains && rows.lot.current(lot)?.takenInAt;
   if (!takenInAt) return;

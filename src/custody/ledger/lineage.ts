@@ -1,10 +1,11 @@
-// Who owned a lot before, and which heap it went into: a correction changes the account of everyone who passed the wrong amount on.
+// Tracks a lot's former owners and the heap it was merged into. A correction must adjust the account of every owner who
+// passed on the wrong amount.
 import type { Entry, LedgerEvent } from './entries.ts';
 
 export interface Lineage {
   readonly mergedInto: string | null;
   readonly mergedAt: number | null;
-  /** Oldest first. `until` is the position at which ownership passed. */
+  /** Oldest first. `until` is the log position at which the owner gave up the lot. */
   readonly formerOwners: readonly { readonly owner: string; readonly until: number }[];
 }
 
@@ -22,7 +23,7 @@ export function lineageAfter(
     : { ...before, formerOwners: [...before.formerOwners, { owner: formerOwner, until: position }] };
 }
 
-/** For a correction: the owners who have passed the material on since the entry that it corrects, oldest first. */
+/** For a correction, the owners who have passed the material on since the corrected entry, oldest first. */
 export function giversOf({ type, data }: LedgerEvent, lineageOf: (lot: string) => Lineage | undefined): string[] {
   if (type !== 'QuantityBooked' || data.corrects === undefined) return [];
   const givers: string[] = [];

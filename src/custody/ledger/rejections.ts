@@ -1,4 +1,4 @@
-// Answers that would be too large to work out.
+// Rejections for traces and exports that would be too large.
 import { defineRejections } from '#kernel';
 
 export const ledgerRejections = defineRejections({

@@ -1,4 +1,4 @@
-// Words for tracing and adding up.
+// Texts for the ledger: traces, accounts, movements and labels.
 import { strong, type Sentence } from '#web/kit/phrase.tsx';
 
 export const ledger = {

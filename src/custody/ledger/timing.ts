@@ -1,4 +1,4 @@
-// When something happened, and when it was recorded. The two differ for a late entry and for a correction.
+// Compares when something happened with when it was recorded. The two differ for late entries and corrections.
 import { instantOf, msOf, type Instant, type Recorded } from '#kernel';
 
 export interface Timing {
@@ -8,7 +8,7 @@ export interface Timing {
   readonly recordedAt: Instant;
 }
 
-/** Writing something down takes a while, so an entry within the hour is on time. */
+/** An entry recorded within an hour of the event does not count as late. */
 const ON_TIME = 3_600_000;
 
 export const isLate = (happenedAt: Instant, recordedAt: Instant): boolean =>
@@ -21,8 +21,8 @@ interface Dated {
 }
 
 /**
- * Undefined for an event that was recorded on time and corrects nothing.
- * @param timeAt gives the date of the entry at a position
+ * Returns undefined for an event that was recorded on time and corrects nothing.
+ * @param timeAt Returns the date of the entry at a log position.
  */
 export function timingOf({ type, data, time }: Recorded, timeAt: (position: number) => Instant): Timing | undefined {
   const { occurredAt, corrects, entry } = data as Dated;

@@ -1,7 +1,7 @@
-// Where everything that was ever in a lot came from, and where it went.
-//
-// A lot counts as evenly mixed: what leaves it comes from all that is in it at that moment, in proportion. A run passes material on in
-// proportion to mass. Both directions are one calculation, which goes through the flows forwards or backwards in the order of the log.
+// Traces where a lot's material came from and where it went.
+// A lot is treated as evenly mixed, so each outflow takes a proportional part of everything in it. A run passes
+// material on in proportion to mass. The same calculation serves both directions, walking the flows forwards or
+// backwards in log order.
 import { add, compare, inProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
 import { Flows, TURN, type Flow, type RunFlow } from './flows.ts';
@@ -36,7 +36,7 @@ export interface TraceStep {
   readonly at: string;
 }
 
-/** Where material came onto the books, left them, or is now. */
+/** An end point of a trace: where material entered the books, where it left them, or where it is now. */
 export interface TraceEnd {
   readonly kind: (typeof END_KINDS)[number];
   readonly lot: string;
@@ -58,7 +58,10 @@ export interface Trace {
   readonly down: TraceSide;
 }
 
-/** A flow by which the trace leaves a lot, or a run whose other side has the mass `whole`. */
+/**
+ * A flow by which the trace leaves a lot or a run. For a run, `whole` is the total mass on the side where the trace
+ * entered.
+ */
 type Exit =
   | { readonly flow: Flow; readonly next: string | null }
   | { readonly flow: Flow; readonly run: string; readonly whole: Quantity };
@@ -66,7 +69,9 @@ type Exit =
 const massOf = (lines: readonly RunFlow[], way: Flow['way']): Quantity =>
   lines.filter((line) => line.way === way).reduce((sum, { mass }) => add(sum, mass), amountIn('KGM'));
 
-/** Never more than all of it: a late correction can leave a lot with less than had already left it. */
+/**
+ * A proportional part, capped at the full amount. A late correction can leave a lot with less than has already left it.
+ */
 const portion = (of: Quantity, part: Quantity, whole: Quantity): Quantity =>
   compare(part, whole) >= 0 ? of : inProportion(of, part, whole);
 
@@ -77,13 +82,15 @@ function endKind({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
   return END_KINDS.find((kind) => kind === entry.kind) ?? (way === 'in' ? 'received' : 'given');
 }
 
-/** One direction of a trace: up along what came in, or down along what went out. */
+/** Walks a trace in one direction: upstream along the inflows, or downstream along the outflows. */
 class Walk {
   private readonly flows: Flows;
   private readonly root: string;
   private readonly way: Flow['way'];
   private readonly side: TraceSide = { steps: [], ends: [] };
-  /** How much of the traced material each lot has at the moment that the walk has reached. A run's is its mass. */
+  /**
+   * How much of the traced material is in each lot or run at the current point of the walk. For a run, this is a mass.
+   */
   private readonly traced = new Map<string, Quantity>();
 
   constructor(flows: Flows, root: string, way: Flow['way']) {
@@ -107,7 +114,7 @@ class Walk {
     return this.way === 'out' ? order : -order;
   }
 
-  /** Every exit that the material may have taken, once. */
+  /** Lists each exit that the material may have taken, without duplicates. */
   private *reachable(): Generator<void, Exit[]> {
     const exits: Exit[] = [];
     const earliest = new Map<string, number>();
@@ -140,7 +147,7 @@ class Walk {
   private *leaveLot(flow: Flow, next: string | null): Generator<void> {
     const { entry, quantity, pool } = flow;
     const traced = this.traced.get(entry.lot) ?? amountIn(entry.unit);
-    // All of the traced lot's own flows count in full, so a part that returns to it is not counted again.
+    // The traced lot's own flows count in full, so a part that returns to the lot is not counted again.
     const share = entry.lot === this.root ? quantity : portion(traced, quantity, pool);
     if (!isPositive(share)) return;
     this.traced.set(entry.lot, subtract(traced, share));
@@ -194,7 +201,10 @@ class Walk {
   }
 }
 
-/** Undefined if there is no such lot, or it was never the viewer's business. @throws Rejection TraceTooLarge */
+/**
+ * Traces a lot in both directions. Returns undefined if the lot does not exist or the viewer may see none of its
+ * history. @throws Rejection TraceTooLarge
+ */
 export function* tracing(tables: LedgerTables, viewer: Viewer, lot: string): Generator<void, Trace | undefined> {
   const flows = new Flows(tables, viewer);
   const own = yield* flows.ofLot(lot);

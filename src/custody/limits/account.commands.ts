@@ -1,18 +1,21 @@
-// What the service does with accounts, before and after something is taken over; no route takes these.
+// Commands that the service sends itself to update quota and share accounts. They have no routes.
 import type { Quantity } from '#kernel';
 import type { OfferEnds } from '../lots/lot.ts';
 
 class OnTaking {
-  /** PartyId of who takes it over. */
+  /** Id of the party that receives the material. */
   readonly party!: string;
   readonly lot!: string;
   readonly transfer!: string;
 }
 
 export class ReserveTaking extends OnTaking {
-  /** What is being accepted; the whole lot by default. */
+  /** The amount being accepted. Defaults to the whole lot. */
   readonly quantity?: Quantity;
-  /** For a handover in one step, whose offer is not in the log yet. `source`: the lot that it comes from. */
+  /**
+   * The offer's terms for a one-step handover, whose offer is not in the log yet. `source` is the lot that the material
+   * comes from.
+   */
   readonly unoffered?: Pick<OfferEnds, 'to' | 'passes' | 'purpose'> & { readonly source: string };
 }
 

@@ -1,4 +1,5 @@
-// What happens on a party's account, and how it stands: what it has taken of what it may take so much of, and what is overdue from it.
+// The events and state of a party's account: the amounts it has taken under quotas and shares, its overdue lots, and
+// its siphon attempts.
 import { attemptsCounted, clauseKey, type Closure, type PartyId, type Taking } from '#community';
 import {
   add,
@@ -18,25 +19,34 @@ import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 export const accountStream = (of: PartyId): string => `account-${of}`;
 
 interface Drawing {
-  /** Whose account it is: a PartyId, or the code of a purpose that has a share. */
+  /** The account's id: a party id, or the code of a purpose that has a share. */
   readonly party: PartyId;
   readonly lot: LotId;
   readonly transfer: TransferId;
 }
 
 export type AccountEvent =
-  /** `until`: by then it is taken over, or released. `owned`: the community gives it away, which counts against a share. */
+  /**
+   * The reservation is released if the lot is not accepted by `until`. `owned` means that the community is giving the
+   * lot away, so it counts against a share.
+   */
   | Event<
       'TakingReserved',
       Drawing & { readonly material: string; readonly mass: Quantity; readonly until: Instant; readonly owned?: true }
     >
-  /** `at`: when the party took it over. Absent: it did not, and nothing is taken. */
+  /** `at` is when the party accepted the lot. If it is missing, the reservation was released and nothing was taken. */
   | Event<'TakingSettled', Drawing & { readonly at?: Instant }>
-  /** The lot's amount was wrong when it was taken over. */
+  /** Adjusts a taking because the lot's amount was wrong when it was accepted. */
   | Event<'TakingCorrected', Drawing & { readonly change: Quantity }>
-  /** Clauses by which the party has had the lot for too long; none: not any more. */
+  /**
+   * `clauses` lists the time limits that the party has exceeded with this lot. An empty list means that it is no longer
+   * overdue.
+   */
   | Event<'OverdueNoted', { readonly party: PartyId; readonly lot: LotId; readonly clauses: readonly ClauseInForce[] }>
-  /** The party was refused what it may not have. `counted`: how the clauses in force count that; what none of them can count any more is forgotten. */
+  /**
+   * The party made a siphon attempt. `counted` holds the rules in force for counting attempts, so that attempts too old
+   * for any of them can be dropped.
+   */
   | Event<
       'AttemptNoted',
       { readonly party: PartyId; readonly attempt: string; readonly at: Instant; readonly counted?: readonly Closure[] }
@@ -71,28 +81,28 @@ export const accountRejections = defineRejections({
 
 export interface Drawn extends Taking {
   readonly transfer: TransferId;
-  /** It was the community's. */
+  /** The community owned the material and gave it away. */
   readonly owned?: true;
-  /** While it is reserved. */
+  /** When the reservation expires. Removed once the taking is settled. */
   readonly until?: Instant;
 }
 
-/** What is overdue from a party: there may be tens of thousands of lots. */
+/** A party's overdue lots, structured to cope with tens of thousands of them. */
 export interface Overdue {
-  /** How many lots are overdue by each clause, as `clauseKey` names it. */
+  /** The number of overdue lots under each clause, keyed by `clauseKey`. */
   readonly clauses: Readonly<Record<string, number>>;
-  /** Those clauses by LotId, in parts by its first characters. */
+  /** The clauses that each lot has exceeded, keyed by lot id and split into buckets by the id's first characters. */
   readonly parts: Readonly<Record<string, Readonly<Record<LotId, readonly string[]>>>>;
 }
 
 export interface Account {
   readonly takings: readonly Drawn[];
   readonly overdue: Overdue;
-  /** When it was refused what it may not have, in order: as far as a clause can count it. */
+  /** The times of the party's siphon attempts, oldest first. Only those that a clause could still count are kept. */
   readonly attempts: readonly Instant[];
 }
 
-/** No window is longer: what was taken earlier counts nowhere. */
+/** The longest possible quota window. Older takings can be dropped. */
 const LONGEST_WINDOW = msOfDuration({ days: 366 });
 
 function takingsAfter(
@@ -113,7 +123,9 @@ function takingsAfter(
   return takings.flatMap((one) => (one.transfer === transfer ? settled(one) : [one]));
 }
 
-/** As many as make a hundred thousand lots some hundred a part. */
+/**
+ * The length of the id prefix that selects a bucket. With two hex digits, 100,000 lots make a few hundred per bucket.
+ */
 const PART_LENGTH = 2;
 
 function overdueAfter(
@@ -132,7 +144,7 @@ function overdueAfter(
   };
 }
 
-/** No correction makes a taking count for less than nothing. */
+/** Applies a correction to a taking's mass, without going below zero. */
 export function correctedMass(mass: Quantity, change: Quantity): Quantity {
   const corrected = add(mass, change);
   return isNegative(corrected) ? { ...mass, amount: '0' } : corrected;

@@ -1,4 +1,4 @@
-// What is owed to accounts. A reservation owes its end: it is settled as soon as the lot is taken over, or when that has not come in time.
+// Processes that update accounts. A reservation is settled as soon as the lot is accepted, or released when it expires.
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { instantOf } from '#kernel';
 import { owes, process } from '#runtime';
@@ -20,7 +20,7 @@ export const settlingTakings = process<AccountEvent | LotEvent>()({
   run: ({ data }) => owes<SettleTaking>('SettleTaking', data as SettleTaking),
 });
 
-/** Where a clause counts them. */
+/** Notes a siphon attempt on the party's account, if a clause counts attempts. */
 export const notingAttempts = process<AttemptEvent | AccountEvent>()({
   name: 'noting-attempts',
   version: 1,

@@ -1,6 +1,7 @@
-// A party's account: what it takes of materials of which it may take so much and no more. What is taken is reserved here first, then taken
-// over with its lot, then settled: so no two lots can use up the same remainder. It is one stream per party, whatever the clauses: all
-// limits of a movement are reserved in one append, and a text that is enacted anew finds what was taken before.
+// A party's account tracks how much it takes under quotas and shares. An amount is reserved here first, then accepted
+// with its lot, then settled, so two transfers can never use the same remainder.
+// There is one stream per party, not per clause. So all of a transfer's limits are reserved in one append, and a
+// re-enacted protocol still sees earlier takings.
 import {
   clauseKey,
   clausesOn,
@@ -48,18 +49,18 @@ import { reports, reportsAsked, reportsStream, type ReportBook } from './report.
 import type { NoteOverdue } from './stay.commands.ts';
 import { allotment, keyOfSharing, sharingsOf, yields, yieldStream } from './yield.ts';
 
-/** How long a reservation waits for its acceptance, which comes at once unless the service dies between the two. */
+/** How long a reservation lasts. The acceptance follows immediately unless the service crashes in between. */
 const HELD_FOR = { minutes: 1 };
 
 export interface ReservingContext {
   readonly lot: Lot;
-  /** The lot that it has ended up in, if it was merged. */
+  /** The heap that the lot ended up in, if it was merged. */
   readonly heap?: Lot | undefined;
-  /** What its limits say to the taking, beside all that has been taken or reserved. */
+  /** The limits that this taking would break, counting everything already taken or reserved. */
   readonly denied?: Denied | undefined;
-  /** The community gives it away. */
+  /** The community is giving the lot away. */
   readonly owned?: true;
-  /** How the clauses in force count refused requests. */
+  /** The rules in force for counting siphon attempts. */
   readonly closures?: readonly Closure[];
 }
 
@@ -91,7 +92,7 @@ export const account = decider<AccountEvent, Account>()({
       if (earlier && mass && compare(earlier.mass, mass) === 0) return refuse(accountRejections.NothingToReserve());
       if (denied || !mass) return refuse(accountRejections.TakingNotReserved());
       const drawing = { party: by, lot: lot.lot, transfer };
-      // An earlier try at accepting may have left a reservation for another amount.
+      // An earlier attempt to accept may have left a reservation for a different amount.
       const released: AccountEvent[] = earlier ? [{ type: 'TakingSettled', data: drawing }] : [];
       const reservation = {
         ...drawing,
@@ -103,7 +104,7 @@ export const account = decider<AccountEvent, Account>()({
       return accept<AccountEvent>(...released, { type: 'TakingReserved', data: reservation });
     },
 
-    /** Taken over: so it counts from then on. Not taken over in time: it never was. */
+    /** If the lot was accepted, the taking counts from that time. If the reservation expired first, it is released. */
     SettleTaking(
       { party: by, lot: id, transfer }: SettleTaking,
       { takings },
@@ -129,7 +130,9 @@ export const account = decider<AccountEvent, Account>()({
         : refuse(accountRejections.NothingToReserve());
     },
 
-    /** As it is at this very place of the log. A merged lot's note passes to its heap in the same append. */
+    /**
+     * Records whether the lot is overdue right now. For a merged lot, its heap's status is recorded in the same append.
+     */
     NoteOverdue(
       { party: by, lot: id }: NoteOverdue,
       _: Account,
@@ -140,29 +143,32 @@ export const account = decider<AccountEvent, Account>()({
   },
 });
 
-/** How an account bears on a movement to its party. */
+/** The facts from a party's account that affect a transfer to that party. */
 export interface Reckoning {
-  /** What was taken under each quota that the party can draw on. */
+  /** The amounts already taken under each quota that the party can use. */
   readonly takings: Takings;
-  /** Clauses by which something is overdue from it. */
+  /** The clauses under which the party has an overdue report or lot. */
   readonly overdue: readonly string[];
-  /** When its requests were refused, where a clause counts that. */
+  /** The times of the party's siphon attempts, if a clause counts them. */
   readonly attempts: readonly Instant[];
-  /** Clauses by which it will have to report on the material, and has not had to so far. */
+  /** The reporting clauses that would start to apply to the party once it receives the material. */
   readonly reports: readonly ClauseInForce[];
-  /** What it would take of a share. Absent: no clause shares it out. */
+  /** The share that the transfer would use. Left out if no clause shares out the material. */
   readonly allotted?: Allotted;
-  /** The mass reserved for this transfer, by account: it is not among what was taken. */
+  /** The mass already reserved for this transfer, by account. It is not included in `takings`. */
   readonly reserved: ReadonlyMap<string, Quantity>;
 }
 
 export const UNRECKONED: Reckoning = { takings: {}, overdue: [], attempts: [], reports: [], reserved: new Map() };
 
-/** Of what a former affiliate has taken, what counts still with the party that it belonged to. */
+/** A former affiliate's takings up to the time it left. These still count against the party that it belonged to. */
 export const takenUntil = <T extends Pick<Taking, 'at'>>(takings: readonly T[], { until }: Former): readonly T[] =>
   takings.filter(({ at }) => at === undefined || at <= until);
 
-/** What was taken under each quota that a party can draw on: its own ones, and those of parties that it is an affiliate of. `before`: by former affiliates of a party. */
+/**
+ * Collects the takings under each quota that a party can use: its own, and those of parties that it is affiliated with.
+ * `before` returns the takings of a party's former affiliates.
+ */
 export function takingsUnder<T extends Taking>(
   quotas: readonly Quota[],
   to: PartyId,
@@ -180,13 +186,13 @@ export function takingsUnder<T extends Taking>(
   );
 }
 
-/** What an account is reckoned for. */
+/** The transfer for which an account is summarised. */
 export interface Reckoned {
   readonly charter: Charter;
   readonly material: string;
   readonly now: Instant;
   readonly transfer?: TransferId | undefined;
-  /** Who or what it would be allotted to, where the community gives it away. */
+  /** The party or purpose whose share would be used, if the community is giving the material away. */
   readonly allotTo?: string | undefined;
 }
 
@@ -195,7 +201,7 @@ function overdueFrom(
   { charter, material }: Reckoned,
   load: Load,
 ): Pick<Reckoning, 'overdue' | 'reports'> {
-  // The community itself is where everything goes back to.
+  // The community has no time limit, because it is where material goes back to.
   const isBound = kind !== 'community' && clausesOn(charter, material).some((clause) => clause.kind === 'dwell');
   const asked = reportsAsked(charter, { id, kind }, material);
   const book: ReportBook = asked.length === 0 ? {} : load(reports, reportsStream(id));
@@ -209,7 +215,7 @@ function overdueFrom(
   };
 }
 
-/** Reads no account where no clause in force asks for one. */
+/** Loads the facts that affect a transfer to this party. Reads an account only if a clause in force needs it. */
 export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
   const { charter, material, transfer, allotTo, now } = of;
   const affiliatesOf = (id: PartyId): readonly PartyId[] => {
@@ -228,7 +234,7 @@ export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
     const former = isKnown(known) ? known.formerly.filter((one) => !known.affiliates.includes(one.party)) : [];
     return former.flatMap((one) => takenUntil(load(account, accountStream(one.party)).takings, one));
   };
-  // Registered parties, the community's own facilities among them, are what a clause can name.
+  // Quotas can only name registered parties, which include the community's own facilities.
   const takings = takingsUnder('party' in to ? quotasOn(charter, material) : [], to.id, affiliatesOf, takenBy, before);
   const sharings = allotTo === undefined ? [] : sharingsOf(charter, material);
   const shares = sharings.map(

@@ -1,4 +1,4 @@
-// What is asked of the accounts: what is left of quotas and shares, what has to be reported, and what was.
+// Queries for the remaining quotas and shares, and for reports that are due or filed.
 import {
   affiliatesOf,
   clauseKey,
@@ -38,19 +38,19 @@ export interface QuotaShown {
   readonly party: string;
   readonly quantity: Quantity;
   readonly window: Duration;
-  /** By the party and its affiliates, within the window that ends now; what is reserved is among it. */
+  /** The amount taken or reserved by the party and its affiliates in the current window. */
   readonly taken: Quantity;
   readonly left: Quantity;
 }
 
-/** What a party has taken since an instant, and what it has reserved. */
+/** A party's takings since the given time, including open reservations. */
 function takenBy({ taking }: AccountTables, party: string, since: number): Given[] {
   const found: Given[] = [];
   let after: string | undefined;
   do {
     const page = taking.list({ where: { party }, order: 'newest', ...(after === undefined ? {} : { after }) });
     for (const { material, amount, at, owned } of page.rows) {
-      // Reserved in this order, and taken over within a minute of that.
+      // Rows are in order of reservation, and acceptance follows within a minute, so no older row can match.
       if (at !== null && msOf(at) + 60_000 < since) return found;
       found.push({
         material,
@@ -64,7 +64,7 @@ function takenBy({ taking }: AccountTables, party: string, since: number): Given
   return found;
 }
 
-/** Every quota in force: for members all of them, for others those that they can draw on. */
+/** Lists the quotas in force. Members see them all. Others see those that they can use. */
 export function quotasShown(
   of: AccountTables,
   community: CommunityTables,
@@ -109,14 +109,14 @@ export interface ShareShown {
   /** A PartyId, or the code of a purpose. */
   readonly to: string;
   readonly share: Fraction;
-  /** What came in of the clause's materials within its days. */
+  /** The intake of the clause's materials during its window. */
   readonly yielded: Quantity;
   readonly taken: Quantity;
   /** Rounded down, to the microgram. */
   readonly left: Quantity;
 }
 
-/** Every share that a clause in force gives: for members all of them, for others their own. */
+/** Lists the shares under the clauses in force. Members see them all. Others see their own. */
 export function sharesShown(
   of: AccountTables,
   protocols: readonly Binding[],
@@ -156,7 +156,7 @@ export function sharesShown(
 export type DutyRow = Read<T['duty']['columns']>;
 export type ReportRow = Read<T['report']['columns']>;
 
-/** Reports that are owed, the one that is due first before the others: members see all, others their own. */
+/** Lists the outstanding reports, earliest deadline first. Members see them all. Others see their own. */
 export function dutiesShown(of: AccountTables, viewer: Viewer, limit: number): readonly DutyRow[] {
   if (maySee(viewer, ['community'])) return of.duty.first('due', undefined, limit);
   const own = [...viewer.parties, ...(viewer.person === undefined ? [] : [viewer.person])].flatMap((party) =>
@@ -165,11 +165,11 @@ export function dutiesShown(of: AccountTables, viewer: Viewer, limit: number): r
   return own.toSorted((a, b) => (a.due < b.due ? -1 : 1)).slice(0, limit);
 }
 
-/** Up to `limit` reports that a party owes. */
+/** Up to `limit` reports that a party still has to file. */
 export const dutiesOf = ({ duty }: AccountTables, party: string, limit: number): readonly DutyRow[] =>
   duty.list({ where: { party }, limit }).rows;
 
-/** Reports, newest first: of a party, for a clause, or all. */
+/** Lists filed reports, newest first, optionally by party or clause. */
 export function reportsShown(
   { report }: AccountTables,
   viewer: Viewer,

@@ -1,5 +1,4 @@
-// Accounts: what parties have taken, or have reserved to take, of what clauses limit, and what that leaves of their quotas; what they have to
-// report and what they have reported.
+// The accounts view: the amounts taken or reserved under quotas and shares, and the reports that are due or filed.
 import { clauseKey } from '#community';
 import { instantOf, type Instant } from '#kernel';
 import { facts, temporal, view, type RowsOf } from '#runtime';
@@ -8,7 +7,7 @@ import type { Duty, ReportEvent } from './report.ts';
 import { yields, type YieldEvent, type Yields } from './yield.ts';
 
 const tables = {
-  /** By whose account it is on, and TransferId. */
+  /** Keyed by account id and transfer id. */
   taking: temporal(
     {
       party: 'text',
@@ -16,29 +15,29 @@ const tables = {
       material: 'text',
       /** Exact decimal, in kilograms. */
       amount: 'text',
-      /** The community gave it away. */
+      /** The community owned the material and gave it away. */
       owned: 'boolean',
-      /** When it was taken over; null while it is reserved. */
+      /** When the lot was accepted. Null while it is only reserved. */
       at: 'instant?',
     },
     [['party']],
   ),
-  /** What has come in of what a clause shares out, by protocol and clause. */
+  /** The intake of the materials that a clause shares out, keyed by protocol and clause. */
   yield: temporal({
-    /** Charter revision with which the clause came to say what it says. */
+    /** The charter revision that introduced the clause's current wording. */
     revision: 'integer',
     from: 'instant',
     /** Kilograms by day. */
     days: 'json',
   }),
-  /** Reports that are owed, by party and clause. */
+  /** Outstanding reports, keyed by party and clause. */
   duty: temporal(
     {
       party: 'text',
       protocol: 'text',
       clause: 'text',
       due: 'instant',
-      /** It did not come in time. */
+      /** The report's deadline was missed. */
       missed: 'boolean',
     },
     [['party']],

@@ -1,4 +1,4 @@
-// Routes of quotas and shares: what parties and purposes may have, and what is left of it.
+// API routes that list quotas and shares, and how much of each is left.
 import { Controller, Get } from '@nestjs/common';
 import { communityView, type Binding } from '#community';
 import { protocolStatus } from '#governance';

@@ -1,4 +1,4 @@
-// Commands on reports that clauses ask for.
+// Commands for the reports that clauses require.
 import { IsUUID, Matches } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
@@ -22,7 +22,7 @@ export class FileReport {
   readonly statement!: string;
 }
 
-/** What the service does about a report; no route takes these. */
+/** The fields of the report commands that the service sends itself. These commands have no routes. */
 class OnDuty {
   readonly party!: string;
   readonly protocol!: string;

@@ -1,4 +1,4 @@
-// Routes of reports that clauses ask for.
+// API routes for the reports that clauses require.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import type { Viewer } from '#kernel';

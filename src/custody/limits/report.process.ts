@@ -1,4 +1,4 @@
-// What is owed about reports: that they are asked for, fall due, and are judged when they have not come.
+// The process that sets report deadlines, notes when they pass, and decides whether a report was missed.
 import { owes, process } from '#runtime';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
 import type { LotEvent } from '../lots/lot.events.ts';

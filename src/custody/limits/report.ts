@@ -1,4 +1,5 @@
-// Reports: who holds or gets what a clause wants reported owes a report by a deadline, again and again. What does not come is on record.
+// A reporting clause requires a party that holds or receives a material to file reports regularly. Missed deadlines are
+// recorded.
 import {
   bindingsOf,
   clauseKey,
@@ -32,20 +33,22 @@ import type { DueReport, FileReport, JudgeReport, OweReport } from './report.com
 
 export const reportsStream = (of: PartyId): string => `reports-${of}`;
 
-/** What is to be reported by whom. */
+/** A party's duty to report under one clause. */
 export interface Duty {
   readonly party: PartyId;
   readonly protocol: string;
-  /** Id of the clause. */
+  /** The clause's id. */
   readonly clause: string;
 }
 
 export type ReportEvent =
-  /** `due`: until when. Absent: nothing is owed any more. */
+  /** `due` is the deadline. If it is missing, no report is required any more. */
   | Event<'ReportOwed', Duty & { readonly due?: Instant }>
-  /** `due`: when the next one is. */
+  /** `due` is the deadline for the next report. */
   | Event<'ReportFiled', Duty & { readonly statement: string; readonly due: Instant }>
-  /** Its day has come, and it has not: what the party holds at this place of the log decides whether it had to. */
+  /**
+   * The deadline passed without a report. The party's holdings at this log position decide whether one was required.
+   */
   | Event<'ReportFellDue', Duty & { readonly due: Instant }>
   | Event<'ReportMissed', Duty & { readonly due: Instant }>;
 
@@ -72,17 +75,17 @@ export const reportRejections = defineRejections({
 });
 
 interface Owed {
-  /** The last report; before the first one, when it came to be owed. */
+  /** The time of the last report or, before the first one, the time when the duty began. */
   readonly last: Instant;
-  /** Position of that. */
+  /** The log position of the event that set `last`. */
   readonly since: number;
   readonly due: Instant;
-  /** Position at which it fell due. */
+  /** The log position at which the deadline was noted as passed. */
   readonly fellDue?: number;
   readonly missed?: true;
 }
 
-/** By `clauseKey`. */
+/** A party's outstanding reports, keyed by `clauseKey`. */
 export type ReportBook = Readonly<Record<string, Owed>>;
 
 function evolve(state: ReportBook, event: Recorded<ReportEvent>): ReportBook {
@@ -110,13 +113,16 @@ function evolve(state: ReportBook, event: Recorded<ReportEvent>): ReportBook {
 
 export const asksReportOf = (clause: Reporting, party: PartyId): boolean => !(clause.exceptions ?? []).includes(party);
 
-/** The clause, where it is in force and binds the party. */
+/** Finds the duty's clause, if it is in force and applies to the party. */
 export function reportingClause(charter: Charter, { protocol, clause: id, party }: Duty): Reporting | undefined {
   const clause = inForceAs(charter, protocol)?.clauses.find((one) => one.id === id);
   return clause?.kind === 'reporting' && asksReportOf(clause, party) ? clause : undefined;
 }
 
-/** What the clauses in force want reported of a material by who has it; the community itself reports to nobody. */
+/**
+ * The reports that the clauses in force require from a holder of this material. The community itself never has to
+ * report.
+ */
 export function reportsAsked(
   charter: Charter,
   { id: party, kind }: Pick<Holder, 'id' | 'kind'>,
@@ -132,11 +138,14 @@ export function reportsAsked(
   );
 }
 
-/** Since when a clause in force says what it says; undefined where it is not in force. */
+/** When the clause's current wording came into force. Undefined if the clause is not in force. */
 const saidSince = (charter: Charter, { protocol, clause }: Duty): Instant | undefined =>
   inForceAs(charter, protocol)?.clausesSince[clause];
 
-/** From when on the time for a report runs: since the last one, or since the clause came to say so. */
+/**
+ * The reporting period starts at the last report, or when the clause's current wording came into force if that is
+ * later.
+ */
 function runsFrom(charter: Charter, duty: Duty, last: Instant): Instant {
   const since = saidSince(charter, duty) ?? last;
   return since > last ? since : last;
@@ -144,10 +153,10 @@ function runsFrom(charter: Charter, duty: Duty, last: Instant): Instant {
 
 export interface ReportContext {
   readonly charter: Charter;
-  /** The actor's. */
+  /** The actor's membership. */
   readonly membership: Membership;
   readonly holder: Holder;
-  /** Whether the party had any of it, when it reported last or when the next report fell due. */
+  /** Whether the party held the material when the report fell due, or had received any since its last report. */
   readonly holds: boolean;
 }
 
@@ -169,12 +178,12 @@ export const reports = decider<ReportEvent, ReportBook>()({
       return accept({ type: 'ReportFiled', data: { ...duty, statement, due: after(now, clause.every) } });
     },
 
-    /** Also where it is owed already: another text may ask for it earlier, or later. */
+    /** Sets the deadline even if there already is one, because an amended clause may move it. */
     OweReport(duty: OweReport, state, { charter, actor, now }: Context): Decision<ReportEvent> {
       if (actor !== SYSTEM_ACTOR) return refuse(reportRejections.NothingToReport());
       const clause = reportingClause(charter, duty);
       const { last = now, missed, due = now } = state[clauseKey(duty.protocol, duty.clause)] ?? {};
-      // A text that takes the clause over as it was forgives nothing.
+      // Re-enacting a clause unchanged does not excuse a missed report.
       if (clause && missed && (saidSince(charter, duty) ?? now) < due)
         return accept({ type: 'ReportMissed', data: { ...duty, due } });
       return accept({
@@ -202,7 +211,7 @@ export const reports = decider<ReportEvent, ReportBook>()({
       const last = runsFrom(charter, duty, owed.last);
       const isAsked = !evaluate(bindingsOf(charter, now), { act: 'due', protocol, clause: id, last, at: now }).allowed;
       if (isAsked) return accept({ type: 'ReportMissed', data: { ...duty, due: owed.due } });
-      // The clause gives more time by now, or is suspended.
+      // The clause now allows more time, or is suspended.
       const due = after(last, clause.every);
       return accept({ type: 'ReportOwed', data: { ...duty, due: due > now ? due : after(now, clause.every) } });
     },

@@ -1,9 +1,9 @@
-// What the service does about lots that stay too long; no route takes these.
+// Commands that the service sends itself about lots that are held too long. They have no routes.
 export class JudgeStay {
   readonly lot!: string;
 }
 
-/** Writes down on a party's account whether a lot is overdue with it. */
+/** Records on a party's account whether a lot that it holds is overdue. */
 export class NoteOverdue {
   readonly party!: string;
   readonly lot!: string;

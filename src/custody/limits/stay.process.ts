@@ -1,4 +1,5 @@
-// What is owed about stays: a judgement when their time is over, and a note on the holder's account of what is overdue and what is not any more.
+// Processes for time limits on holding a lot. One checks the lot at its deadline. The other keeps the overdue lots on
+// the holder's account up to date.
 import { owes, process } from '#runtime';
 import type { AccountEvent } from './account.events.ts';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
@@ -18,7 +19,7 @@ export const judgingStays = process<AnyLotEvent | GrandfatheringEvent>()({
     QuantityBooked: until,
     LotSplit: ({ data: { part, leaveBy } }) => until({ data: { lot: part, leaveBy } }),
     LotMerged: ({ data: { into, leaveBy } }) => until({ data: { lot: into, leaveBy } }),
-    // Nothing is owed any more for what was overdue: its new holder's time has to be found.
+    // An overdue lot has no check scheduled, so schedule one now to work out the new holder's deadline.
     CustodyEntrusted: ({ data: { lot, overdue } }) => (overdue ? { key: lot } : undefined),
     CustodyReturned: ({ data: { lot, overdue } }) => (overdue ? { key: lot } : undefined),
     Grandfathered: ({ data: { stays = [] } }) => stays.map(({ lot, leaveBy }) => ({ key: lot, due: leaveBy })),

@@ -1,4 +1,5 @@
-// Stays: a lot that has been with somebody for as long as the clauses in force allow is judged, and is overdue from then on until it is handed over.
+// A stay is the time that a lot spends with one holder. Once it exceeds a clause's limit, the lot is overdue until it
+// is handed over.
 import { bindingsOf, evaluate, leaveBy, type Charter } from '#community';
 import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import type { LotEvent } from '../lots/lot.events.ts';
@@ -16,7 +17,7 @@ export const stayRejections = defineRejections({
 export const staying = decider<LotEvent, Lot>()({
   ...lotFold,
   decide: {
-    /** By the clauses that are in force now: they may have become others since the lot came. */
+    /** Uses the clauses in force now, which may have changed since the lot arrived. */
     JudgeStay(
       _: JudgeStay,
       state: Lot,

@@ -1,4 +1,4 @@
-// Words for the reports that clauses ask for.
+// Texts for the reports that reporting clauses require.
 export const reports = {
   acts: {},
   title: 'Reports',

@@ -1,4 +1,4 @@
-// What the service does about yields; no route takes it.
+// The command with which the service adds to a yield. It has no route.
 import type { Quantity } from '#kernel';
 
 export class EnterYield {

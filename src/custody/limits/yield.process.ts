@@ -1,4 +1,5 @@
-// What comes in is entered into the register of each clause that shares it out; what was there when the clause came into force, too.
+// Adds each intake to the yield of every clause that shares it out. Also adds the existing stock when such a clause
+// comes into force.
 import { instantOf, massOf } from '#kernel';
 import { owes, process } from '#runtime';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';

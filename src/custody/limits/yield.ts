@@ -1,5 +1,5 @@
-// Yields: what has come in of the materials that a clause shares out, day by day. One register per clause, kept after the intakes: what is not
-// entered yet cannot be shared out yet.
+// A yield is the daily intake of the materials that an allocation clause shares out. Each clause has one stream,
+// updated after the intake, and an amount can only be shared out once it is entered there.
 import { clauseKey, isAbout, type Allocation, type Allotted, type Charter } from '#community';
 import {
   accept,
@@ -27,16 +27,16 @@ export type YieldEvent = Event<
   'YieldEntered',
   ClauseInForce & {
     readonly mass: Quantity;
-    /** In UTC: `2147-06-21`. */
+    /** The date in UTC, such as `2147-06-21`. */
     readonly day: string;
-    /** The charter revision with which the clause came to say what it says: another text shares out anew. */
+    /** The charter revision that introduced the clause's current wording. A new wording starts a new yield. */
     readonly since: number;
-    /** What it was entered for: once. */
+    /** Identifies the intake, stock or correction behind this amount, so that it is entered only once. */
     readonly source: string;
   }
 >;
 
-/** What a correction, booked at this position, adds to the registers or takes off them. */
+/** The changes to yields caused by the correction at log position `booking`. */
 export type YieldsRevised = Event<
   'YieldsRevised',
   { readonly booking: number; readonly yields: readonly YieldEvent['data'][] }
@@ -53,13 +53,13 @@ export interface Yields {
   readonly days: Readonly<Record<string, Quantity>>;
 }
 
-/** Days that any window may reach back. */
+/** The longest possible window, in days. */
 const MOST_DAYS = 366;
 const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
 
 export const dayOf = (at: Instant): string => at.slice(0, 10);
 
-/** Whether a day is one of the last so many, today included. */
+/** Whether `day` is among the last `days` days, including today. */
 const isWithin = (day: string, days: number, at: Instant): boolean =>
   day > dayOf(instantOf(msOf(at) - days * 86_400_000));
 
@@ -85,11 +85,11 @@ export const yields = decider<YieldEvent, Yields>()({
   },
 });
 
-/** A clause that shares a material out, with its place. */
+/** An allocation clause in force, with its protocol. */
 export interface Sharing {
   readonly protocol: string;
   readonly clause: Allocation;
-  /** The charter revision with which it came to say so, and when that was. */
+  /** The charter revision that introduced the clause's current wording. `from` is when it took effect. */
   readonly since: number;
   readonly from: Instant;
 }
@@ -105,10 +105,10 @@ export const sharingsOf = (charter: Charter, material: string): readonly Sharing
         ),
       );
 
-/** What was taken, and whether the community gave it away. */
+/** An amount taken, and whether the community gave it away. */
 export type Given = Pick<Drawn, 'material' | 'mass' | 'at' | 'owned'>;
 
-/** How things stand with one share: what there was to be shared within the window that ends now, and what was taken of it. */
+/** The totals for one share in the current window: the amount available to share out, and the amount already taken. */
 export function allotment(
   { clause, since, from }: Sharing,
   state: Yields,

@@ -1,4 +1,4 @@
-// The API's descriptions of the rows that both custody's routes and `/my-page` return.
+// API descriptions of the columns that both the custody routes and `/my-page` return.
 import { UNITS } from '#kernel';
 import { BECAUSE } from '../enforcement/grandfathering.ts';
 import { DIFFERENCE_STATES } from '../handovers/difference.ts';

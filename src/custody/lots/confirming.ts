@@ -1,4 +1,5 @@
-// Where a clause asks for a second person, somebody other than the giver and the receiver confirms the offer.
+// Decides on confirming an offer. A two-person clause requires confirmation from somebody other than the giver and the
+// receiver.
 import { isMember } from '#community';
 import { accept, decider, refuse, type Decision } from '#kernel';
 import { custodyRejections as rejections } from '../rejections.ts';

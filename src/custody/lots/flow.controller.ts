@@ -1,4 +1,4 @@
-// The route that says where the stock came from and who holds it.
+// The API route that shows where the stock came from and who holds it.
 import { Controller, Get } from '@nestjs/common';
 import { communityShown, communityView } from '#community';
 import { membersOnly } from '#governance';

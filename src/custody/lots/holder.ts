@@ -1,4 +1,4 @@
-// Holders: whoever can own or hold material, and who may act for them.
+// A holder is any party that can own or hold material. This file also decides who may act for one.
 import {
   belongs,
   holdsRole,
@@ -24,18 +24,18 @@ import type { Act, Instant, Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { facilityFold, facilityStream, turnedAway, type Facility } from '../runs/facilities/facility.ts';
 
-/** A party as the log knows it while a command is decided. */
+/** A party's current status, as loaded for deciding a command. */
 export type Holder =
   | { readonly kind: 'community' | 'member'; readonly id: PartyId }
   | { readonly kind: PartyKind; readonly id: PartyId; readonly party: Party; readonly facility?: Facility }
-  /** Expelled: it hands over what it has, and gets nothing. */
+  /** An expelled party may hand over what it has, but may receive nothing. */
   | { readonly kind: 'expelled'; readonly id: PartyId; readonly party: Party }
-  /** Was a member: it owns what it owned, and gets nothing but that. */
+  /** A former member keeps their property, and may receive only lots that they already own. */
   | { readonly kind: 'former'; readonly id: PartyId }
-  /** Neither the community nor a member nor registered: it can hold nothing. */
+  /** The id is not the community, a member or a registered party, so it can hold nothing. */
   | { readonly kind: 'unknown'; readonly id: PartyId };
 
-/** Who acts, with the standing that the log gives. */
+/** The person who sends a command, with their membership. */
 export interface Actor {
   readonly act: Act;
   readonly membership: Membership;
@@ -63,26 +63,26 @@ export function loadHolder(id: PartyId, community: Charter, load: Load): Holder 
   return holder.kind === 'facility' ? { ...holder, facility: load(facilityFold, facilityStream(id)) } : holder;
 }
 
-/** A facility receives material only while it is in use, and only what it takes. */
+/** The rejection if the holder is a facility that is not in use or does not take this material. */
 export const turnedAwayBy = (holder: Holder, material: string): Rejection | undefined =>
   holder.kind === 'facility' ? turnedAway(holder.facility ?? {}, material) : undefined;
 
-/** Whether it can get hold of anything. */
+/** Whether the holder may receive material at all. */
 export const canHold = ({ kind }: Holder): boolean => kind !== 'unknown' && kind !== 'expelled' && kind !== 'former';
 
-/** Whether somebody who was a member takes home the own lot, as its custodian. */
+/** Whether a former member is taking back a lot that they own and somebody else holds. */
 export const takesBack = (
   { kind, id }: Holder,
   lot: { readonly owner: PartyId; readonly custodian: PartyId },
 ): boolean => kind === 'former' && lot.owner === id && lot.custodian !== id;
 
-/** Outside of the community: carriers, external parties, and who was a member. Facilities are its own. */
+/** Carriers, external parties and former members are outside the community. Its facilities are inside. */
 export const isOutside = (holder: Holder): boolean =>
   holder.kind === 'former' || ('party' in holder && isExternal(holder.party));
 
 /**
- * A member acts for itself; for the community its keepers do, as they move its material; for a registered party its
- * representatives, in scope and term.
+ * Whether the actor represents the holder. Members represent themselves, and keepers represent the community. A
+ * registered party's representatives do so within their scope and term.
  */
 export function speaksFor(holder: Holder, { act, membership: standing }: Actor, scope: Scope): boolean {
   switch (holder.kind) {
@@ -99,17 +99,20 @@ export function speaksFor(holder: Holder, { act, membership: standing }: Actor, 
   }
 }
 
-/** The same, and the community's keepers also handle the material of its own facilities. */
+/** Like `speaksFor`, but keepers may also handle transfers for the community's facilities. */
 export const actsFor = (holder: Holder, actor: Actor, scope: Scope): boolean =>
   speaksFor(holder, actor, scope) ||
   (holder.kind === 'facility' && scope === 'transfers' && holdsRole(actor.membership, 'keeper'));
 
-/** An outside party that nobody represents in handovers. It cannot answer an offer, so a keeper enters its handovers. */
+/**
+ * Whether the holder is an outside party with no representative for transfers. It cannot answer offers, so a keeper
+ * records its handovers.
+ */
 export const isUnrepresented = (holder: Holder, now: Instant): boolean =>
   'party' in holder &&
   isExternal(holder.party) &&
   !representativesOf(holder.party, now).some((person) => isRepresentedBy(holder.party, person, now, 'transfers'));
 
-/** An act done in a party's name is about that party. */
+/** If the command is sent on behalf of a party, that party must be one of the given holders. */
 export const isInNameOf = ({ onBehalfOf }: Act, ...holders: readonly Holder[]): boolean =>
   onBehalfOf === undefined || holders.some(({ id }) => id === onBehalfOf);

@@ -1,4 +1,4 @@
-// Intake: a lot comes onto the books, in somebody's hands and in somebody's ownership.
+// Decides on registering a new lot, with its owner and custodian.
 import {
   charter as charterFold,
   CHARTER_STREAM,
@@ -30,7 +30,7 @@ export interface IntakeContext extends Act {
   readonly material: Material;
   readonly owner: Holder;
   readonly custodian: Holder;
-  /** How the custodian's account bears on it. */
+  /** The facts from the custodian's account that affect the intake. */
   readonly reckoning: Reckoning;
 }
 
@@ -42,7 +42,7 @@ const FITS: Readonly<Record<Method, readonly string[]>> = {
 
 type LotRegistered = Extract<LotEvent, { type: 'LotRegistered' }>;
 
-/** A new lot, as an act states it. */
+/** A new lot's details, as the command gives them. */
 export type NewLot = Omit<LotRegistered['data'], 'owner' | 'custodian' | 'leaveBy' | 'reports' | 'sharedOut'>;
 
 export function loadIntake(
@@ -62,7 +62,7 @@ export function loadIntake(
   };
 }
 
-/** What may not be acquired cannot be had by writing it into the books either. */
+/** Checks an intake against the protocols, so that nobody can get forbidden material simply by registering it. */
 export function deniedIntake(
   { material, madeOf }: Pick<NewLot, 'material' | 'madeOf'>,
   context: IntakeContext,
@@ -87,7 +87,7 @@ export function deniedIntake(
       );
 }
 
-/** The one way onto the books, whether a lot is taken in, found or made. */
+/** Validates a new lot and builds its event. Every lot that is taken in, found or made goes through here. */
 export function registration(lot: NewLot, context: IntakeContext): LotRegistered | Rejection {
   const {
     charter,

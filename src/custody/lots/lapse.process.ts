@@ -1,4 +1,4 @@
-// An offer with a deadline owes its own lapse.
+// The process that lapses an offer when its deadline passes.
 import { owes, process } from '#runtime';
 import type { LapseOffer } from './lot.commands.ts';
 import type { LotEvent } from './lot.events.ts';

@@ -1,4 +1,4 @@
-// Commands on lots: intake, offers, and what becomes of offers.
+// Commands for registering lots, and for making and answering offers.
 import 'reflect-metadata';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID, Matches } from 'class-validator';
 import { AMOUNT, UNITS, type Unit } from '#kernel';
@@ -6,7 +6,7 @@ import { CUSTODY_MODELS, METHODS, PASSES, type CustodyModel, type Method, type P
 import { MATERIAL_CODE } from './material.commands.ts';
 import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 
-/** Never read as a PartyId: nobody’s share is used up by what others get. */
+/** A purpose code must not look like a party id, or an offer could use up that party's share. */
 export const PURPOSE = /^(?![0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$)[a-z0-9][a-z0-9-]{0,63}$/;
 
 export class StatedQuantity {
@@ -159,12 +159,12 @@ export class AcceptOffer extends OnOffer {
   readonly occurredAt?: string;
 }
 
-/** By a second person, where a clause asks for one. */
+/** Sent by a second person, if a clause requires one. */
 export class ConfirmTransfer extends OnOffer {}
 
 export class DeclineOffer extends OnOffer {}
 
 export class WithdrawOffer extends OnOffer {}
 
-/** What the service owes an offer at its deadline; no route takes it. */
+/** Sent by the service when an offer's deadline passes. It has no route. */
 export class LapseOffer extends OnOffer {}

@@ -1,4 +1,4 @@
-// Routes of lots: taking in, offering and answering, and what there is of each material.
+// API routes for registering and listing lots, making and answering offers, and reading stock totals.
 import { Controller, Get, Post } from '@nestjs/common';
 import { OmitType } from '@nestjs/mapped-types';
 import { IsUUID, Matches } from 'class-validator';

@@ -1,4 +1,4 @@
-// How a lot comes onto the books and passes from hand to hand.
+// Lot events: registration, transfers, time limits and trusts.
 import type { Denial, PartyId } from '#community';
 import { describeEvents, type Audience, type Event, type Instant, type Quantity } from '#kernel';
 
@@ -8,22 +8,25 @@ export type RequestId = string;
 
 export const lotStream = (lot: LotId): string => `lot-${lot}`;
 
-/** Chain-of-custody models of ISO 22095; book-and-claim is not among them: claims never travel without the material. */
+/**
+ * The ISO 22095 chain-of-custody models. Book-and-claim is left out, because here a claim never moves without its
+ * material.
+ */
 export const CUSTODY_MODELS = ['identity-preserved', 'segregated', 'controlled-blending', 'mass-balance'] as const;
 export type CustodyModel = (typeof CUSTODY_MODELS)[number];
 
-/** How a quantity was found. */
+/** The ways in which a quantity can be determined. */
 export const METHODS = ['weighed', 'counted', 'estimated'] as const;
 export type Method = (typeof METHODS)[number];
 
-/** By dimension, where nobody says how. */
+/** The default method for each dimension. */
 export const USUAL_METHOD = { mass: 'weighed', count: 'counted', volume: 'estimated' } as const;
 
-/** What a transfer passes: custody (responsibility) alone, or the right of ownership with it. */
+/** A transfer passes either custody alone (responsibility for the lot), or ownership as well. */
 export const PASSES = ['custody', 'ownership-and-custody'] as const;
 export type Passes = (typeof PASSES)[number];
 
-/** As rows show it, where a lot should have left. */
+/** The API schema of a lot's `overdue` column. */
 export const OVERDUE = {
   type: 'array',
   items: {
@@ -38,79 +41,86 @@ export const OVERDUE = {
   description: 'The clauses whose time limit the lot has exceeded.',
 };
 
-/** A transfer's ends, in every event of it, so that each tells by itself whom it concerns. */
+/**
+ * A transfer's lot and parties. Every transfer event repeats them, so that its audience can be read from the event
+ * alone.
+ */
 interface TransferEnds {
   readonly lot: LotId;
   readonly material: string;
   readonly transfer: TransferId;
   readonly from: PartyId;
-  /** Who owns the lot while it is offered. */
+  /** The lot's owner at the time of the offer. */
   readonly owner: PartyId;
   readonly to: PartyId;
   readonly passes: Passes;
   readonly request?: RequestId;
-  /** Code of what it is given for. */
+  /** The code of the purpose that the lot is given for. */
   readonly purpose?: string;
 }
 
-/** `person`: who held the lot before, or has it back; `community`: who has it in trust. */
+/** The fields of trust events. `person` is the member who held the lot or gets it back. `community` is the trustee. */
 interface OfTrust {
   readonly lot: LotId;
   readonly material: string;
   readonly owner: PartyId;
   readonly person: PartyId;
   readonly community: PartyId;
-  /** It should have left who had it. */
+  /** The lot was overdue with its previous holder. */
   readonly overdue?: true;
 }
 
 export type ClauseInForce = Pick<Denial, 'protocol' | 'clause'>;
 
-/** The clauses that something came to stand against. */
+/** The newly enacted clauses that made an offer or request lapse. */
 export interface Because {
   readonly protocol: string;
-  /** Of the charter with that text in it. */
+  /** The charter revision that brought the protocol into force. */
   readonly charterRevision: number;
   /** Ids of the clauses. */
   readonly clauses: readonly string[];
 }
 
-/** What the receiver found, in the unit of the offer. The events just before the acceptance have booked it. */
+/**
+ * The amounts that the receiver found, in the offer's unit. They are booked by the events just before the acceptance.
+ */
 export interface Arrival {
   /** Includes the refused part. */
   readonly arrived: Quantity;
   readonly refused?: Quantity;
-  /** The lot that the refused part has become. It stays with the giver. */
+  /** The new lot made from the refused part. It stays with the giver. */
   readonly refusedLot?: LotId;
   readonly reason?: string;
   readonly evidence?: readonly string[];
-  /** Between what was offered and what arrived. An open one waits for the giver's answer. */
+  /** Set if the amount that arrived differs from the offer. An `open` difference waits for the giver's explanation. */
   readonly difference?: 'tolerated' | 'open';
 }
 
-/** A keeper entered the handover for outside parties that nobody represents. They did not confirm it. */
+/**
+ * Marks a handover that a keeper recorded for outside parties with no representative. Those parties did not confirm it.
+ */
 export interface Entered {
-  /** The keeper. */
+  /** The keeper's id. */
   readonly by: string;
   readonly for: readonly PartyId[];
-  /** Where the lot is to go, while the entry waits for a second person. */
+  /** The lot's destination, kept while the handover waits for a second person. */
   readonly place?: string;
 }
 
 interface Accepted extends TransferEnds {
   readonly entered?: Entered;
-  /** Where the lot is from now on; absent if it stays where it was. */
+  /** The lot's new location. Left out if it does not move. */
   readonly location?: string;
   readonly place?: string;
   readonly occurredAt?: Instant;
   readonly arrival?: Arrival;
-  /** Accounts on which it counts against a quota or a share. */
+  /** The accounts whose quota or share this transfer counts against. */
   readonly reserved?: readonly string[];
-  /** The giver had the lot for too long. */
+  /** The lot was overdue with the giver. */
   readonly overdue?: true;
-  /** When the recipient will have had it for too long, by the clauses in force. */
+  /** The deadline by which the recipient must pass the lot on, under the clauses in force. */
   readonly leaveBy?: Instant;
-  /** Clauses that ask the recipient for a report from now on. */
+  /** The clauses under which the recipient now has to report. */
   readonly reports?: readonly ClauseInForce[];
 }
 
@@ -128,21 +138,21 @@ export type LotEvent =
         readonly custodian: PartyId;
         readonly location: string;
         readonly place?: string;
-        /** When it came, if that was before it was written down. */
+        /** When the material arrived, if it was recorded later. */
         readonly occurredAt?: Instant;
-        /** Absent: it was taken in. */
+        /** Left out for an ordinary intake. */
         readonly cause?: 'made' | 'found';
-        /** Materials that went into it, whose restrictions it carries. */
+        /** The materials that the lot was made from. Their restrictions apply to it too. */
         readonly madeOf?: readonly string[];
         readonly provenance: string;
         readonly model: CustodyModel;
         readonly leaveBy?: Instant;
         readonly reports?: readonly ClauseInForce[];
-        /** Clauses that share it out, and the charter revision since which they have said so. */
+        /** The allocation clauses that share out this lot, each with the charter revision of its current wording. */
         readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[];
       }
     >
-  /** `towards`: a request that this load serves, but that stays open whatever becomes of it. */
+  /** `towards` is a request that this load partly meets. The request stays open whatever happens to the offer. */
   | Event<
       'CustodyOffered',
       TransferEnds & {
@@ -152,10 +162,13 @@ export type LotEvent =
         readonly occurredAt?: Instant;
       }
     >
-  /** `by`: a second person, who neither offered it nor takes it over. */
+  /** `by` is the second person, who is neither the giver nor the receiver. */
   | Event<'TransferConfirmed', TransferEnds & { readonly by: string }>
   | Event<'OfferAccepted', Accepted>
-  /** `clauses`: those by which the lot is overdue with its custodian. Without any it may stay, until `leaveBy` if something forbids it then. `overdue`: it was before, by clauses that were in force then. */
+  /**
+   * `clauses` lists the time limits that the lot has exceeded. If there are none, `leaveBy` is its next deadline, if
+   * any. `overdue` means that it was already overdue before this check.
+   */
   | Event<
       'StayJudged',
       {
@@ -171,12 +184,12 @@ export type LotEvent =
     >
   | Event<'OfferDeclined', TransferEnds>
   | Event<'OfferWithdrawn', TransferEnds>
-  /** By its deadline, or because a protocol came into force that it stands against. */
+  /** The offer expired or, if `because` is set, a new protocol forbids it. */
   | Event<'OfferLapsed', TransferEnds & { readonly because?: Because }>
-  /** Its holder has left or is suspended: the community has it in trust. */
+  /** The community takes the lot in trust, because its holder has left or is suspended. */
   | Event<'CustodyEntrusted', OfTrust & { readonly because: 'ended' | 'suspended' }>
   | Event<'CustodyReturned', OfTrust>
-  /** The lot was brought in line with the person's standing, or was already. */
+  /** The lot's custody now matches the person's membership status, whether or not anything had to change. */
   | Event<
       'TrustSettled',
       {
@@ -204,7 +217,7 @@ export const membersAnd = (...parties: readonly PartyId[]): readonly Audience[] 
 ];
 const concerned = ({ from, owner, to }: TransferEnds): readonly Audience[] => membersAnd(from, owner, to);
 
-/** An event reaches its lot from whichever stream it is appended to. */
+/** Makes an event appear in its lot's stream, whichever stream it was appended to. */
 export const touches = ({ lot }: { readonly lot: LotId }): readonly string[] => [lotStream(lot)];
 
 export const lotEvents = describeEvents<LotEvent>({

@@ -1,4 +1,4 @@
-// A lot as its events leave it: how much there is, who owns it, who holds it, where, and what is offered.
+// A lot's state, folded from its events: its quantity, owner, holder, location and open offer.
 import type { Denial, PartyId } from '#community';
 import { defined, instantOf, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
@@ -18,51 +18,55 @@ export interface OfferEnds {
 
 export interface OpenOffer extends OfferEnds {
   readonly expiresAt?: Instant;
-  /** The person who offered it. */
+  /** The person who made the offer. */
   readonly offeredBy: string;
-  /** Persons who have confirmed it. */
+  /** The people who have confirmed the offer. */
   readonly confirmedBy: readonly string[];
-  /** Nobody will accept it: it takes effect when its second person confirms. */
+  /**
+   * Set if a keeper recorded the handover. It needs no acceptance, and takes effect when a second person confirms it.
+   */
   readonly entered?: Entered;
 }
 
-/** A lot on the books: exactly one owner and one custodian at every position. */
+/** A registered lot. It always has exactly one owner and one custodian. */
 export interface HeldLot {
   readonly status: 'held';
   readonly lot: LotId;
   readonly material: string;
-  /** Zero when nothing is left of it. */
+  /** Zero if the lot is empty. */
   readonly quantity: Quantity;
   readonly model: CustodyModel;
   readonly location: string;
   readonly place?: string;
   readonly container?: string;
-  /** The holds that it was last moved under. They still cover it in its new place. */
+  /** The holds that were active when the lot was last moved. They still cover it at its new place. */
   readonly movedUnder?: readonly string[];
-  /** The lot that it went into. */
+  /** The lot that this one was merged into. */
   readonly mergedInto?: LotId;
-  /** Materials that went into it, whose restrictions it carries. */
+  /** The materials that the lot was made from. Their restrictions apply to it too. */
   readonly madeOf?: readonly string[];
   readonly owner: PartyId;
   readonly custodian: PartyId;
-  /** Position from which the custodian has had it. */
+  /** The log position at which the custodian took the lot over. */
   readonly heldSince: number;
-  /** The time of that. */
+  /** The time at which the custodian took the lot over. */
   readonly heldFrom: Instant;
-  /** Clauses by which it should have left by now. */
+  /** The clauses whose time limit the lot has exceeded. */
   readonly overdue?: readonly Denial[];
   readonly offer?: OpenOffer;
   /** The last offer that lapsed because a protocol came into force. */
   readonly forbidden?: OpenOffer;
-  /** The community has it for this person until the person is back; `ended`: who may never be. */
+  /**
+   * Set while the community holds the lot in trust. `ended` is true if the person has left rather than being suspended.
+   */
   readonly trust?: { readonly for: PartyId; readonly ended: boolean };
-  /** Requests that an acceptance has met. */
+  /** The requests that were fulfilled by accepting an offer of this lot. */
   readonly met: readonly RequestId[];
-  /** When transfers were accepted that were reserved on an account. */
+  /** The acceptance time of each transfer that was reserved against a quota or share. */
   readonly drawn?: Readonly<Record<TransferId, Instant>>;
-  /** What recent counts have booked while it was in the present hands, oldest first. */
+  /** The differences booked by recent stock counts, oldest first. Cleared when the lot changes hands. */
   readonly differences?: readonly CountDifference[];
-  /** Also only from the present hands. */
+  /** The latest count that matched or was booked. Cleared when the lot changes hands. */
   readonly lastCount?: LastCount | undefined;
 }
 
@@ -78,7 +82,7 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
   evolve: evolveLot,
 };
 
-/** Counts touch the streams of their lots. */
+/** The count events that also appear in a lot's stream. */
 type Counted = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
 function afterCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: Counted['data']): Lot {
@@ -94,7 +98,7 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | Counted>): Lot
     const { madeOf: _, ...heap } = lot;
     return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
   }
-  // An act on this lot's stream may go on with another lot: a part that it has split off, say.
+  // This stream can contain events about other lots, such as a part that was split off. Ignore them.
   if (event.data.lot !== lot.lot) return lot;
   const after = afterMovement(lot, event) ?? afterTransfer(lot, event) ?? afterTrustOrStay(lot, event) ?? lot;
   const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
@@ -123,7 +127,7 @@ function begun(event: Recorded<AnyLotEvent>): HeldLot | undefined {
   return { ...held, lot: part, heldSince, heldFrom, ...defined({ overdue: overdueBy }) };
 }
 
-/** An empty lot is not overdue. */
+/** Sets the quantity. A lot that becomes empty stops being overdue. */
 function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
   const { overdue: _, ...inTime } = lot;
   return { ...(quantity.amount === '0' ? inTime : lot), quantity };

@@ -1,4 +1,4 @@
-// What is asked of lots: which there are, what they add up to, and through whose hands one has come.
+// Queries for lots: lists, searches, totals and chains of custody.
 import { isAbout, paging, visiblePage, type Clause, type PageOf } from '#community';
 import {
   add,
@@ -16,12 +16,12 @@ import { among, type CustodyTables, type LinkRow, type LotRow } from './material
 
 type Lots = Pick<CustodyTables, 'lot' | 'material'>;
 
-/** A lot is the matter of the community, of who owns and holds it, and of whom it is offered to while it is. */
+/** A lot is visible to members, its owner, its holder, and the recipient of its open offer. */
 const ofLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
   'community',
   ...among(owner, custodian, offeredTo),
 ];
-/** A link of its chain is that of both its ends. */
+/** A link in the chain of custody is visible to members and to the parties on both sides. */
 const ofLink = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
   'community',
   ...among(from, custodian, formerOwner, owner),
@@ -35,7 +35,7 @@ export interface LotFilter {
 }
 
 export interface LotsAsked extends LotFilter {
-  /** Words of its number, provenance or place, or of its material's code, names or waste code. */
+  /** Words to find in the lot's number, provenance or place, or in its material's code, names or waste code. */
   readonly search?: string | undefined;
 }
 
@@ -45,7 +45,7 @@ const matches = (filter: LotFilter, row: LotRow): boolean =>
   (filter.place ?? row.place) === row.place &&
   (filter.material ?? row.material) === row.material;
 
-/** The narrowest of the table's lists that the filter names. */
+/** Picks the most selective index for the filter. */
 function listOf({ custodian, owner, material, place }: LotFilter) {
   if (place !== undefined) return { where: { place } };
   if (custodian !== undefined) return { where: { custodian } };
@@ -53,7 +53,7 @@ function listOf({ custodian, owner, material, place }: LotFilter) {
   return material === undefined ? {} : { where: { material } };
 }
 
-/** Lots in the order of their intake. */
+/** Lists the matching lots that the viewer may see, in order of intake. */
 export function lots({ lot }: Pick<Lots, 'lot'>, viewer: Viewer, filter: PageOf & LotFilter = {}): Page<LotRow> {
   return visiblePage(viewer, ofLot, (later) => {
     const page = lot.list({ ...listOf(filter), ...paging(filter, later) });
@@ -61,14 +61,14 @@ export function lots({ lot }: Pick<Lots, 'lot'>, viewer: Viewer, filter: PageOf 
   });
 }
 
-/** `c22e 3d1c`, as labels have it, and a whole id, as addresses do, stand for the number that they are. */
+/** Turns a number as printed on a label (`c22e 3d1c`), or a full id from a URL, into a plain lot number. */
 const asNumber = (search: string): string =>
   search
     .trim()
     .replace(/^([0-9a-f]{4})[\s-]+([0-9a-f]{1,4})$/i, '$1$2')
     .replace(/^([0-9a-f]{8})-[0-9a-f-]+$/i, '$1');
 
-/** What lots are searched for. The catalogue knows what their materials are called. */
+/** The text to search for, with each material's names from the catalogue so that those can match too. */
 function textOf({ material }: Lots, search: string) {
   const names = [...material.scan()].map(
     ({ key, name, formerNames, wasteCode }) =>
@@ -77,7 +77,7 @@ function textOf({ material }: Lots, search: string) {
   return { text: asNumber(search), names: new Map(names) };
 }
 
-/** What a search of the table takes. */
+/** Converts a search into options for the lot table's `find`. */
 function searchOf(tables: Lots, { search, ...filter }: LotsAsked) {
   const where = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined)) as {
     readonly [K in keyof LotFilter]?: string;
@@ -85,10 +85,10 @@ function searchOf(tables: Lots, { search, ...filter }: LotsAsked) {
   return { where, ...(search === undefined ? {} : textOf(tables, search)) };
 }
 
-/** Lots read at once. */
+/** How many lots to read per batch. */
 const MOST_READ = 500;
 
-/** Every lot of one of the table's lists, or every one with the words that are asked for. */
+/** Yields every lot that matches `where`, and the search words if there are any. */
 function* lotsIn(tables: Lots, where: Partial<LotRow>, { search }: LotsAsked): Generator<LotRow, void> {
   if (search === undefined) return yield* tables.lot.scan(where);
   const text = textOf(tables, search);
@@ -100,10 +100,13 @@ function* lotsIn(tables: Lots, where: Partial<LotRow>, { search }: LotsAsked): G
   }
 }
 
-/** How lots are a party's own: others than members see these alone. */
+/** The columns that connect a lot to a party. Non-members see only the lots that name them in one of these. */
 const OWN = ['custodian', 'owner', 'offeredTo'] as const;
 
-/** Every lot that the viewer may see, once, and whether it is asked for: those that are not take their time, too. */
+/**
+ * Yields the lots that the viewer may see, each with a flag that is true once per matching lot. Non-matching lots are
+ * yielded too, so that the caller can pause regularly.
+ */
 function* lotsSeen(
   tables: Lots,
   viewer: Viewer,
@@ -123,10 +126,12 @@ function* lotsSeen(
   }
 }
 
-/** Where nobody says how many. */
 const PAGE = 50;
 
-/** Lots by words and by all parts of a filter, the last that came in first; others than members see their own, the last that they got first. */
+/**
+ * Searches lots by text and filter. Members get all lots, newest intake first. Others get their own, most recently
+ * received first.
+ */
 export function lotsFound(
   tables: Lots,
   viewer: Viewer,
@@ -144,7 +149,7 @@ export function lotsFound(
   return last === undefined || from + limit >= own.length ? { rows } : { rows, next: last.key };
 }
 
-/** Lots that have been with their custodian for too long, the most overdue first: at most `limit`, and where `custodians` are given of these alone. */
+/** Lists up to `limit` overdue lots, most overdue first. If `custodians` is given, lists only their lots. */
 export function overdueLots(
   { lot }: Pick<Lots, 'lot'>,
   viewer: Viewer,
@@ -153,7 +158,7 @@ export function overdueLots(
 ): readonly LotRow[] {
   const isAsked = (row: LotRow): boolean =>
     row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, ofLot(row));
-  // Others' may come first: then more are looked at, as long as there are overdue ones.
+  // The first rows may be filtered out, so keep reading more while overdue lots remain.
   for (let read = limit; ; read *= 4) {
     const rows = lot.first('leaveBy', undefined, read);
     const asked = rows.filter(isAsked);
@@ -163,7 +168,7 @@ export function overdueLots(
 
 type AllLots = Pick<CustodyTables, 'lot' | 'emptied'>;
 
-/** Empty or not, whoever asks. */
+/** Finds a lot, even an empty one, without checking visibility. */
 export const anyLot = ({ lot, emptied }: AllLots, id: string): LotRow | undefined => lot.get(id) ?? emptied.get(id);
 
 export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | undefined {
@@ -171,7 +176,7 @@ export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | u
   return row && maySee(viewer, ofLot(row)) ? row : undefined;
 }
 
-/** Empty lots are in no list, but the full number on an old label finds them. */
+/** Finds an empty lot by the full number on its old label. Empty lots appear in no list. */
 export const emptiedByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
   emptied
     .list({ where: { number: asNumber(search).toLowerCase() }, order: 'newest' })
@@ -186,7 +191,7 @@ export function successorOf(tables: AllLots, lot: LotRow): LotRow {
   }
 }
 
-/** What a label says to everybody who scans it: whose the lot is, and who answers for it. */
+/** The facts that anybody who scans a lot's label may see: its owner and its custodian. */
 export interface LotTold {
   readonly owner: string;
   readonly custodian: string;
@@ -199,10 +204,10 @@ export function lotTold(tables: AllLots, id: string): LotTold | undefined {
   return { owner, custodian };
 }
 
-/** Links shown: a lot passes from hand to hand a few times a year. */
+/** The most links to show. This is ample, since a lot changes hands only a few times a year. */
 const MOST_LINKS = 500;
 
-/** The chain of custody, from the intake on. Others than members see the links that they are an end of. */
+/** The chain of custody, starting with the intake. Non-members see only the links that involve them. */
 export const chainOf = ({ link }: Pick<CustodyTables, 'link'>, viewer: Viewer, lot: string): readonly LinkRow[] =>
   link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, ofLink(row)));
 
@@ -216,14 +221,14 @@ export interface Balance {
 export interface Balances {
   /** By material, in kilograms. */
   readonly balanced: readonly Balance[];
-  /** Lots whose quantity is no mass, by material and dimension: listed, never converted by assumption. */
+  /** Lots that are not measured by mass, summed by material and dimension. They are never converted to kilograms. */
   readonly unbalanced: readonly Balance[];
 }
 
-/** Lots summed between two steps: about a millisecond. */
+/** How many lots to process before pausing for other work. This takes about a millisecond. */
 const STEP = 250;
 
-/** Sums in the order of their materials: those of mass, and the others. */
+/** Sorts totals by material, and separates masses from other dimensions. */
 function balancesIn(sums: readonly Balance[]): Balances {
   const keyOf = ({ material, quantity }: Balance): string => `${material}/${quantity.unit}`;
   const all = sums.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
@@ -236,7 +241,9 @@ type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | '
 const isByCustodianAndMaterial = (viewer: Viewer, { search, owner, place }: LotsAsked): boolean =>
   maySee(viewer, ['community']) && search === undefined && owner === undefined && place === undefined;
 
-/** The whole stock, or a party's, is summed already; undefined for what has to be added up. */
+/**
+ * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
+ */
 function known({ stock, holder, holding }: SumTables, viewer: Viewer, asked: LotsAsked): Balances | undefined {
   const { custodian, material } = asked;
   if (!isByCustodianAndMaterial(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
@@ -252,7 +259,7 @@ function known({ stock, holder, holding }: SumTables, viewer: Viewer, asked: Lot
   );
 }
 
-/** How many lots fit a filter, where that is known without reading them. */
+/** How many lots match a filter. Undefined if finding out would mean reading them all. */
 export function lotCount(tables: SumTables, viewer: Viewer, asked: LotsAsked): number | undefined {
   const sums = known(tables, viewer, asked);
   if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
@@ -263,14 +270,16 @@ export function lotCount(tables: SumTables, viewer: Viewer, asked: LotsAsked): n
 }
 
 /**
- * What a holder or owner has, or the whole stock, as far as the viewer may see it. Where no sum is kept up it reads every lot, in steps between
- * which others may have their turn: the past that is read stays as it is.
+ * Totals the matching lots that the viewer may see. Without a running total it reads every lot, yielding regularly so
+ * that other work can run. That is safe because it reads the view as of a fixed position.
  */
 export function* summing(tables: SumTables, viewer: Viewer, asked: LotsAsked = {}): Generator<void, Balances> {
   return known(tables, viewer, asked) ?? (yield* addingUp(lotsSeen(tables, viewer, asked)));
 }
 
-/** Those of the given lots that the viewer may see and asks for, and their sums. In steps, like `summing`. */
+/**
+ * Filters the given lots to those that match and are visible, and totals them. Yields regularly, like `sumBalances`.
+ */
 export function* gathering(
   given: Iterable<LotRow>,
   viewer: Viewer,
@@ -304,7 +313,7 @@ function* addingUp(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Ge
   return balancesIn([...sums.values()]);
 }
 
-/** `summing`, in one go. */
+/** Runs `sumBalances` to the end without pausing. */
 export function balances(...of: Parameters<typeof summing>): Balances {
   const steps = summing(...of);
   for (;;) {
@@ -313,7 +322,10 @@ export function balances(...of: Parameters<typeof summing>): Balances {
   }
 }
 
-/** Whether a party has something that a clause is about, or has got some since an instant. In steps, like `summing`. */
+/**
+ * Whether a party holds any material that a clause covers, or has received some since the given time. Yields regularly,
+ * like `sumBalances`.
+ */
 export function* hadSince(
   { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,
   party: string,

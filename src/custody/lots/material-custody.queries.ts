@@ -1,4 +1,5 @@
-// What is asked of the catalogue, of transfers and of requests. Tables come bound to a position; rows come filtered by who asks.
+// Queries for the catalogue, transfers and requests. The tables are read as of one log position, and rows are filtered
+// by viewer.
 import { paging, visiblePage, type PageOf } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -12,14 +13,14 @@ export type LinkRow = Read<T['link']['columns']>;
 export type TransferRow = Read<T['transfer']['columns']>;
 export type RequestRow = Read<T['request']['columns']>;
 
-/** Parties among ids, each once. */
+/** Turns party ids into audiences, dropping nulls and duplicates. */
 export const among = (...ids: readonly (string | null)[]): Audience[] =>
   [...new Set(ids)].flatMap((party) => (party === null ? [] : { party }));
 
 const ofTransfer = ({ from, owner, to }: TransferRow): readonly Audience[] => ['community', ...among(from, owner, to)];
 const ofRequest = ({ party, holder }: RequestRow): readonly Audience[] => ['community', ...among(party, holder)];
 
-/** The catalogue, which is public. */
+/** Lists the catalogue of materials, which is public. */
 export const materials = ({ material }: CustodyTables, page: PageOf = {}): Page<MaterialRow> =>
   material.list(paging(page));
 
@@ -30,11 +31,11 @@ export interface TransferFilter {
   readonly lot?: string | undefined;
   readonly to?: string | undefined;
   readonly from?: string | undefined;
-  /** Goes with `to` or `from`; default `offered`. */
+  /** Defaults to `offered` when filtering by `to` or `from`. */
   readonly state?: TransferState | undefined;
 }
 
-/** Transfers, newest first: of a lot, to a party, from a party, or all. */
+/** Lists the transfers that the viewer may see, newest first, optionally by lot, recipient or giver. */
 export function transfers(
   { transfer }: CustodyTables,
   viewer: Viewer,
@@ -58,7 +59,7 @@ export function transfers(
   });
 }
 
-/** Counts the lists that stay short as the log grows: one lot's transfers, and one party's open offers. */
+/** Counts one lot's transfers or one party's open offers. Other lists grow with the log, so they return undefined. */
 export function transferCount(
   { transfer }: CustodyTables,
   viewer: Viewer,
@@ -76,7 +77,7 @@ export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: st
   return row && maySee(viewer, ofTransfer(row)) ? row : undefined;
 }
 
-/** Transfers whose difference waits for the giver's answer, oldest first. */
+/** Lists the transfers whose difference the giver has not yet explained, oldest first. */
 export function openDifferences(
   tables: CustodyTables,
   viewer: Viewer,
@@ -98,11 +99,11 @@ export interface RequestFilter {
   readonly party?: string | undefined;
   readonly lot?: string | undefined;
   readonly holder?: string | undefined;
-  /** Goes with `holder`; default `open`. */
+  /** Defaults to `open` when filtering by `holder`. */
   readonly state?: RequestState | undefined;
 }
 
-/** Requests, newest first: by a party, for a lot, to a holder, or all. */
+/** Lists the requests that the viewer may see, newest first, optionally by party, lot or holder. */
 export function requests(
   { request }: CustodyTables,
   viewer: Viewer,
@@ -126,7 +127,7 @@ export function requests(
   });
 }
 
-/** Counts the lists that stay short as the log grows: one lot's requests, and those that wait for one holder. */
+/** Counts one lot's requests or one holder's open requests. Other lists grow with the log, so they return undefined. */
 export function requestCount(
   { request }: CustodyTables,
   viewer: Viewer,
@@ -142,7 +143,7 @@ export function requestById({ request }: CustodyTables, viewer: Viewer, id: stri
   return row && maySee(viewer, ofRequest(row)) ? row : undefined;
 }
 
-/** Up to `limit` offers open to the party, newest first. */
+/** Up to `limit` open offers to the party, newest first. */
 export const offersTo = ({ transfer }: CustodyTables, party: string, limit: number): readonly TransferRow[] =>
   transfer.list({ where: { to: party, state: 'offered' }, order: 'newest', limit }).rows;
 

@@ -28,7 +28,7 @@ import {
 
 const tables = {
   material: temporal({ name: 'text', wasteCode: 'text?', productClass: 'text?', formerNames: 'json' }),
-  /** By material: a name that waits for a second steward. */
+  /** Proposed names that are waiting for a second steward, keyed by material. */
   renaming: temporal({ name: 'text', by: 'text' }),
   ...lotTables,
   place: temporal({ name: 'text', party: 'text' }, [['party']]),
@@ -55,7 +55,10 @@ function passed(
   passRequests(rows, lot, custodian);
 }
 
-/** A load that goes into a heap, or comes out of a run, repeats a location that may have been renamed since. */
+/**
+ * Updates a new lot's location to the place's current name. The event may have copied an old name from a heap or a
+ * facility.
+ */
 function relabel(
   { lot, place, location }: { readonly lot: string; readonly place?: string; readonly location: string },
   rows: RowsOf<typeof tables>,
@@ -154,7 +157,7 @@ export const materialCustody = view<CharterEvent | PartyEvent | CustodyEvent>()(
     StayJudged: ({ data: { lot, clauses, leaveBy = null } }, rows) =>
       changeLot(rows, lot, clauses.length > 0 ? { overdue: clauses } : { leaveBy, overdue: null }),
     Grandfathered({ data: { stays = [] } }, rows) {
-      // The lot may have moved on since. Its new holder gets a deadline of their own.
+      // Skip a lot that has changed hands since the review. Its new holder gets a separate deadline.
       for (const { lot, since, leaveBy } of stays)
         if (rows.lot.current(lot)?.heldFrom === since) changeLot(rows, lot, { leaveBy });
     },

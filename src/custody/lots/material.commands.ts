@@ -1,9 +1,9 @@
-// Commands of the catalogue of materials.
+// Commands for the catalogue of materials.
 import { Matches, ValidateBy } from 'class-validator';
 import { Doc, IsText, Optional, WithoutSpaces } from '#validation';
 import { HAZARDOUS_WASTE } from './hazardous-waste.ts';
 
-/** Lower-case letters, digits and hyphens: two spellings can never be two materials. */
+/** Only lower-case letters, digits and hyphens, so that one material cannot be registered under two spellings. */
 export const MATERIAL_CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
 const WASTE_CODE = /^\s*(0[1-9]|1[0-9]|20) ?[0-9]{2} ?[0-9]{2} ?\*?\s*$/;
@@ -14,7 +14,7 @@ const hazardIsMarked = {
     'the list of waste marks $value as hazardous: write $value*, or choose the code for the non-hazardous kind',
 };
 
-/** Taken as the list prints it, `17 05 03*`, and kept without spaces. */
+/** Accepts a code as the European List of Waste prints it (`17 05 03*`), and stores it without spaces. */
 export const IsWasteCode = (): PropertyDecorator => (target, property) => {
   WithoutSpaces()(target, property);
   Matches(WASTE_CODE, { message: '$property must be six digits of the list of waste, with * where hazardous' })(

@@ -1,4 +1,4 @@
-// Routes of the catalogue of materials.
+// API routes for the catalogue of materials.
 import { Controller, Get, Post } from '@nestjs/common';
 import {
   Acting,

@@ -1,4 +1,4 @@
-// What is put into the catalogue of materials, and by whom.
+// Decides on adding materials to the catalogue.
 import { holdsRole, material, type Material, type MaterialEvent, type Membership } from '#community';
 import { accept, decider, defineRejections, refuse, type Act } from '#kernel';
 import type { RegisterMaterial } from './material.commands.ts';

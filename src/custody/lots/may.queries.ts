@@ -1,4 +1,5 @@
-// What somebody may do with a lot, and why not: which forms make sense. Whether an act is taken, the deciders say when it is done.
+// Works out which actions a viewer can take on a lot, so that pages show only the useful forms. The deciders still make
+// the real decision.
 import {
   affiliatesOf,
   appliesTo,
@@ -15,39 +16,45 @@ import { anyLot } from './lots.queries.ts';
 import type { CustodyTables, LotRow, RequestRow, TransferRow } from './material-custody.queries.ts';
 import type { custodyRejections } from '../rejections.ts';
 
-/** Name of the refusal that somebody would meet. Nothing refuses a second request of the same party: it would only say the same again. */
+/**
+ * The name of the rejection that the action would get. `AskedAlready` is not a real rejection: a repeated request is
+ * allowed, but pointless.
+ */
 export type WhyNot = keyof typeof custodyRejections | 'LotIsEmpty' | 'LotIsPacked' | 'LotOnHold' | 'AskedAlready';
 
 export type May<T = object> = ({ readonly may: true } & T) | { readonly may: false; readonly why: WhyNot };
 
 export interface LotMay {
-  /** `as`: the PartyId that it is done for; `owned`: the ownership can be passed with it. */
+  /** `as` is the party that the viewer would act for. `owned` is true if ownership can be passed too. */
   readonly offer: May<{ readonly as: string; readonly owned: boolean }>;
-  /** Accept or decline the open offer. `missing`: what somebody has to be who confirms it before. */
+  /** Accept or decline the open offer. `missing` lists the roles that still have to confirm it first. */
   readonly answer: May<{ readonly as: string; readonly missing: readonly Role[] }>;
   readonly withdraw: May<{ readonly as: string }>;
-  /** As a second person. */
+  /** Confirm the open offer as a second person. */
   readonly confirm: May;
-  /** Ask for it, in the name of one of these parties. */
+  /** Request the lot on behalf of one of these parties. */
   readonly ask: May<{ readonly as: readonly string[] }>;
-  /** Answer the requests that wait for whoever holds it. */
+  /** Answer the open requests for the lot, on behalf of its holder. */
   readonly reply: May<{ readonly as: string }>;
   readonly giveUp: May;
 }
 
-/** Who asks, and how things stand. */
+/** The viewer, and the state that their permissions depend on. */
 export interface Asking {
   readonly viewer: Viewer;
   readonly people: Pick<CommunityTables, 'representative' | 'member' | 'party'>;
   readonly governance: Pick<GovernanceTables, 'protocol'>;
   readonly now: Instant;
-  /** Of the lot that is asked about. */
+  /** Whether the lot in question is on hold. */
   readonly isOnHold?: boolean;
 }
 
 const not = (why: WhyNot): { readonly may: false; readonly why: WhyNot } => ({ may: false, why });
 
-/** A person acts for itself, a keeper for the community and its facilities, a representative in scope. */
+/**
+ * Whether the viewer acts for a party: for themselves, as a keeper for the community and its facilities, or as a
+ * representative with this scope.
+ */
 export function actsAs({ viewer, people }: Pick<Asking, 'viewer' | 'people'>, party: string, scope: Scope): boolean {
   if (viewer.person === undefined) return false;
   if (party === viewer.person) return true;
@@ -64,16 +71,16 @@ export const isRepresented = ({ people, now }: Pick<Asking, 'people' | 'now'>, p
     ({ scope, until }) => now < until && (scope as readonly Scope[]).includes('transfers'),
   );
 
-/** An outside party that nobody represents in handovers: a keeper records them. */
+/** Whether this is an outside party with no representative for transfers. A keeper records its handovers. */
 export const hasNoAccount = (asking: Pick<Asking, 'people' | 'now'>, party: string): boolean =>
   (asking.people.party.get(party)?.kind ?? 'facility') !== 'facility' && !isRepresented(asking, party);
 
-/** An offer, with what its lot was made of. */
+/** An offer, with the materials that its lot was made from. */
 type OfferOfLot = TransferRow & Partial<Pick<LotRow, 'madeOf'>>;
 
 const codesIn = (madeOf: LotRow['madeOf']) => (madeOf ?? []) as readonly string[];
 
-/** What second persons have to be who have not confirmed an offer yet. Who takes the lot over is none. */
+/** The roles that still have to confirm an offer. A confirmation by the person who accepts the lot does not count. */
 export function missingSeconds(
   { people, governance, now }: Omit<Asking, 'viewer'>,
   { material, madeOf, confirmedBy }: OfferOfLot,
@@ -106,7 +113,8 @@ function mayConfirm(asking: Asking, offer: OfferOfLot): May {
   const { person, member, roles } = asking.viewer;
   if (person === undefined || !member) return not('MayNotConfirm');
   if ((offer.confirmedBy as readonly string[]).includes(person)) return not('ConfirmedAlready');
-  // Every keeper acts for the community and its facilities, so one of them has to be able to confirm what goes there.
+  // Keepers do not count as the recipient here. Otherwise nobody could confirm an offer to the community or its
+  // facilities.
   const receives = offer.to === person || asking.people.representative.get(representativeKey(offer.to, person));
   if (offer.offeredBy === person || (receives && actsAs(asking, offer.to, 'transfers'))) return not('OwnOffer');
   return missingSeconds(asking, offer).some((role) => roles.includes(role)) ? { may: true } : not('MayNotConfirm');
@@ -141,7 +149,6 @@ function mayAsk(
   return as.length > 0 ? { may: true, as } : not('AskedAlready');
 }
 
-/** Whether the viewer can take a request back. */
 export function mayTakeBack(asking: Asking, { party, state }: RequestRow): May<{ readonly as: string }> {
   if (!actsAs(asking, party, 'requests')) return not('MayNotRequest');
   if (state === 'offered') return not('RequestBeingAnswered');
@@ -154,7 +161,10 @@ function mayGiveUp({ viewer, isOnHold }: Asking, { owner, amount }: LotRow): May
   return isOnHold ? not('LotOnHold') : { may: true };
 }
 
-/** undefined where there is no such lot. Who may not see it can ask for it. */
+/**
+ * Lists what the viewer may do with a lot, or undefined if it does not exist. A viewer may request a lot even if they
+ * cannot see it.
+ */
 export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotMay | undefined {
   const { transfer, request } = tables;
   const row = anyLot(tables, id);
@@ -184,8 +194,8 @@ export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotM
 }
 
 /**
- * Parties outside that a rule in force keeps a material from, with the rule's title. Who may have so much of it is not among them: that is
- * judged by the amount, when it is offered.
+ * Maps each outside party that is barred from a material to the title of the protocol that bars it. Parties with a
+ * quota are left out, because that depends on the amount offered.
  */
 export function closedTo(
   { people, governance, now }: Omit<Asking, 'viewer' | 'people'> & { readonly people: Pick<CommunityTables, 'party'> },
@@ -224,7 +234,7 @@ export function closedTo(
   return closed;
 }
 
-/** Open offers that the viewer can confirm as a second person, where a clause asks for one: at most `limit`. */
+/** Up to `limit` open offers that need a second person and that the viewer can confirm. */
 export function secondsAwaited(
   { lot, transfer, onOffer }: CustodyTables,
   asking: Asking,

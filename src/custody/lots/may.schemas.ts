@@ -1,4 +1,4 @@
-// What an answer says about the things that the caller may do with a lot.
+// The API schema of a lot's `may` field, which lists the actions open to the caller.
 import { objectOf } from '#http';
 import type { LotMay } from './may.queries.ts';
 

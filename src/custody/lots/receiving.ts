@@ -1,4 +1,4 @@
-// The receiving end of a transfer: what protocols are asked about it, and how the lot then changes hands.
+// The receiving side of a transfer: builds the checks against the protocols, and completes the handover.
 import { isKnown, leaveBy } from '#community';
 import { accept, acceptAfter, compare, defined, owes, refuse, type Decision } from '#kernel';
 import { denied, leaving, type Asked } from '../enforcement/denial.ts';
@@ -20,7 +20,7 @@ export interface Open {
 
 type Taking = TransferContext & Pick<AnswerContext, 'place'>;
 
-/** An offer's ends, as its events tell them. */
+/** The lot and party fields that every event of a transfer carries. */
 export const endsOf = (
   { lot, material }: HeldLot,
   { transfer, from, owner, to, passes, request, purpose }: OfferEnds,
@@ -36,7 +36,7 @@ export const endsOf = (
   ...(purpose === undefined ? {} : { purpose }),
 });
 
-/** What protocols are asked about the recipient. */
+/** Builds the check of whether the recipient may have the lot. */
 export function receiving(lot: HeldLot, gets: Passes, context: TransferContext): Omit<Asked, 'act'> {
   const { material, madeOf, quantity } = lot;
   const { recipient: holder, reckonings } = context;
@@ -56,8 +56,9 @@ export function receiving(lot: HeldLot, gets: Passes, context: TransferContext):
 }
 
 /**
- * What its holder could not acquire now may go back to the community's own, and nowhere else: asked as if it were to be got again. What a
- * party has within a quota does not count against it once more.
+ * Builds the checks for passing a lot on to an outsider. A holder who could not acquire the lot today may only return
+ * it to the community, so the holder is checked as if acquiring it again. Its quotas are treated as unused, so that the
+ * lot is not counted twice.
  */
 export function passingOn(
   { material, madeOf, quantity }: HeldLot,
@@ -77,13 +78,18 @@ export function passingOn(
   return passes === 'custody' ? [had(custodian, 'custody')] : [had(custodian, 'custody'), had(owner, 'ownership')];
 }
 
-/** When more arrives than was offered and only custody passes, the owner acquires the surplus. */
+/**
+ * If more arrives than was offered and only custody passes, the owner acquires the surplus. Builds the check for that.
+ */
 export function owningMore({ lot, offer }: Open, arrival: Arrival | undefined, { owner }: TransferContext): Asked[] {
   if (!arrival || offer.passes !== 'custody' || compare(arrival.arrived, lot.quantity) <= 0) return [];
   return [{ act: 'offer', material: lot.material, madeOf: lot.madeOf, holder: owner, gets: 'ownership' }];
 }
 
-/** The accounts that an acceptance counts on, and the first of them that does not have this very amount reserved yet. */
+/**
+ * Finds the quota and share accounts that an acceptance counts against, and the first one on which this exact amount is
+ * not yet reserved.
+ */
 function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, reckonings }: TransferContext) {
   const { allotted, reserved } = reckonings[recipient.id] ?? UNRECKONED;
   const isWithinQuota = denied(charter, now, { ...asked, takings: {} }) !== undefined;
@@ -97,14 +103,15 @@ function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, rec
   return { reserved: accounts.length === 0 ? undefined : accounts, missing };
 }
 
-/** Where the lot is from now on, and what clauses ask of its new holder. */
+/** The lot's new location, and its new holder's deadline and reporting duties. */
 function newStay(
   lot: HeldLot,
   { location, occurredAt }: AcceptanceTerms,
   { charter, now, recipient, reckonings, place }: Taking,
 ) {
   const { reports } = reckonings[recipient.id] ?? UNRECKONED;
-  // An outside party keeps nothing at the giver's place. A location without a place takes the lot off that place's stock.
+  // A lot that goes to an outside party leaves the giver's place. Giving it a location but no place removes it from
+  // that place's stock.
   const withRecipient = 'party' in recipient && isKnown(recipient.party) ? recipient.party.name : lot.location;
   const elsewhere =
     lot.place !== undefined && isOutside(recipient) && lot.custodian !== recipient.id ? withRecipient : undefined;
@@ -123,17 +130,17 @@ function newStay(
 
 interface Handover extends Open {
   readonly terms: AcceptanceTerms;
-  /** What the protocols were asked, and have allowed. */
+  /** The check that the transfer has already passed. */
   readonly asked: Asked;
-  /** The events that lead up to it in the same append. */
+  /** Events to append just before the acceptance, in the same append. */
   readonly before: readonly AnyLotEvent[];
   readonly arrival?: Arrival | undefined;
   readonly entered?: Entered | undefined;
-  /** Where the offer is made in this same append. */
+  /** The offer's terms, if the offer is made in the same append. */
   readonly unoffered?: ReserveTaking['unoffered'];
 }
 
-/** The last step of every handover. Whatever counts towards a quota or a share is reserved first. */
+/** The last step of every handover. Any amount that counts towards a quota or share is reserved first. */
 export function changeHands(handover: Handover, context: Taking): Decision<AnyLotEvent> {
   const { lot, offer, terms, asked, before, arrival, entered, unoffered } = handover;
   const onHold = refusalByHold(lot, context);

@@ -1,4 +1,4 @@
-// What requests are decided with.
+// Loads the state needed to decide on a request.
 import { material, materialStream, type Charter, type Membership } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
@@ -12,19 +12,19 @@ import { loadHolderIfAny, loadLotsOf, loadStanding } from './transfer.context.ts
 
 export interface RequestContext extends Act {
   readonly charter: Charter;
-  /** The actor's. */
+  /** The actor's membership. */
   readonly membership: Membership;
-  /** The party that asks, or asked. */
+  /** The party making the request. */
   readonly party: Holder;
-  /** The lot asked for; absent if the request is for an amount of a material. */
+  /** The requested lot. Its status is `absent` if the request is for an amount of a material. */
   readonly lot: Lot;
-  /** Who holds it, and whose it is. A request that names no lot goes to the community. */
+  /** The lot's custodian and owner. Both are the community if the request names no lot. */
   readonly custodian: Holder;
   readonly owner: Holder;
   readonly isCatalogued: boolean;
-  /** Lots that may be on offer for the request. */
+  /** The lots that may already be on offer for the request. */
   readonly lots: readonly Lot[];
-  /** How the party's account bears on it. */
+  /** The facts from the party's account that affect the request. */
   readonly reckoning: Reckoning;
 }
 

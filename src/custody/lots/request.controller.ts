@@ -1,4 +1,4 @@
-// Routes of requests: asking for a lot, or for an amount of a material.
+// API routes for requesting a lot or an amount of a material.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import type { Viewer } from '#kernel';

@@ -1,4 +1,4 @@
-// A party's request for a lot, or for an amount of a material: events, and the fold that knows whether it still waits.
+// The events and state of a party's request for a lot or an amount of a material.
 import type { PartyId } from '#community';
 import { defined, describeEvents, type Audience, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
 import type { LotId, RequestId, Because } from './lot.events.ts';
@@ -13,11 +13,11 @@ interface Asked {
 }
 
 interface Concerning extends Asked {
-  /** Who has to answer: the lot's custodian, or else the community. */
+  /** The party that has to answer: the lot's custodian, or the community if no lot is named. */
   readonly holder: PartyId;
 }
 
-/** A lot that the request does not name is on offer for it. What becomes of the offer is in that lot's stream. */
+/** A lot other than the one named was offered for the request. The offer's outcome is recorded in that lot's stream. */
 export type RequestAnswered = Event<'RequestAnswered', Concerning & { readonly lot: LotId }>;
 
 export type RequestEvent =
@@ -28,7 +28,7 @@ export type RequestEvent =
   | RequestAnswered
   | Event<'RequestDeclined', Concerning>
   | Event<'RequestWithdrawn', Concerning>
-  /** A protocol came into force that it stands against. */
+  /** A newly enacted protocol forbids the request. */
   | Event<'RequestLapsed', Concerning & { readonly because: Because }>;
 
 const concerned = ({ party, holder }: Concerning): readonly Audience[] => [
@@ -54,7 +54,7 @@ export const requestEvents = describeEvents<RequestEvent>({
 
 interface Made extends Asked {
   readonly material: string;
-  /** The last lot offered for it, other than the one it names. */
+  /** The last lot offered for the request, unless that is the lot it names. */
   readonly answeredWith?: LotId;
 }
 

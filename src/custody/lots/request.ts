@@ -1,4 +1,5 @@
-// Requests: a registered party asks for a lot, or for an amount of a material. What a protocol forbids it to have, it may not even ask for.
+// Decides on a registered party's requests for a lot or an amount of a material. If a protocol or barrier bars the
+// party from the material, the request is refused and recorded as a siphon attempt.
 import { communityRejections, holdsRole } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { accept, decider, defined, refuse, SYSTEM_ACTOR, type Decision, type Quantity, type Rejection } from '#kernel';
@@ -16,7 +17,10 @@ import type { RequestContext } from './request.context.ts';
 import { requestFold, type Request, type RequestAnswered, type RequestEvent } from './request.events.ts';
 import type { OfferContext, OfferTerms } from './transfer.context.ts';
 
-/** Registered parties ask, through who is appointed for it; members and the community are offered lots without asking. */
+/**
+ * Only registered parties make requests, through their representatives. Members and the community are offered lots
+ * without asking.
+ */
 const mayAsk = (context: RequestContext): boolean =>
   canHold(context.party) &&
   'party' in context.party &&
@@ -24,7 +28,10 @@ const mayAsk = (context: RequestContext): boolean =>
 
 type OpenRequest = Extract<Request, { status: 'open' }>;
 
-/** The request as it waits for an answer: neither settled, nor met, nor being answered by an offer. */
+/**
+ * Returns the request if it is still waiting for an answer. Returns a rejection if it is settled, fulfilled or has an
+ * open offer.
+ */
 function waiting(request: Request, lots: readonly Lot[]): OpenRequest | Rejection {
   if (request.status === 'absent') return rejections.NoSuchRequest();
   if (request.status !== 'open') return rejections.RequestSettled();
@@ -44,7 +51,7 @@ const concerning = ({ request, party, lot }: OpenRequest, holder: Holder) => ({
   holder: holder.id,
 });
 
-/** An offer answers only a request of its recipient's that is still waiting, and only with what was requested. */
+/** An offer can only answer a waiting request from its own recipient, and only with the requested lot or material. */
 export function mayAnswer(
   lot: HeldLot,
   { request: named, recipient, membership }: OfferContext,
@@ -59,7 +66,10 @@ export function mayAnswer(
   return waits(found) ? undefined : found;
 }
 
-/** Whether an offer would meet its request, or only goes towards it. Nothing more can come once the requested lot itself leaves. */
+/**
+ * Links an offer to its request: as `request` if it fulfils it, or as `towards` if more loads will follow. Offering the
+ * requested lot itself always fulfils it.
+ */
 export function requestServed(
   { lot }: HeldLot,
   { moreToCome }: OfferTerms,
@@ -70,7 +80,7 @@ export function requestServed(
   return moreToCome && requested !== lot ? { towards: request } : { request };
 }
 
-/** Tells a request which lot is on offer for it, unless it names that lot itself. */
+/** Records on the request which lot is on offer for it, unless the request already names that lot. */
 export function answeredWith(
   { lot, request }: { lot: LotId; request?: RequestId },
   { request: named, custodian }: OfferContext,
@@ -103,7 +113,9 @@ function askForLot(purpose: string, context: RequestContext): Decision<RequestEv
   });
 }
 
-/** Judged as if the community held such a lot. The answer gives away nothing about the stock. */
+/**
+ * Checks the request as if the community held such a lot, so that the response reveals nothing about the real stock.
+ */
 function askForAmount(
   material: string,
   quantity: Quantity,

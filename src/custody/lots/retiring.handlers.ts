@@ -1,4 +1,5 @@
-// Retires a party. The decision is the community's, but only custody knows whether a party was ever used.
+// The handler for retiring a party. The decider belongs to the community area, but only custody knows whether the party
+// was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
 import { RetireParty } from '#community/commands';
 import { loadRetiring, partyRetiring, partyStream } from '#community';

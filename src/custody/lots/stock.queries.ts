@@ -1,4 +1,5 @@
-// Where the stock came from, and who holds it. It costs the same however many lots there are.
+// Queries for where the stock came from and who holds it. They read running totals, so the cost does not grow with the
+// number of lots.
 import {
   add,
   compare,
@@ -12,7 +13,7 @@ import {
 } from '#kernel';
 import type { CustodyTables } from './material-custody.queries.ts';
 
-/** So much of a material, from a source or with a holder. `end`: null for all others together. */
+/** An amount of a material. `end` is its source or holder, or null for all the rest combined. */
 export interface Flow {
   readonly material: string;
   readonly end: string | null;
@@ -22,15 +23,15 @@ export interface Flow {
 export interface Flows {
   /** By provenance, in kilograms. */
   readonly sources: readonly Flow[];
-  /** By holder: those that were asked for; null for persons. */
+  /** Totals for each requested holder. The total with a null `end` is held by individuals. */
   readonly holders: readonly Flow[];
-  /** What has no mass, by material: never converted by assumption. */
+  /** Totals of the stock that is not measured by mass, by material. They are never converted to kilograms. */
   readonly unweighed: readonly { readonly material: string; readonly quantity: Quantity }[];
-  /** Position of the last change to the sums. */
+  /** The log position of the last change to the totals. */
   readonly since: number;
 }
 
-/** Sources of a material that are told one by one; provenances are free text. */
+/** The most source totals to list separately. Provenances are free text, so there can be many. */
 const MOST = 500;
 
 type StockTables = Pick<CustodyTables, 'stock' | 'holding' | 'source'>;
@@ -38,7 +39,7 @@ type StockRow = NonNullable<ReturnType<StockTables['stock']['get']>>;
 
 const isMass = ({ unit }: { readonly unit: string }): boolean => dimensionOf(unit as Unit) === 'mass';
 
-/** What of each material is not among the flows that were told. */
+/** The remainder of each material that the listed flows do not cover. */
 function rest(stock: readonly StockRow[], told: readonly Flow[]): Flow[] {
   const left = new Map(stock.map((row) => [row.material, quantityOf(row)]));
   for (const { material, quantity } of told) left.set(material, subtract(left.get(material) as Quantity, quantity));
@@ -47,7 +48,9 @@ function rest(stock: readonly StockRow[], told: readonly Flow[]): Flow[] {
     .map(([material, quantity]) => ({ material, end: null, quantity }));
 }
 
-/** What has left the stock is taken from all sources of its material in proportion. */
+/**
+ * Scales the sources down to the current stock. Material that has left is deducted from all its sources in proportion.
+ */
 function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[] {
   const came = sources.filter(({ quantity }) => isPositive(quantity));
   const totals = new Map(
@@ -58,7 +61,7 @@ function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[
     const [left, total] = [held.get(flow.material), totals.get(flow.material)];
     if (!left || !total) return [];
     if (compare(left, total) >= 0) return flow;
-    // The last source takes what rounding has left over.
+    // The last source gets the rounding remainder.
     const quantity = compare(flow.quantity, total) === 0 ? left : inProportion(flow.quantity, left, total);
     held.set(flow.material, subtract(left, quantity));
     totals.set(flow.material, subtract(total, flow.quantity));
@@ -66,11 +69,14 @@ function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[
   });
 }
 
-/** Position of the last change to the sums; 0 before the first. */
+/** The log position of the last change to the stock totals, or 0 if there has been none. */
 export const stockSince = ({ stock }: Pick<StockTables, 'stock'>): number =>
   Math.max(0, ...[...stock.scan()].map(({ since }) => since));
 
-/** For who may see all lots. `holders`: registered parties and the community; what they do not have is with persons. */
+/**
+ * The stock by source and by holder. Only for viewers who may see all lots. `holders` lists the community and the
+ * registered parties; the rest is held by individuals.
+ */
 export function flows({ stock, holding, source }: StockTables, holders: readonly string[]): Flows {
   const all = [...stock.scan()].filter(({ lots }) => lots > 0);
   const weighed = all.filter(isMass);
@@ -97,6 +103,6 @@ export function flows({ stock, holding, source }: StockTables, holders: readonly
   };
 }
 
-/** Exact sum of some flows, in kilograms. */
+/** The exact sum of the flows, in kilograms. */
 export const massOfAll = (some: readonly Pick<Flow, 'quantity'>[]): Quantity =>
   some.reduce((sum, { quantity }) => add(sum, quantity), { amount: '0', unit: 'KGM' } as Quantity);

@@ -1,14 +1,13 @@
-// Lots, offers, requests.
+// Texts for lots, offers and requests.
 import { strong, type Link, type Sentence } from '#web/kit/phrase.tsx';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 import type { Who } from '#web/words/who.ts';
 
-/** Lots, offers, requests. */
 export const materials = {
   title: 'Materials',
-  /** After `by`, `to` and `for`. */
+  /** A party as the object of `by`, `to` or `for`. */
   whom: ({ is, name }: Who) => ({ us: 'all of us', you: 'you', other: name })[is],
-  /** Who does something, or has it. */
+  /** A party as the subject of a sentence. */
   who: ({ is, name }: Who) => ({ us: 'All of us', you: 'You', other: name })[is],
   quoted: (text: string) => `“${text}”`,
   /** A material's name within a sentence. */
@@ -64,7 +63,7 @@ export const materials = {
     lot: 'Lot',
     from: 'Where from',
     since: 'Since',
-    /** On a phone a row is a sentence: `Held by … since …, from …`. */
+    /** On a phone, a table row reads as a sentence: `Held by … since …, from …`. */
     rowSince: 'since',
     rowFrom: ', from',
     offered: (to: string) => `on offer to ${to}`,
@@ -79,7 +78,7 @@ export const materials = {
     confirm: 'Look at it',
   },
 
-  /** One lot: what it is, whose, and where it has been. */
+  /** A lot's page: what the lot is, who owns it and where it has been. */
   lot: {
     title: (what: string, holder: string, owner: string, isCarried: boolean): Sentence =>
       holder === owner
@@ -179,7 +178,7 @@ export const materials = {
     binding: (title: string) => `“${title}” no longer applies to it.`,
   },
 
-  /** For who has scanned the label and may see no more. */
+  /** For somebody who scans a label but may not see the lot's details. */
   told: {
     title: (owner: string | undefined, community: string): Sentence => [
       'This belongs to ',
@@ -287,7 +286,7 @@ export const materials = {
     act: 'Give it up',
   },
 
-  /** Why a protocol keeps somebody from doing what they tried, and what they can do now. */
+  /** Explains why a protocol refused an action, and what the user can do next. */
   refused: {
     title: {
       untouchable: 'It stays here',
@@ -374,9 +373,9 @@ export const materials = {
     next: 'More materials',
   },
 
-  /** What has become of a request. */
+  /** A request's page and its outcomes. */
   request: {
-    /** Who has to answer, after `from` and `by`. */
+    /** The party that must answer, as the object of `from` or `by`. */
     holder: ({ is, name }: Who) => ({ us: 'our keepers', you: 'you', other: name })[is],
     title: (party: string, what: string, isOpen: boolean): Sentence => [
       `${party} ${isOpen ? 'is asking' : 'asked'} for `,

@@ -1,4 +1,5 @@
-// What offers and their answers are decided with. Each function takes the lot, so one act can load this for many lots.
+// Loads the state needed to decide on offers and their answers. Each loader takes the lot, so one command can load this
+// for many lots.
 import {
   charter,
   CHARTER_STREAM,
@@ -24,39 +25,39 @@ export type AcceptanceTerms = Omit<AcceptOffer, 'lot'>;
 
 export interface TransferContext extends Act {
   readonly charter: Charter;
-  /** The actor's. */
+  /** The actor's membership. */
   readonly membership: Membership;
   readonly custodian: Holder;
   readonly owner: Holder;
-  /** To whom the lot is, or is to be, offered. */
+  /** The party that the lot is offered to, or is about to be offered to. */
   readonly recipient: Holder;
-  /** How the account of each of them bears on it, by PartyId. */
+  /** The account summaries of the custodian, owner and recipient, keyed by party id. */
   readonly reckonings: Readonly<Record<string, Reckoning>>;
 }
 
 export interface OfferContext extends TransferContext {
-  /** The request that the offer names, and the lots that may be on offer for it already. */
+  /** The request that the offer answers, and the lots that may already be on offer for it. */
   readonly request?: { readonly state: Request; readonly lots: readonly Lot[] } | undefined;
 }
 
 export interface AnswerContext extends TransferContext {
-  /** Who has confirmed the open offer, as they stand now. */
+  /** The people who have confirmed the open offer, with their current memberships. */
   readonly seconds: readonly { readonly person: string; readonly standing: Membership }[];
   readonly place?: Place | undefined;
-  /** Hashes that the acceptance names, but that are not on file. */
+  /** The photo hashes in the acceptance for which no evidence has been uploaded. */
   readonly unfiled: readonly string[];
 }
 
-/** The id of what an act splits off a lot: the part offered, or the part refused. */
+/** The id of the part that a command splits off a lot: the part offered, or the part refused. */
 export const partId = (act: Act, lot: LotId): LotId => act.newId(`part of ${lot}`);
 
-/** The rules and the actor's standing: with every movement, so that the append is guarded on the charter. */
+/** Every movement loads the charter, so that its append fails if the protocols change in the meantime. */
 export const loadStanding = (load: Load, { actor }: Act) => ({
   charter: load(charter, CHARTER_STREAM),
   membership: load(membership, memberStream(actor)),
 });
 
-/** What is offered, or to be. */
+/** The terms of an existing or planned offer. */
 interface Offered {
   readonly to?: string | undefined;
   readonly transfer?: string | undefined;
@@ -64,7 +65,9 @@ interface Offered {
   readonly purpose?: string | undefined;
 }
 
-/** To whom or for what the community gives a lot away; undefined where it does not. */
+/**
+ * The party or purpose whose share a transfer uses. Undefined unless the community is giving away a lot that it owns.
+ */
 export function givenTo(lot: Lot, { to, passes, purpose }: Offered, rules: Charter): string | undefined {
   if (lot.status === 'absent' || rules.status === 'absent' || passes !== 'ownership-and-custody') return undefined;
   return lot.owner === rules.community && to !== rules.community ? (purpose ?? to) : undefined;
@@ -85,13 +88,13 @@ function loadTransfer(lot: Lot, offered: Offered, load: Load, act: Act): Omit<Tr
   return { ...on, ...ends, reckonings: Object.fromEntries([...others, [ends.recipient.id, own]]) };
 }
 
-/** The lots that know whether a request is being answered, or has been met. */
+/** Loads the lots whose state shows whether a request has an open offer or has been fulfilled. */
 export function loadLotsOf(request: Request, load: Load): Lot[] {
   const ids = request.status === 'absent' ? [] : [request.lot, request.answeredWith];
   return ids.flatMap((id) => (id === undefined ? [] : load(lotFold, lotStream(id))));
 }
 
-/** An append has to be guarded on every lot that it creates. */
+/** Loads the stream of the part to be split off, because an append must be guarded on every lot that it creates. */
 function guardPart(lot: Lot, load: Load, act: Act): void {
   if (lot.status === 'held') load(lotFold, lotStream(partId(act, lot.lot)));
 }
@@ -107,7 +110,7 @@ export function loadOffer(
   return { ...loadTransfer(lot, terms, load, act), request: state && { state, lots: loadLotsOf(state, load) } };
 }
 
-/** Also serves for declining and withdrawing. */
+/** Loads the context for accepting, declining or withdrawing an offer. */
 export function loadAcceptance(lot: Lot, terms: AcceptanceTerms, load: Load, act: Act): Omit<AnswerContext, keyof Act> {
   if (terms.refused) guardPart(lot, load, act);
   const { offer: open, forbidden = undefined } = lot.status === 'held' ? lot : {};

@@ -1,4 +1,4 @@
-// Routes of transfers: offers and what became of them.
+// API routes for reading transfers and their outcomes.
 import { Controller, Get } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import type { Viewer } from '#kernel';

@@ -1,4 +1,5 @@
-// Transfers: a lot is offered, and taken over, declined, taken back or left to lapse. Custody of right passes by nothing else.
+// Decides on transfers. A lot is offered, and the offer is then accepted, declined, withdrawn or left to lapse. This is
+// the only rightful way to hand over a lot.
 import { evidenceRejections, holdsRole } from '#community';
 import {
   accept,
@@ -39,7 +40,10 @@ import {
 const isSoldToItsHolder = (passes: Passes, { custodian, owner, recipient }: TransferContext): boolean =>
   passes === 'ownership-and-custody' && recipient.id === custodian.id && recipient.id !== owner.id;
 
-/** The holder offers custody, and the owner offers ownership. Passing on both takes both, unless the holder is the buyer. */
+/**
+ * Offering custody takes the holder's authority. Offering ownership takes both the holder's and the owner's, or just
+ * the owner's if the holder is the buyer.
+ */
 function mayOffer(passes: Passes, context: TransferContext): Rejection | undefined {
   const { custodian, owner, membership } = context;
   const actor = { act: context, membership };
@@ -50,19 +54,22 @@ function mayOffer(passes: Passes, context: TransferContext): Rejection | undefin
   return isInNameOf(context, ...concerned) ? undefined : rejections.InAnotherName();
 }
 
-/** Any keeper can call off what a keeper entered, since its holder may have no account. */
+/** Any keeper can withdraw a handover that a keeper recorded, since the lot's holder may have no account. */
 function mayWithdraw({ from, to, passes, entered }: OpenOffer, context: TransferContext): Rejection | undefined {
   if (entered && holdsRole(context.membership, 'keeper')) return undefined;
   return mayOffer(to === from ? passes : 'custody', context);
 }
 
-/** The lot with the offer that the command is about. */
+/** Returns the lot with its open offer, or a rejection if that offer is not the given transfer. */
 export function openOffer(lot: Lot, transfer: string): Open | Rejection {
   if (lot.status === 'absent') return rejections.NoSuchLot();
   return lot.offer?.transfer === transfer ? { lot, offer: lot.offer } : rejections.NoSuchOffer();
 }
 
-/** An offer that a protocol ended: to come for it while that stands is an attempt. */
+/**
+ * Finds an offer that lapsed because of a new protocol. Trying to accept it while it is still forbidden is a siphon
+ * attempt.
+ */
 const forbiddenOffer = (lot: Lot, transfer: string): Open | undefined =>
   lot.status === 'held' && lot.forbidden?.transfer === transfer ? { lot, offer: lot.forbidden } : undefined;
 
@@ -74,7 +81,8 @@ function unfitToOffer(
   context: OfferContext,
 ): Rejection | undefined {
   const { recipient } = context;
-  // A stated amount may have left before a count found the lot gone.
+  // An empty lot is allowed if an amount is stated, because that amount may have left before a count found the lot
+  // empty.
   if (isEmpty(lot) && !quantity) return movementRejections.LotIsEmpty({ lot: lot.lot });
   if (lot.trust && !lot.trust.ended) return rejections.HeldInTrust({ for: lot.trust.for });
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
@@ -83,7 +91,10 @@ function unfitToOffer(
   return turnedAwayBy(recipient, lot.material) ?? mayAnswer(lot, context);
 }
 
-/** Offers a lot, packed or not, or splits off a part and offers that. An act that offers many lots gives each transfer its own id. */
+/**
+ * Offers a lot, packed or not, or splits off a part and offers that. A command that offers several lots passes a
+ * separate `transfer` id for each.
+ */
 export function decideOffer(
   lot: Lot,
   terms: OfferTerms,
@@ -95,7 +106,7 @@ export function decideOffer(
   return forbidden ? refuse(forbidden) : judgeOffer(lot, terms, context, transfer);
 }
 
-/** The same, once it is settled that the actor may make the offer. */
+/** Like `decideOffer`, but assumes that the actor may make the offer. */
 export function judgeOffer(
   lot: HeldLot,
   terms: OfferTerms,
@@ -118,7 +129,7 @@ export function judgeOffer(
     { ...receiving(offered, passes, context), act: 'offer' },
     ...passingOn(offered, passes, context),
   );
-  // Nothing is split then, so the record names the lot that the part was to come from.
+  // A refused offer splits nothing off, so the record names the original lot.
   if (by)
     return refuse(
       denial(by, context.commandId),
@@ -159,7 +170,10 @@ export function unfitToAccept(
     : turnedAwayBy(recipient, lot.material);
 }
 
-/** Accepts what has arrived of a lot, packed or not. The protocols now in force judge it, whatever was in force when it was offered. */
+/**
+ * Accepts the amount that arrived, whether or not the lot is packed. The protocols in force now apply, not those at the
+ * time of the offer.
+ */
 export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: AnswerContext): Decision<AnyLotEvent> {
   const { transfer } = terms;
   const found = openOffer(state, transfer);
@@ -192,20 +206,25 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
   return changeHands({ lot, offer, terms, asked, before: movement.events, arrival, entered }, context);
 }
 
-/** What remains unconfirmed of a keeper's entry once a party has answered for itself. */
+/**
+ * Removes a party that has now answered for itself from the keeper's entry. Undefined if no unconfirmed party remains.
+ */
 function unconfirmedBesides(entered: Entered | undefined, party: string): Entered | undefined {
   const others = entered?.for.filter((one) => one !== party) ?? [];
   return entered && others.length > 0 ? { by: entered.by, for: others } : undefined;
 }
 
-/** A packed lot is offered and answered only with its container. Somebody who has no say in the step is told that instead. */
+/**
+ * A packed lot can only be offered or answered with its container. An unauthorised actor gets the `unauthorised`
+ * rejection instead.
+ */
 export function refusedIfPacked(lot: Lot, forbidden?: Rejection): Decision<never> | undefined {
   if (lot.status === 'absent' || lot.container === undefined) return undefined;
   return refuse(forbidden ?? movementRejections.LotIsPacked({ lot: lot.lot, container: lot.container }));
 }
 
 export const offering = decider<AnyLotEvent | RequestAnswered, Lot>()({
-  // The fold ignores events that it does not know.
+  // The cast is safe because the fold ignores unknown events.
   ...(lotFold as Fold<AnyLotEvent | RequestAnswered, Lot>),
   decide: {
     OfferCustody(command: OfferCustody, lot: Lot, context: OfferContext): Decision<AnyLotEvent | RequestAnswered> {

@@ -1,4 +1,4 @@
-// Who may work on a lot, and when: what every movement is decided with.
+// Loads the state needed to decide on a movement, and checks whether the actor may change a lot.
 import { charter, CHARTER_STREAM, memberStream, membership, type Charter, type Membership } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
@@ -10,14 +10,14 @@ import { movementRejections } from './rejections.ts';
 
 export interface MovementContext {
   readonly charter: Charter;
-  /** The actor's. */
+  /** The actor's membership. */
   readonly membership: Membership;
   readonly lots: readonly Lot[];
-  /** Owners and custodians of those lots, by PartyId. */
+  /** The owners and custodians of those lots, keyed by party id. */
   readonly holders: ReadonlyMap<string, Holder>;
 }
 
-/** @param ids of all lots that the act works on, new ones included */
+/** @param ids Every lot that the command changes, including new ones. */
 export function loadMovement(ids: readonly LotId[], load: Load, { actor }: Act): MovementContext {
   const rules = load(charter, CHARTER_STREAM);
   const lots = ids.map((id) => load(lotFold, lotStream(id)));
@@ -26,14 +26,20 @@ export function loadMovement(ids: readonly LotId[], load: Load, { actor }: Act):
   return { charter: rules, membership: load(membership, memberStream(actor)), lots, holders };
 }
 
-/** A lot stays as it is while it is offered, packed, or waits for a suspended member. @throws Rejection AlreadyOffered, LotIsPacked, HeldInTrust */
+/**
+ * A lot cannot change while it is on offer, packed, or in trust for a suspended member. @throws Rejection
+ * AlreadyOffered, LotIsPacked, HeldInTrust
+ */
 export function assertFree({ lot, offer, container, trust }: HeldLot): void {
   if (offer) throw custodyRejections.AlreadyOffered({ lot, transfer: offer.transfer });
   if (container !== undefined) throw movementRejections.LotIsPacked({ lot, container });
   if (trust && !trust.ended) throw custodyRejections.HeldInTrust({ lot, for: trust.for });
 }
 
-/** The lot's custodian, if the actor acts for it and the lot is free. @throws Rejection NotTheCustodian, InAnotherName, and as `assertFree` */
+/**
+ * Checks that the actor acts for the lot's custodian and that the lot is unlocked. Returns the custodian. @throws
+ * Rejection NotTheCustodian, InAnotherName, and those of `assertLotUnlocked`
+ */
 export function assertInHand(lot: HeldLot, context: MovementContext & Act): Holder {
   const custodian = context.holders.get(lot.custodian);
   if (!custodian || !actsFor(custodian, { act: context, membership: context.membership }, 'transfers')) {

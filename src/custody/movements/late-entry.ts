@@ -1,6 +1,9 @@
-// An entry that happened before a count, but is recorded after it, explains that count's difference instead of being booked twice.
-// It only takes back what the count booked. Any further loss or find takes a new count, which protocols and a second person can judge.
-// The exception is a load that its keeper says was counted: whatever the count has no room for was lost by then.
+// Handles late entries: things that happened before a stock count but were recorded after it. Such an entry explains
+// the count's difference, so the amount is not booked twice.
+// It reverses at most what the count booked. Any further loss or find needs a new count, which the protocols and a
+// second person can check.
+// The exception is a load that the keeper says was included in the count. Any part that the count cannot account for is
+// booked as lost.
 import {
   add,
   compare,
@@ -14,29 +17,32 @@ import {
 } from '#kernel';
 import type { Booking, ExplainedDifference, QuantityBooked } from './movement.events.ts';
 
-/** What a count booked on a lot. */
+/** The difference that a stock count booked on a lot. */
 export interface CountDifference {
   readonly count: string;
   readonly position: number;
   readonly at: Instant;
   readonly cause: Booking['cause'];
-  /** After the late entries and corrections so far. Negative for a loss. */
+  /** The difference that remains after late entries and corrections. Negative for a loss. */
   readonly change: Quantity;
   readonly staysOffBooks?: true;
 }
 
-/** A count that the books agreed with, or were brought into line with. */
+/** A count that either matched the books or was booked. */
 export interface LastCount {
   readonly count: string;
   readonly at: Instant;
   readonly counted: Quantity;
 }
 
-/** Whether a load was in its heap when that was last counted. With `ask`, a load that would override the count is refused. */
+/**
+ * Whether a late load was already in its heap at the last count. `ask` refuses a load that would change the counted
+ * amount.
+ */
 export const IN_COUNT = ['ask', 'yes', 'no'] as const;
 export type InCount = (typeof IN_COUNT)[number];
 
-/** Keeps a lot's state small, however often it is counted. */
+/** How many count differences to keep per lot. This keeps the state small, however often the lot is counted. */
 const MOST_DIFFERENCES = 20;
 
 type Differences = readonly CountDifference[] | undefined;
@@ -51,7 +57,7 @@ export function differencesAfter(before: Differences, { data, position, time }: 
   );
 }
 
-/** How much of a difference a change accounts for: the smaller of the two, or nothing if they point in opposite directions. */
+/** How much of a difference a change explains: the smaller of the two, or zero if their signs differ. */
 export function overlap(difference: Quantity, change: Quantity): Quantity {
   if (isNegative(difference) !== isNegative(change)) return { ...change, amount: '0' };
   const [lower, higher] = compare(difference, change) < 0 ? [difference, change] : [change, difference];
@@ -60,11 +66,14 @@ export function overlap(difference: Quantity, change: Quantity): Quantity {
 
 export interface Explanation {
   readonly explains: ExplainedDifference;
-  /** Takes that much of the count's booking back, if anything. */
+  /** The booking that reverses the explained part of the count's difference, unless that part is zero. */
   readonly reversal: (Booking & { readonly occurredAt: Instant }) | undefined;
 }
 
-/** For the first count since the entry happened whose difference it can explain, or could if other entries had not done so. */
+/**
+ * Matches a late entry to the first later count whose difference it explains. Falls back on a count that other entries
+ * have already fully explained.
+ */
 export function explanationOf(
   change: Quantity,
   occurredAt: Instant | undefined,

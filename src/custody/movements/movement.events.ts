@@ -1,12 +1,13 @@
-// What happens to material while it stays in the same hands. Every event balances by itself, so the books add up at each position of the log.
+// Events that change a lot without changing its owner or holder. Each event balances by itself, so the books add up at
+// every log position.
 import type { Denial, PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { lotStream, membersAnd, touches, type CustodyModel, type LotId } from '../lots/lot.events.ts';
 
-/** The stream of one act over several lots. */
+/** The stream for one command that changes several lots. */
 export const movementStream = (movement: string): string => `movement-${movement}`;
 
-/** Why there is more of a lot, or less. */
+/** The reasons why a lot's quantity can change. */
 export const CAUSES = ['intake', 'found', 'made', 'used', 'disposed', 'lost', 'taken'] as const;
 export type Cause = (typeof CAUSES)[number];
 
@@ -15,22 +16,25 @@ export interface OnLot {
   readonly material: string;
   readonly owner: PartyId;
   readonly custodian: PartyId;
-  /** When it happened, if that was before it was written down. Protocols apply by the log position alone. */
+  /** When it happened, if it was recorded later. Which protocols apply depends only on the log position. */
   readonly occurredAt?: Instant;
 }
 
-/** What material takes along into another lot, so that no clause is shaken off by splitting or merging. */
+/**
+ * The restrictions that material keeps when it goes into another lot, so that splitting or merging cannot evade a
+ * clause.
+ */
 export interface Carried {
-  /** Position and time from which the custodian has had it; no position if that is from this very act. */
+  /** The log position at which the custodian took the material over. Left out if that happens in the same command. */
   readonly heldSince?: number;
   readonly heldFrom: Instant;
   readonly leaveBy?: Instant;
-  /** Clauses by which it is overdue already. */
+  /** The clauses whose time limit the material has already exceeded. */
   readonly overdueBy?: readonly Denial[];
   readonly madeOf?: readonly string[];
 }
 
-/** `quantity` leaves the lot as the new lot `part`, and `left` stays. */
+/** `quantity` becomes the new lot `part`. `left` is the amount that remains in the original lot. */
 export type LotSplit = Event<
   'LotSplit',
   OnLot &
@@ -44,13 +48,16 @@ export type LotSplit = Event<
     }
 >;
 
-/** The booking of a count that a late entry explains, and how much of it. */
+/** Points to the count booking that a late entry explains, with the amount explained. */
 export interface ExplainedDifference {
   readonly position: number;
   readonly change: Quantity;
 }
 
-/** All of the lot goes into another one, which then has `total`. What is carried is that of both together. */
+/**
+ * The whole lot goes into the lot `into`, which then contains `total`. The restrictions are those of both lots
+ * combined.
+ */
 export type LotMerged = Event<
   'LotMerged',
   OnLot &
@@ -65,34 +72,36 @@ export type LotMerged = Event<
 
 export interface Booking {
   readonly cause: Cause;
-  /** Negative when there is less afterwards. */
+  /** Negative for a decrease. */
   readonly change: Quantity;
   readonly reason?: string;
-  /** Recovery or disposal operation: `R3`, `D10`. */
+  /** The recovery or disposal code, such as `R3` or `D10`. */
   readonly operation?: string;
-  /** The run, count, transfer or correction that it is part of. */
+  /** The run, count, transfer or correction that this booking belongs to. */
   readonly partOf?: { readonly kind: 'run' | 'count' | 'transfer' | 'correction'; readonly id: string };
-  /** Position of the entry that it corrects, whose cause it has. */
+  /** The log position of the entry that this booking corrects. The booking has the same cause as that entry. */
   readonly corrects?: number;
-  /** The load whose entry it corrects, when that has gone into this lot since. */
+  /** The lot on which the corrected entry was made, if it has since been merged into this one. */
   readonly load?: LotId;
-  /** When it corrects a weight on arrival: what really arrived. */
+  /** The amount that really arrived, if this booking corrects a weight on arrival. */
   readonly reweighed?: { readonly transfer: string; readonly arrived: Quantity };
-  /** Positions of the handovers that passed on the amount it corrects. */
+  /** The log positions of the handovers that passed on the wrong amount. */
   readonly passedOn?: readonly number[];
-  /** On a correction: how much more or less is explained. */
+  /** The count difference that a late entry explains. For a correction, the change in the amount explained. */
   readonly explains?: ExplainedDifference;
-  /** On a count's loss: the lot's owner or holder may not bring the material back onto the books. */
+  /**
+   * Set on a loss found by a count if the lot's owner or holder is not allowed to put the material back on the books.
+   */
   readonly staysOffBooks?: true;
 }
 
-/** `leaveBy`: an empty lot has material again. `overdue`: an overdue lot is empty now. */
+/** `leaveBy` is set if an empty lot is refilled. `overdue` is set if an overdue lot is emptied. */
 export type QuantityBooked = Event<
   'QuantityBooked',
   OnLot & Booking & { readonly left: Quantity; readonly leaveBy?: Instant; readonly overdue?: true }
 >;
 
-/** `holds`: those on the lot when it was moved. */
+/** `holds` lists the holds that covered the lot when it was moved. */
 export type LotMoved = Event<
   'LotMoved',
   OnLot & { readonly place: string; readonly location: string; readonly holds?: readonly string[] }

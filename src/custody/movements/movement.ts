@@ -1,5 +1,5 @@
-// A movement: the steps of one act over any number of lots, appended together or not at all. Each step sees the lots as the steps before
-// left them, and throws the rejection if it cannot be taken. No step changes who owns or holds anything.
+// A movement collects one command's steps on any number of lots, to be appended atomically. Each step sees the result
+// of the previous ones, and throws a rejection if it is impossible. No step changes a lot's owner or holder.
 import { leaveBy, type Charter } from '#community';
 import {
   add,
@@ -27,13 +27,15 @@ import type { Booking, Carried, OnLot } from './movement.events.ts';
 import { at, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
 
-/** In one act: more would hold up other commands for too long. */
+/** The most lots in one command. More would block other commands for too long. */
 export const MOST_LOTS = 200;
 
-/** A phone's clock may be this far ahead, ms. */
+/** How far ahead a phone's clock may be, in milliseconds. */
 const CLOCK_SLACK = 5 * 60_000;
 
-/** When something happened, as it goes on record. @throws Rejection NotHappenedYet */
+/**
+ * Turns a stated time into an event's `occurredAt` field, capped at the current time. @throws Rejection NotHappenedYet
+ */
 export function occurred(stated: string | undefined, now: Instant): { readonly occurredAt?: Instant } {
   if (stated === undefined) return {};
   if (msOf(stated) > msOf(now) + CLOCK_SLACK) throw rejections.NotHappenedYet({ occurredAt: stated });
@@ -44,7 +46,10 @@ function assertWholePieces({ amount, unit }: Quantity): void {
   if (dimensionOf(unit) === 'count' && amount.includes('.')) throw custodyRejections.PiecesAreWhole();
 }
 
-/** An amount of material that somebody states, in plain notation. @throws Rejection NothingThere, PiecesAreWhole */
+/**
+ * Normalises an amount that somebody entered, and checks that it is positive. @throws Rejection NothingThere,
+ * PiecesAreWhole
+ */
 export function measured(stated: Quantity): Quantity {
   const plain = quantity(stated.amount, stated.unit);
   if (!isPositive(plain)) throw custodyRejections.NothingThere();
@@ -60,7 +65,7 @@ function lotsIn({ type, data }: AnyLotEvent): readonly LotId[] {
   return type === 'LotMerged' ? [data.lot, data.into] : [data.lot];
 }
 
-/** A lot on hold can be moved and counted, and nothing else. */
+/** A lot on hold can only be moved or counted. */
 const passesHold = ({ type, data }: AnyLotEvent): boolean =>
   type === 'LotMoved' || (type === 'QuantityBooked' && data.partOf?.kind === 'count');
 
@@ -70,14 +75,17 @@ export class Movement {
   private readonly act: Act & { readonly charter: Charter };
   private readonly when: { readonly occurredAt?: Instant };
 
-  /** @param lots all that it works on. The binding has to load new ones, too, so that the append is guarded on them. */
+  /**
+   * @param lots Every lot that the movement changes. The handler must load new lots too, so that the append is guarded
+   * on their streams.
+   */
   constructor(act: Act & { readonly charter: Charter }, lots: readonly Lot[], occurredAt?: string) {
     this.act = act;
     this.when = occurred(occurredAt, act.now);
     for (const lot of lots) if (lot.status === 'held') this.lots.set(lot.lot, lot);
   }
 
-  /** The lot after the steps so far. */
+  /** The lot's state after the steps so far. */
   lot(id: LotId): HeldLot {
     const lot = this.lots.get(id);
     if (lot?.status !== 'held') throw custodyRejections.NoSuchLot({ lot: id });
@@ -95,7 +103,7 @@ export class Movement {
     return compare(reversal ? add(held, reversal.change) : held, amount) > 0;
   }
 
-  /** Gives a lot with just this amount: a part that it splits off, or the lot itself if that is all of it. */
+  /** Returns a lot with exactly this amount: a newly split part, or the lot itself if the amount is all of it. */
   takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
     const reversal = this.reversalForPart(id, amount);
     if (reversal) this.enter(id, reversal);
@@ -118,7 +126,7 @@ export class Movement {
     return this.lot(part);
   }
 
-  /** The heap keeps its id. One that was used up can be filled again, so that its label stays good. */
+  /** The heap keeps its id. An empty heap can be refilled, so its label stays valid. */
   merge(id: LotId, into: LotId, inCount?: InCount): void {
     const [lot, heap] = [this.filled(id), this.unmerged(into)];
     const mixes =
@@ -150,13 +158,13 @@ export class Movement {
     if (inCount === 'yes') this.enter(into, loss);
   }
 
-  /** More of a lot, or less, for a cause. Whether its holder may have more is for the act to ask. */
+  /** Books an increase or decrease. The caller must check whether the protocols allow an increase. */
   book(id: LotId, booking: Booking): void {
     const { change, partOf } = booking;
     const isMeasurement = partOf?.kind === 'count' || partOf?.kind === 'transfer';
     const late = isMeasurement ? undefined : explanationOf(change, this.when.occurredAt, this.lot(id).differences);
     const bookings = late ? [{ ...booking, explains: late.explains }, late.reversal] : [booking];
-    // Additions go first, so that the lot is never below zero.
+    // Book additions first, so that the lot's amount never drops below zero.
     for (const one of isNegative(change) ? bookings.toReversed() : bookings) if (one) this.enter(id, one);
   }
 
@@ -166,17 +174,17 @@ export class Movement {
     this.add({ type: 'LotMoved', data: { ...this.on(lot), ...at(place), ...(holds.length > 0 && { holds }) } });
   }
 
-  /** Into a container, or with null out of it. */
+  /** Packs a lot into a container, or unpacks it if `container` is null. */
   pack(id: LotId, container: string | null): void {
     this.add({ type: 'LotPacked', data: { ...this.on(this.filled(id)), container } });
   }
 
-  /** Takes a lot that a count found gone out of its container. Unlike other unpacking, this is possible on hold. */
+  /** Unpacks a lot that a count found to be missing. Unlike other unpacking, this is allowed during a hold. */
   unpackMissing(id: LotId): void {
     this.apply({ type: 'LotPacked', data: { ...this.on(this.filled(id)), container: null } });
   }
 
-  /** A step that was decided elsewhere: an intake, an offer, an acceptance. A rejection ends the movement. */
+  /** Adds a step that was decided elsewhere, such as an intake, offer or acceptance. Throws if given a rejection. */
   add(event: AnyLotEvent | Rejection): void {
     if (event instanceof Rejection) throw event;
     for (const id of passesHold(event) ? [] : lotsIn(event)) {
@@ -190,7 +198,7 @@ export class Movement {
   private apply(event: AnyLotEvent): void {
     const { actor, commandId, now } = this.act;
     for (const id of lotsIn(event)) {
-      // It has no position yet, and comes after everything that has one.
+      // The event has no log position yet, so give it one after all the real ones.
       const place = {
         position: Number.MAX_SAFE_INTEGER,
         stream: lotStream(id),
@@ -204,13 +212,16 @@ export class Movement {
     this.events.push(event);
   }
 
-  /** The lot's last count, if this act happened before it. */
+  /** The lot's last count, if this movement happened before that count. */
   private countSince({ lastCount }: HeldLot): LastCount | undefined {
     const { occurredAt } = this.when;
     return lastCount && occurredAt !== undefined && occurredAt < lastCount.at ? lastCount : undefined;
   }
 
-  /** A part stays on the books, so explaining a loss leaves its holder with more. A part refused on arrival explains nothing. */
+  /**
+   * The booking that reverses a count's loss if a backdated split explains it. The part stays on the books, so losses
+   * marked `staysOffBooks` are skipped. A part refused on arrival explains nothing.
+   */
   private reversalForPart(id: LotId, amount: Quantity): Booking | undefined {
     const { offer, differences } = this.lot(id);
     if (offer) return undefined;
@@ -250,7 +261,10 @@ export class Movement {
     return { lot, material, owner, custodian, ...this.when };
   }
 
-  /** Of two lots the stricter one counts: the older for time limits, the newer for what a barrier lets finish its way. */
+  /**
+   * Combines two lots' restrictions, taking the stricter of each: the older start for time limits, and the newer one
+   * for a barrier's exemption of goods in transit.
+   */
   private carried(lot: HeldLot, other = lot): Carried {
     const heldFrom = lot.heldFrom < other.heldFrom ? lot.heldFrom : other.heldFrom;
     const heldSince = Math.max(lot.heldSince, other.heldSince);

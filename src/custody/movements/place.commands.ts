@@ -1,4 +1,4 @@
-// Commands on places.
+// Commands for places.
 import { IsUUID } from 'class-validator';
 import { Doc, IsText } from '#validation';
 

@@ -1,4 +1,4 @@
-// Routes of places.
+// API routes for places.
 import { Controller, Get, Post } from '@nestjs/common';
 import { paging, visiblePage } from '#community';
 import type { Viewer } from '#kernel';

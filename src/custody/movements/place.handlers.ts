@@ -1,4 +1,4 @@
-// Who may add a place, and what that is decided with.
+// The decider and command handler for adding a place.
 import { charter, CHARTER_STREAM, holdsRole, memberStream, membership, type Membership } from '#community';
 import { accept, decider, refuse, type Act } from '#kernel';
 import { handles } from '#runtime';

@@ -1,4 +1,4 @@
-// Places: where material lies. Events name a place by its id, and repeat its name as their `location`.
+// A place is where material is kept. Events refer to a place by id, and copy its name into `location`.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold } from '#kernel';
 import { membersAnd } from '../lots/lot.events.ts';
@@ -9,13 +9,13 @@ export const placeStream = (place: string): string => `place-${place}`;
 interface Named {
   readonly place: string;
   readonly name: string;
-  /** Whose place it is. */
+  /** The party that the place belongs to. */
   readonly party: PartyId;
 }
 
 export type PlaceEvent =
   | Event<'PlaceRegistered', Named>
-  /** `lots`: those that lie there, whose location is to show the new name. */
+  /** `lots` lists the lots at the place, whose `location` changes to the new name. */
   | Event<'PlaceRenamed', Named & { readonly lots: readonly string[] }>;
 
 export const placeEvents = describeEvents<PlaceEvent>({
@@ -35,7 +35,7 @@ export const placeFold: Fold<PlaceEvent, Place> = {
   evolve: (_, { data: { place, name, party } }) => ({ status: 'registered', place, name, party }),
 };
 
-/** A place as events name it. @throws Rejection NoSuchPlace */
+/** The `place` and `location` fields for an event. @throws Rejection NoSuchPlace */
 export function at(place: Place): { readonly place: string; readonly location: string } {
   if (place.status === 'absent') throw movementRejections.NoSuchPlace();
   return { place: place.place, location: place.name };

@@ -1,4 +1,4 @@
-// How much is in which lot after a movement, for readers of the log that keep no more of a lot than that.
+// Reads the new lot quantities from a movement event, for log readers that track only quantities.
 import type { Quantity } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import type { LotMerged, LotSplit, QuantityBooked } from './movement.events.ts';

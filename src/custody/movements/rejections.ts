@@ -1,4 +1,4 @@
-// What no movement may do, whichever act it is part of.
+// Rejections that any movement can meet, whichever command it belongs to.
 import { defineRejections } from '#kernel';
 
 export const movementRejections = defineRejections({

@@ -1,4 +1,4 @@
-// Entries that were made after the fact.
+// Texts for entries that were recorded late.
 export const lateEntries = {
   late: (happened: string, recorded: string) => `Late entry: happened on ${happened}, recorded on ${recorded}`,
   correction: (happened: string, recorded: string) => `Correction to the entry of ${happened}, recorded on ${recorded}`,

@@ -1,2 +1,2 @@
-// Correcting names and sources, as pages need it.
+// The commands for correcting names and sources that pages use.
 export { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';

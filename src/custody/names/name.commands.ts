@@ -1,4 +1,4 @@
-// Commands that correct what something is called.
+// Commands for correcting a material's name, a place's name or a load's source.
 import { IsUUID, Matches } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';

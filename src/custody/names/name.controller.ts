@@ -1,4 +1,4 @@
-// Routes that correct what something is called.
+// API routes for correcting names and sources.
 import { Controller, Put } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';

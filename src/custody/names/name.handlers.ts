@@ -1,4 +1,4 @@
-// What corrections of names and sources are decided with.
+// Command handlers for correcting names and sources.
 import { CommandHandler } from '@nestjs/cqrs';
 import { loadRenaming, materialStream } from '#community';
 import { DeciderHandler } from '#http';

@@ -1,4 +1,4 @@
-// The wiring for correcting names and sources.
+// The Nest module for correcting names and sources.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { CustodyNamesController } from './name.controller.ts';

@@ -1,4 +1,4 @@
-// What worker threads need for corrected names and sources.
+// Registers the source correction event for worker threads.
 import type { Registered } from '#runtime';
 import { sourceEvents } from './source.ts';
 

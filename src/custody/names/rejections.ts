@@ -1,4 +1,4 @@
-// What is refused when a name or a source is corrected.
+// Rejections for correcting a name or a source.
 import { defineRejections } from '#kernel';
 
 export const nameRejections = defineRejections({

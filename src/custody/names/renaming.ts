@@ -1,4 +1,4 @@
-// Who may correct the name of a material or a place, or a load's source.
+// Decides on correcting a material's name, a place's name or a load's source.
 import {
   communityRejections,
   holdsRole,
@@ -22,7 +22,7 @@ import type { SourceCorrected } from './source.ts';
 
 interface Asked extends Act {
   readonly membership: Membership;
-  /** Whether another material, or another place of the same party, has the name. */
+  /** Whether another material, or another place of the same party, already has this name. */
   readonly isTaken: boolean;
 }
 
@@ -67,7 +67,7 @@ export const renamingPlace = decider<PlaceEvent, Place>()({
   },
 });
 
-/** An event lists at most this many lots, so that it fits into one append. Older ones keep the text that they have. */
+/** The most lots that one event relabels, so that it fits into one append. Any older lots keep their old text. */
 export const MOST_RELABELLED = 10_000;
 
 interface Load {
@@ -76,7 +76,9 @@ interface Load {
   readonly parts: readonly string[];
 }
 
-/** undefined unless the lot began as an intake. */
+/**
+ * Finds a load's intake entry, corrected amount and split-off parts. Undefined if the lot did not start as an intake.
+ */
 export function loadInLedger({ entry, amendment }: LedgerTables, lot: string): Load | undefined {
   const [intake] = entry.list({ where: { lot }, limit: 1 }).rows;
   if (intake?.kind !== 'intake') return undefined;
@@ -90,7 +92,7 @@ export function loadInLedger({ entry, amendment }: LedgerTables, lot: string): L
   return { intake, quantity, parts: [...lots].slice(1).slice(-MOST_RELABELLED) };
 }
 
-/** The state is the latest correction, if there is one. */
+/** The state is the most recently corrected source, or null. */
 export const correctingSource = decider<SourceCorrected, string | null>()({
   name: 'source',
   initial: null,

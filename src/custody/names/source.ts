@@ -1,4 +1,4 @@
-// A load's source, as it was entered and corrected.
+// The event that corrects where a load came from.
 import { describeEvents, type Event, type Quantity } from '#kernel';
 import { membersAnd, type LotId } from '../lots/lot.events.ts';
 
@@ -9,14 +9,14 @@ export type SourceCorrected = Event<
   {
     readonly lot: LotId;
     readonly material: string;
-    /** As they were when the load was taken in. */
+    /** The owner and custodian at the time of the intake. */
     readonly owner: string;
     readonly custodian: string;
     readonly provenance: string;
     readonly former: string;
-    /** The load's amount after any corrections, which moves from one source's total to the other's. */
+    /** The load's amount after any corrections. It moves from the old source's total to the new one's. */
     readonly quantity: Quantity;
-    /** The lots that were split off it, and carry its source. */
+    /** The lots that were split off the load and so share its source. */
     readonly parts: readonly LotId[];
   }
 >;

@@ -1,4 +1,4 @@
-// Words for correcting names and sources.
+// Texts for correcting names and sources.
 export const names = {
   acts: {
     MaterialRenamed: 'Renamed a material',

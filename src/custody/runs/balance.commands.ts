@@ -1,11 +1,11 @@
-// The lines of a batch, as runs and recipes state them.
+// The input, product and loss lines that run and recipe commands share.
 import { IsIn, Matches } from 'class-validator';
 import { AMOUNT, dimensionOf, UNITS, type Unit } from '#kernel';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 
-/** Of products, and of losses. */
+/** The most product lines, and the most loss lines, in one batch. */
 export const MOST_LINES = 20;
 
 export class BatchMass {

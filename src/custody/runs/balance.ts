@@ -36,11 +36,11 @@ export interface Batch<L extends Line = Line> {
 export interface Recipe extends Batch {
   readonly recipe: string;
   readonly name: string;
-  /** Percent of the mass that goes in. */
+  /** The allowed deviation, as a percentage of the input mass. */
   readonly tolerance: number;
 }
 
-/** Percent of its input that a run without a recipe may leave unexplained. */
+/** The percentage of its input mass that a run without a recipe may leave unexplained. */
 export const USUAL_TOLERANCE = 5;
 
 export const NO_MASS: Quantity = { amount: '0', unit: 'KGM' };
@@ -51,7 +51,7 @@ export const totalMass = (lines: readonly Pick<Line, 'mass'>[]): Quantity =>
 export const unexplainedIn = ({ inputs, outputs, losses }: Batch): Quantity =>
   subtract(totalMass(inputs), totalMass([...outputs, ...losses]));
 
-/** @throws Rejection MassNeeded, MassContradictsQuantity */
+/** Completes a line with its mass in kilograms. @throws Rejection MassNeeded, MassContradictsQuantity */
 export function weighed(line: Omit<Line, 'mass'> & { readonly mass?: Quantity | undefined }): Line {
   const { material } = line;
   const stated = line.mass && massOf(line.mass);
@@ -76,11 +76,11 @@ export function assertBalances({ inputs, outputs, losses }: Batch): void {
 const massOfMaterial = (lines: readonly Line[], material: string): Quantity =>
   totalMass(lines.filter((line) => line.material === material));
 
-/** The mass of a material that the recipe proposes for a batch of this size. */
+/** The mass of a material that the recipe expects for a batch of this size. */
 export const proposedMass = (recipe: Recipe, batch: Batch, side: 'inputs' | 'outputs', material: string): Quantity =>
   inProportion(massOfMaterial(recipe[side], material), totalMass(batch.inputs), totalMass(recipe.inputs));
 
-/** Neither the unexplained mass nor any material's distance from the recipe exceeds the tolerance. */
+/** Whether the unexplained mass, and each material's deviation from the recipe, are all within the tolerance. */
 export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boolean {
   const allowed = times(totalMass(batch.inputs), recipe?.tolerance ?? USUAL_TOLERANCE);
   const isSmall = (gap: Quantity) => compare(times(isNegative(gap) ? negated(gap) : gap, 100), allowed) <= 0;
@@ -96,7 +96,7 @@ export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boo
   );
 }
 
-/** One line for each material and kind of unit. Empty lines are left out. */
+/** Adds up the lines for each material and dimension, leaving out empty ones. */
 export function byMaterial(lines: readonly Line[]): Line[] {
   const sums = new Map<string, Line>();
   for (const { material, quantity: amount, mass } of lines.filter((line) => isPositive(line.mass))) {

@@ -1,4 +1,4 @@
-// Facilities, runs and yields, as pages use them.
+// The facility, run and yield exports that pages use.
 export * from './balance.commands.ts';
 export * from './balance.ts';
 export * from './facilities/facility.commands.ts';

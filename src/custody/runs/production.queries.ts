@@ -1,4 +1,4 @@
-// Facilities and runs, for members and for the parties that they concern.
+// Queries for facilities and runs. They are visible to members and to the parties involved.
 import { paging, visiblePage, type CommunityTables, type PageOf } from '#community';
 import { maySee, type Instant, type Quantity, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
@@ -66,7 +66,7 @@ export function runById(tables: ProductionTables, viewer: Viewer, run: string): 
 
 type RunFilter = { readonly facility: string } | { readonly needsSecond: true };
 
-/** Newest first. */
+/** Lists the matching runs that the viewer may see, newest first. */
 export function runsShown(
   tables: ProductionTables,
   viewer: Viewer,

@@ -1,4 +1,4 @@
-// The answers about facilities, runs and yields.
+// Response schemas for facilities, runs and yields.
 import { objectOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import type { Line, Loss, Recipe } from './balance.ts';

@@ -1,4 +1,4 @@
-// Production: facilities, their runs, and what is given to districts and purposes.
+// The production view: facilities, their runs, and deliveries to districts and purposes.
 import { instantOf, type Recorded } from '#kernel';
 import { facts, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
@@ -23,11 +23,11 @@ const tables = {
     },
     [['facility'], ['needsSecond']],
   ),
-  /** Who did what to a run. */
+  /** Each run's history: who did what, and when. */
   step: facts({ run: 'text', type: 'text', by: 'text', at: 'instant', note: 'text?' }, [['run']]),
-  /** The run that made a lot. */
+  /** Maps each product lot to the run that made it. */
   product: facts({ lot: 'text', run: 'text' }, [['lot']]),
-  /** Offers of ownership, by TransferId. `account`: their purpose, or else their recipient. */
+  /** Offers of ownership, keyed by transfer id. `account` is the offer's purpose, or its recipient if it has none. */
   delivery: temporal({ owner: 'text', account: 'text', lot: 'text', state: 'text', at: 'instant' }, [
     ['owner', 'account'],
     ['owner', 'account', 'state'],

@@ -1,4 +1,4 @@
-// What facilities and their runs refuse.
+// Rejections of facility and run commands.
 import { defineRejections } from '#kernel';
 
 export const runRejections = defineRejections({

@@ -1,4 +1,4 @@
-// The wiring for facilities, runs and yields.
+// The Nest module for facilities, runs and yields.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { FacilityController } from './facilities/facility.controller.ts';

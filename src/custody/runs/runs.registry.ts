@@ -1,4 +1,4 @@
-// What worker threads need for facilities, runs and yields.
+// Registers the facility and run events and the production view for worker threads.
 import type { Registered } from '#runtime';
 import { facilityEvents } from './facilities/facility.ts';
 import { production } from './production.view.ts';

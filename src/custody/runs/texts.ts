@@ -1,4 +1,4 @@
-// Words for facilities, runs and yields.
+// Texts for facilities, runs and yields.
 export const runs = {
   older: 'Older entries',
   membersOnly: 'Sign in as a member to see this.',

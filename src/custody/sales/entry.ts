@@ -1,5 +1,5 @@
-// Handovers with outside parties that nobody represents: sales, gifts, and material that comes back. A keeper enters both
-// ends. They become an ordinary offer and acceptance, marked as entered, so that every clause, quota and view applies.
+// Decides on sales, gifts and returns involving an outside party with no representative. A keeper records both sides,
+// as an ordinary offer and acceptance marked `entered`, so every clause, quota and view still applies.
 import { holdsRole, inForceAs, memberStream, membership, type Charter, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
@@ -24,7 +24,7 @@ import { saleRejections as rejections } from './rejections.ts';
 import type { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 
 export interface EntryContext extends AnswerContext {
-  /** The keeper who entered the open offer, as they stand now. */
+  /** The current membership of the keeper who recorded the open offer. */
   readonly keeper: Membership | undefined;
 }
 
@@ -36,11 +36,14 @@ export function loadEntry(lot: Lot, { transfer }: OnOffer, load: Load, act: Act)
   };
 }
 
-/** Everybody whose consent a handover needs. */
+/** The parties whose consent a handover needs. */
 const sidesOf = (passes: Passes, { custodian, owner, recipient }: TransferContext): readonly Holder[] =>
   passes === 'custody' ? [custodian, recipient] : [custodian, owner, recipient];
 
-/** A keeper speaks only for sides that they act for, or that nobody does. The lot has to concern somebody they act for. */
+/**
+ * A keeper may record a handover only for parties that they act for or that have no representative. They must act for
+ * the lot's holder, owner or recipient.
+ */
 function mayEnter(passes: Passes, context: TransferContext): Rejection | undefined {
   const { custodian, owner, recipient, membership: standing, now } = context;
   if (!holdsRole(standing, 'keeper')) return rejections.OnlyKeepersRecord();
@@ -53,14 +56,18 @@ function mayEnter(passes: Passes, context: TransferContext): Rejection | undefin
   if (others.length === 0) return rejections.AnswersForItself({ party: recipient.id });
   const own = [custodian, owner, recipient].filter(isOwn);
   if (own.length === 0) return rejections.NotOurHandover();
-  // An absent owner's lot can be recorded as given to the community, but not to anybody else.
+  // If the owner has no representative, a keeper can record their lot as given to the community, but not to anybody
+  // else.
   const isForUs = recipient.kind === 'community' || recipient.kind === 'facility';
   if (passes !== 'custody' && !isOwn(owner) && !isForUs && recipient.id !== owner.id)
     return custodyRejections.NotTheOwner();
   return isInNameOf(context, ...own) ? undefined : custodyRejections.InAnotherName();
 }
 
-/** An outsider has no roles. Material that comes back is taken over by the keeper who enters it. */
+/**
+ * Checks a recorded handover against the protocols. An outside recipient has no roles. For returned material, the
+ * keeper's roles count.
+ */
 function judge(
   { lot, offer }: Open,
   keeper: Membership | undefined,
@@ -73,7 +80,10 @@ function judge(
   return { asked, by: denied(charter, now, asked, ...passingOn(lot, offer.passes, context)) };
 }
 
-/** The denial without its two-person clauses; undefined if a second person is all that is missing. */
+/**
+ * Drops the two-person clauses from the violations. Returns undefined if only a second person's confirmation is
+ * missing.
+ */
 function besidesSeconds(charter: Charter, by: Denied | undefined): Denied | undefined {
   const clauses = (by?.clauses ?? []).filter(
     ({ protocol, clause }) =>
@@ -85,7 +95,10 @@ function besidesSeconds(charter: Charter, by: Denied | undefined): Denied | unde
 const secondsOf = ({ seconds }: AnswerContext, except?: string): Membership[] =>
   seconds.filter(({ person }) => person !== except).map(({ standing }) => standing);
 
-/** A confirmation that completes an entered handover. undefined if the offer still waits: for another role, or for a representative appointed since. */
+/**
+ * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, or for a
+ * newly appointed representative to accept.
+ */
 export function completeEntry(
   open: Open,
   confirmed: AnyLotEvent,
@@ -133,7 +146,7 @@ export const entering = decider<AnyLotEvent, Lot>()({
       const { asked, by } = judge(open, context.membership, [], context);
       const forbidden = besidesSeconds(charter, by);
       if (forbidden) {
-        // Nothing is split then, so the record names the lot that the part was to come from.
+        // A refused handover splits nothing off, so the record names the original lot.
         const record = deniedOffer({ ...state, quantity: open.lot.quantity }, command, forbidden, context);
         return refuse(denial(forbidden, context.commandId), record);
       }

@@ -1,3 +1,3 @@
-// Recorded handovers, as pages need them.
+// The commands and rejections for recorded handovers that pages use.
 export { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 export { saleRejections } from './rejections.ts';

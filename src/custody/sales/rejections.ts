@@ -1,4 +1,4 @@
-// What is refused when a keeper records a handover for somebody without an account.
+// Rejections for a handover that a keeper records for somebody without an account.
 import { defineRejections } from '#kernel';
 
 export const saleRejections = defineRejections({

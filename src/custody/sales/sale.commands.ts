@@ -1,4 +1,4 @@
-// Handovers that a keeper records for somebody without an account.
+// Commands with which a keeper records a handover for somebody without an account.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { Doc, IsInstant, Nested, Optional } from '#validation';
 import { OnOffer, PURPOSE, StatedQuantity } from '../lots/lot.commands.ts';

@@ -1,4 +1,4 @@
-// Routes by which a keeper records handovers for somebody without an account.
+// API routes with which a keeper records a handover for somebody without an account.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { RecordAcceptance, RecordHandover } from './sale.commands.ts';

@@ -1,4 +1,4 @@
-// The streams that a recorded handover reads and writes.
+// Command handlers for handovers that a keeper records.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { loadDestination } from '../heaps/destination.ts';
@@ -7,7 +7,9 @@ import { loadOffer } from '../lots/transfer.context.ts';
 import { collecting, entering, loadEntry } from './entry.ts';
 import { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 
-/** A sale, gift or return in one step. One that a protocol forbids is recorded as a denied offer. */
+/**
+ * Records a sale, gift or return in one step. If a protocol forbids it, it is refused and recorded as a denied offer.
+ */
 @CommandHandler(RecordHandover)
 export class RecordHandoverHandler extends DeciderHandler(entering, RecordHandover, {
   stream: ({ lot }) => lotStream(lot),
@@ -17,7 +19,7 @@ export class RecordHandoverHandler extends DeciderHandler(entering, RecordHandov
   }),
 }) {}
 
-/** Completes an ordinary offer that its receiver cannot accept for want of an account. */
+/** Completes an ordinary offer whose recipient has no account to accept it with. */
 @CommandHandler(RecordAcceptance)
 export class RecordAcceptanceHandler extends DeciderHandler(collecting, RecordAcceptance, {
   stream: ({ lot }) => lotStream(lot),

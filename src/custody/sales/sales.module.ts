@@ -1,4 +1,4 @@
-// The wiring for handovers with people who have no account.
+// The Nest module for handovers with people who have no account.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { SaleController } from './sale.controller.ts';

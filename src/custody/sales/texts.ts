@@ -1,4 +1,4 @@
-// Words for sales, gifts and returns that a keeper records.
+// Texts for the sales, gifts and returns that a keeper records.
 export const sales = {
   acts: {},
   privateBuyers: 'Private buyers',

@@ -1,4 +1,4 @@
-// Checks a whole file against the books: which tickets are new, and what has to be asked or corrected first.
+// Checks a ticket file against the books: which tickets are new, and what the keeper must answer or correct first.
 import { NO_MEMORY, type Layout, type OpenedTable } from '#community/sheets';
 import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
@@ -21,7 +21,7 @@ import type { TicketTables } from './ticket-files.view.ts';
 export interface Books {
   readonly community: string;
   readonly timeZone: string;
-  /** ms */
+  /** In milliseconds since the epoch. */
   readonly now: number;
   readonly custody: CustodyTables;
   readonly files: TicketTables;
@@ -104,7 +104,7 @@ function* newLoads(
     if (ticket.state !== 'incoming')
       findings.skip(recognition.cancelsLoad(ticket) ? 'cancelled-since' : ticket.state, ...ticket.lines);
   }
-  // Until all names are matched, the list would be incomplete.
+  // Ask about lookalikes only once all names are matched, or the list would be incomplete.
   if (findings.isClear) for (const doubt of doubts) findings.ask(doubt, doubt.line);
   return intakes;
 }
@@ -124,7 +124,10 @@ function* askAboutImprobable(intakes: readonly Intake[], { yard, findings }: Che
   }
 }
 
-/** Gives each load the answer for its heap, if it is dated before the heap's last count. */
+/**
+ * For loads dated before their heap's last count, applies the keeper's answer on whether they were included in that
+ * count.
+ */
 function withCountAnswers(
   intakes: readonly Intake[],
   answers: readonly string[],
@@ -167,7 +170,7 @@ export function* check(table: OpenedTable, options: TicketFileOptions, books: Bo
   const matching = new Matching(options, [...books.custody.material.scan()], books.files.match);
   const checking = { ...books, findings, matching, place: options.place, clock: clockIn(books.timeZone) };
   const intakes = yield* newLoads(yield* ticketsIn(table, options, checking), options, checking);
-  // Asked last, so that the confirmation covers only amounts that the keeper was told about.
+  // Ask this last, so that the keeper's confirmation covers only the amounts they were shown.
   if (findings.isClear && options.confirmed !== 'true') yield* askAboutImprobable(intakes, checking);
   findings.faults.sort((a, b) => a.line - b.line);
   const heaped = withHeaps(intakes, options.heap ?? [], books.custody);

@@ -1,4 +1,4 @@
-// The heaps that a file's loads go into.
+// Chooses the heaps that a ticket file's loads go into.
 import { communityRejections } from '#community';
 import { compare, dimensionOf, quantityOf, type Unit } from '#kernel';
 import { anyLot } from '../lots/lots.queries.ts';
@@ -8,14 +8,14 @@ import { custodyRejections } from '../rejections.ts';
 import { splitAnswer } from './matching.ts';
 import type { Destination, Intake } from './ticket-file.events.ts';
 
-/** In place of a heap's id. */
+/** Special answers that can be given instead of a heap's id. */
 export const NEW_HEAP = 'new';
 export const NO_HEAP = 'none';
 
-/** At each end of the list: a heap keeps its id, so it is often among the oldest lots. */
+/** How many lots to search at each end of the list. A heap keeps its id, so it is often among the oldest. */
 const LOTS_SEARCHED = 100;
 
-/** Lots that could take a load, largest first. */
+/** The lots that a load could be merged into, largest first. */
 export function heapsFor({ lot }: CustodyTables, { material, quantity }: Intake, to: Destination): LotRow[] {
   const search = { where: { ...to, material }, limit: LOTS_SEARCHED };
   const rows = new Map(
@@ -30,7 +30,10 @@ export function heapsFor({ lot }: CustodyTables, { material, quantity }: Intake,
     .toSorted((a, b) => compare(quantityOf(b), quantityOf(a)));
 }
 
-/** As in the yard, a new heap is its first load. @throws Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix */
+/**
+ * Assigns each load to the heap chosen for its material. For a new heap, the first load becomes the heap. @throws
+ * Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix
+ */
 export function withHeaps(intakes: readonly Intake[], answers: readonly string[], custody: CustodyTables): Intake[] {
   const chosen = new Map(answers.map(splitAnswer));
   for (const [material, into] of chosen) {

@@ -1,4 +1,4 @@
-// What pages need for taking in files of tickets.
+// The ticket file exports that pages use.
 export type { Checked } from './check.ts';
 export { heapsFor, NEW_HEAP, NO_HEAP } from './heaps.ts';
 export { LEFT_OUT, splitAnswer } from './matching.ts';

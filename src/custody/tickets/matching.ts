@@ -1,4 +1,5 @@
-// Matches the names in a file: by the keeper's answer, else as remembered, else by the catalogue. A new source keeps its name.
+// Matches the material and source names in a file. Tries the keeper's answer, then a remembered match, then the
+// catalogue. An unknown source keeps its name.
 import { communityRejections } from '#community';
 import type { Entry } from './reading/entries.ts';
 import { nameKey } from './reading/vocabulary.ts';
@@ -6,7 +7,7 @@ import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { Match } from './ticket-file.events.ts';
 import { matchKey, type TicketTables } from './ticket-files.view.ts';
 
-/** In place of a material code. */
+/** Given instead of a material code, to leave that material's lines out. */
 export const LEFT_OUT = '-';
 
 interface Catalogued {
@@ -50,7 +51,7 @@ function findIn(
 export class Matching {
   /** Every name that was matched. */
   readonly matches: Match[] = [];
-  /** Answers worth remembering. */
+  /** The keeper's answers that should be remembered for later files. */
   readonly learned: Match[] = [];
   private readonly settled = new Map<string, string | undefined>();
   private readonly answers = new Map<string, string>();
@@ -80,7 +81,7 @@ export class Matching {
     return isCatalogued || this.remembered.get(matchKey('material', name)) !== undefined;
   }
 
-  /** Whether the keeper has given one for lines that name none. */
+  /** Whether the keeper has given a default material or source for lines that have none. */
   hasDefault(kind: Match['kind']): boolean {
     return this.answers.has(matchKey(kind, ''));
   }
@@ -92,7 +93,7 @@ export class Matching {
   private match(kind: Match['kind'], written: string, find: () => string | undefined): string | undefined {
     const key = matchKey(kind, written);
     if (this.settled.has(key)) return this.settled.get(key);
-    // An empty cell means something else in every file.
+    // Never remember a match for an empty cell, because it means something different in every file.
     const isNamed = nameKey(written) !== '';
     const usual = isNamed ? (this.remembered.get(key)?.means ?? find()) : undefined;
     const means = this.answers.get(key) || usual;

@@ -1,4 +1,4 @@
-// How far the recording of a file has got, read from the log: after a large file, the views may be far behind.
+// Reads the progress of a file's import from the log, because the views may lag far behind after a large file.
 import { pastOf, type LogReader } from '#event-log';
 import { byReason, type Skipped, type WrongSum } from './reading/findings.ts';
 import { fileStream, ticketFileEvents, type AcceptedFile, type TicketsRecorded } from './ticket-file.events.ts';
@@ -14,7 +14,7 @@ export interface Progress {
   readonly wrongSums: readonly WrongSum[];
 }
 
-/** Events between two turns. */
+/** How many events to read before pausing for other work. */
 const AT_ONCE = 1_000;
 
 export function* progressOf(log: Pick<LogReader, 'readStream'>, file: string): Generator<void, Progress | undefined> {

@@ -1,4 +1,5 @@
-// Recognises the tickets of a file among the loads on record. A number proves nothing by itself: two weighbridges can both issue it.
+// Finds which of a file's tickets are already recorded. A matching number is not enough, because two weighbridges can
+// issue the same one.
 import { derivedId, inBaseUnit, msOf, quantityOf, type Quantity } from '#kernel';
 import { materialText, type Matching } from './matching.ts';
 import type { clockIn } from './reading/dates.ts';
@@ -21,7 +22,9 @@ export interface RecordedLoad extends LoadFacts {
 
 type TicketRow = NonNullable<ReturnType<TicketTables['ticket']['get']>>;
 
-/** A ticket may be typed in days after the weighing. Beyond this, its number is taken to have come round again. */
+/**
+ * A ticket may be typed in days after the weighing. After this long, the same number is assumed to have been reused.
+ */
 const TYPED_WITHIN_MS = 31 * 86_400_000;
 
 export function isSameAmount(one: Quantity, other: Quantity): boolean {
@@ -30,7 +33,9 @@ export function isSameAmount(one: Quantity, other: Quantity): boolean {
 }
 
 export class Recognition {
-  /** Lots that a line of the file accounts for. Each stands for one line only, so that two equal loads stay two. */
+  /**
+   * Lots already matched to a line of the file. Each lot matches only one line, so two identical loads stay separate.
+   */
   private readonly claimed = new Set<string>();
   private readonly namesakes = new Map<string, TicketRow[]>();
   private readonly freeIds = new Map<string, string[]>();
@@ -41,7 +46,7 @@ export class Recognition {
     this.books = books;
   }
 
-  /** Gives the tickets that are not certain to be on record. Call it first. */
+  /** Returns the tickets that are not definitely recorded already. Call this before the other methods. */
   *unknownAmong(tickets: readonly Ticket[]): Generator<void, Set<Ticket>> {
     const unknown = new Set(tickets);
     for (const [identity, alike] of Map.groupBy(tickets, (ticket) => ticket.identity)) {
@@ -58,7 +63,7 @@ export class Recognition {
     return unknown;
   }
 
-  /** A load on record that may be this one: only the keeper can tell. */
+  /** Finds a recorded load that might be the same as this ticket. Only the keeper can tell. */
   lookalike(ticket: Ticket, load: LoadFacts): RecordedLoad | undefined {
     const row =
       this.namesake(ticket, ({ material }) => material === load.material) ??
@@ -66,13 +71,13 @@ export class Recognition {
       this.equalLoad(ticket, load);
     if (!row) return this.typed(ticket);
     const { key: lot, occurredAt, material, provenance } = row;
-    // A row of another material stays available: a later line of the same ticket may be the one that it belongs to.
+    // Leave a row of another material unclaimed, because a later line of the same ticket may match it.
     if (material === load.material) this.claimed.add(lot);
     const place = this.books.files.file.get(row.file)?.place ?? null;
     return { lot, ticket: row.ticket, occurredAt, material, quantity: quantityOf(row), provenance, place };
   }
 
-  /** Whether a cancelled ticket is on record, with no other line to account for it. */
+  /** Whether a cancelled ticket matches a recorded load that no other line accounts for. */
   cancelsLoad(ticket: Ticket): boolean {
     return (
       this.namesake(
@@ -82,19 +87,22 @@ export class Recognition {
     );
   }
 
-  /** These lookalikes turned out to be other loads. */
+  /** Unclaims lookalikes that turned out to be different loads. */
   release(lots: readonly string[]): void {
     for (const lot of lots) this.claimed.delete(lot);
   }
 
-  /** Files that are recorded at the same time choose the same id, so only one of them can record the ticket. */
+  /** The id is deterministic, so if two files with this ticket are imported at once, only one can record it. */
   newLot({ identity }: Ticket): string {
     const lot = this.freeIds.get(identity)?.shift();
     if (!lot) throw new Error(`ticket ${identity} was not looked up`);
     return lot;
   }
 
-  /** Loads with one identity are numbered from 1. A refused one leaves a gap, so the search goes beyond the ids it needs. */
+  /**
+   * Loads with the same identity are numbered from 1. A refused load leaves a gap, so search one id further than
+   * needed.
+   */
   private *lookUp(identity: string, needed: number): Generator<void, void> {
     const rows: TicketRow[] = [];
     const free: string[] = [];
@@ -113,13 +121,13 @@ export class Recognition {
     return this.namesakes.get(identity)?.find((row) => !this.claimed.has(row.key) && fits(row));
   }
 
-  /** In everything that the ticket states. */
+  /** Whether a recorded load matches everything that the ticket states. */
   private agrees(ticket: Ticket, row: TicketRow): boolean {
     const { files, matching, clock, place } = this.books;
     const file = files.file.get(row.file);
     if (file?.place !== place || !isSameAmount(ticket.quantity, quantityOf(row))) return false;
     const weighedAt = clock(ticket.day, ticket.time);
-    // A time that was still to come went on record as the time of the upload.
+    // A ticket time in the future was recorded as the time of the upload.
     const isSameTime = ticket.time === '' || weighedAt === msOf(row.occurredAt) || weighedAt > msOf(file.acceptedAt);
     const isSameSource = [ticket.source, matching.source(ticket) ?? row.provenance]
       .map(nameKey)
@@ -128,7 +136,10 @@ export class Recognition {
     return isSameTime && isSameSource && (material ? material === row.material : materialText(ticket) === '');
   }
 
-  /** The same load may come once with a number and once without. If even its time matches, its source may have been respelled. */
+  /**
+   * Finds the same load when only one copy has a ticket number. If the times match, the source may be spelt
+   * differently.
+   */
   private equalLoad(
     { ticket, time }: Ticket,
     { occurredAt, material, quantity: { amount }, provenance }: LoadFacts,

@@ -1,4 +1,4 @@
-// Why a file of tickets is refused.
+// Rejections for ticket files.
 import type { UploadLimit } from '#community/sheets';
 import { defineRejections } from '#kernel';
 

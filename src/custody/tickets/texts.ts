@@ -1,4 +1,4 @@
-// Words for taking in files of tickets.
+// Texts for importing files of weighbridge tickets.
 import { FAULTS, SUBHEADINGS, type FaultKind, type TicketMeaning } from './index.ts';
 import { columns } from '#community/sheets/texts.ts';
 

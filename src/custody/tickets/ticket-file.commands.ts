@@ -1,4 +1,4 @@
-// What a keeper sends along with a file, and the commands that the upload turns into.
+// The options that a keeper sends with a ticket file, and the commands that import it.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { AsList, TableAnswers } from '#community/commands';
 import { Doc, Optional } from '#validation';
@@ -126,7 +126,7 @@ export class AcceptTicketFile {
   readonly samples!: readonly Intake[];
 }
 
-/** Records the next part. */
+/** Records the file's next batch of tickets. */
 export class RecordTickets {
   readonly file!: string;
 }

@@ -1,4 +1,4 @@
-// Routes of ticket files.
+// API routes for ticket files.
 import { Controller, Get, Post } from '@nestjs/common';
 import { paging } from '#community';
 import type { Viewer } from '#kernel';

@@ -1,4 +1,4 @@
-// A file of tickets is staged in parts, accepted as a whole, and then recorded part by part.
+// Ticket file events. A file is staged in batches ("parts"), accepted as a whole, and then recorded one part at a time.
 import type { PartyId } from '#community';
 import type { Layout } from '#community/sheets';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
@@ -22,9 +22,9 @@ export interface Intake {
   readonly quantity: Quantity;
   readonly method: Method;
   readonly provenance: string;
-  /** The heap that it is meant for. */
+  /** The heap that the load should be merged into. */
   readonly into?: LotId;
-  /** Whether the load was in that heap at a later count. */
+  /** Whether a later count of that heap included this load. */
   readonly inCount?: 'yes' | 'no';
 }
 
@@ -42,12 +42,12 @@ export interface Match {
 }
 
 export interface AcceptedFile extends Destination {
-  /** Of the file and the keeper's answers. */
+  /** A hash of the file and the keeper's answers. */
   readonly digest: string;
   readonly parts: readonly string[];
   readonly tickets: number;
   readonly skipped: readonly Skipped[];
-  /** To be remembered for later files. */
+  /** The name matches to remember for later files. */
   readonly matches: readonly Match[];
   readonly layout?: Layout;
   readonly wrongSums?: readonly WrongSum[];
@@ -55,7 +55,7 @@ export interface AcceptedFile extends Destination {
 
 interface OnFile {
   readonly file: string;
-  /** Answers for every part, including those that the service records after a crash. */
+  /** The keeper responsible for every part, including those that the service records after a crash. */
   readonly keeper: string;
 }
 
@@ -63,7 +63,7 @@ export type TicketsRecorded = Event<
   'TicketsRecorded',
   OnFile & {
     readonly recorded: number;
-    /** How many of those their heap could not take. */
+    /** How many of the recorded loads could not be merged into their heap. */
     readonly keptApart?: number;
     readonly skipped: readonly Skipped[];
     readonly partsLeft: number;

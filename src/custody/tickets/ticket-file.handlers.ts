@@ -1,4 +1,4 @@
-// The streams that commands on ticket files read and write.
+// Command handlers for ticket files.
 import type { Act } from '#kernel';
 import { handles, type CommandBinding, type Load } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';

@@ -1,4 +1,5 @@
-// The keeper's request records a file's parts in the keeper's name. If it stops, the service records the rest.
+// Resumes an interrupted import. The keeper's request normally records every part; if it stops, the service records the
+// rest.
 import { instantOf, SYSTEM_ACTOR, type Recorded } from '#kernel';
 import { owes, process, type Owed } from '#runtime';
 import type { RecordTickets } from './ticket-file.commands.ts';

@@ -1,4 +1,4 @@
-// What the routes of ticket files answer.
+// Response schemas for the ticket file routes.
 import { READ_COLUMNS } from '#community/routes';
 import type { ReadColumn } from '#community/sheets';
 import { objectOf, rowOf } from '#http';

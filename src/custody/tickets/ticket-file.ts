@@ -1,4 +1,5 @@
-// Decisions on a file of tickets. Every part is judged by the keeper's rights and the protocols in force when it is recorded.
+// Decides on importing a ticket file. Each part is checked against the keeper's rights and the protocols at the time it
+// is recorded.
 import { accept, decider, refuse, Rejection, type Act } from '#kernel';
 import { placeFor } from '../heaps/destination.ts';
 import type { Holder } from '../lots/holder.ts';
@@ -22,7 +23,7 @@ export const stagedPart = decider<TicketFileEvent, readonly Intake[]>()({
 export interface Candidate {
   readonly intake: Intake;
   readonly isKnown: boolean;
-  /** As it was before this part. */
+  /** The target heap's state before this part. */
   readonly heap: Lot;
   readonly place: Place;
   readonly host: Holder | undefined;
@@ -31,7 +32,7 @@ export interface Candidate {
 
 type Context = Act & { readonly candidates: readonly Candidate[] };
 
-/** `parts`: those not yet recorded. */
+/** `parts` lists the parts that are not yet recorded. */
 type TicketFile = (Destination & { readonly keeper: string; readonly parts: readonly string[] }) | null;
 
 const register = (
@@ -39,7 +40,7 @@ const register = (
   model: CustodyModel = 'segregated',
 ) => registration({ ...lot, ...at(place), model }, context);
 
-/** Registers a load and merges it, or gives undefined if the heap cannot take it. */
+/** Registers a load and merges it into its heap. Returns undefined if the heap cannot take it. */
 function tipped(candidate: Candidate, heap: Lot): Movement | undefined {
   const {
     intake: { lot, occurredAt, inCount },
@@ -59,7 +60,7 @@ function tipped(candidate: Candidate, heap: Lot): Movement | undefined {
   }
 }
 
-/** Registers a load as a separate lot, or gives undefined if it is refused. */
+/** Registers a load as a separate lot. Returns undefined if it is refused. */
 function setDown(candidate: Candidate): Movement | undefined {
   const registered = register(candidate);
   if (registered instanceof Rejection) return undefined;
@@ -68,7 +69,7 @@ function setDown(candidate: Candidate): Movement | undefined {
   return movement;
 }
 
-/** A part is never refused, because the rest of the file would wait behind it. */
+/** Skips refused loads instead of refusing the whole part, which would block the rest of the file. */
 function recordPart(candidates: readonly Candidate[]) {
   const findings = new Findings();
   const events: AnyLotEvent[] = [];

@@ -1,4 +1,4 @@
-// Files that were taken in, their tickets, and what the names in files stand for.
+// The view of imported files, their tickets, and the remembered name matches and layouts.
 import { instantOf } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
@@ -18,7 +18,7 @@ const tables = {
     partsLeft: 'integer',
     skipped: 'json',
   }),
-  /** By lot, as the file had it. */
+  /** Each ticket as it appeared in its file, keyed by lot id. */
   ticket: temporal(
     {
       file: 'text',
@@ -32,11 +32,11 @@ const tables = {
     },
     [['file'], ['occurredAt', 'amount']],
   ),
-  /** By `typedKey`: tickets that somebody entered by hand. */
+  /** Tickets that were entered by hand, keyed by `typedKey`. */
   typed: temporal({ load: 'json' }),
-  /** By `matchKey`. */
+  /** The material code or source that a name stands for, keyed by `matchKey`. */
   match: temporal({ means: 'text' }),
-  /** How files with certain headings are read. */
+  /** The remembered column meanings for each set of headings. */
   layout: temporal({ layout: 'json' }),
 } as const;
 

@@ -1,4 +1,4 @@
-// The wiring for taking in files of tickets.
+// The Nest module for importing ticket files.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { TicketFileController } from './ticket-file.controller.ts';

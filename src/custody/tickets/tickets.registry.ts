@@ -1,4 +1,4 @@
-// What worker threads need for taking in files of tickets.
+// Registers the ticket file events, view and process for worker threads.
 import type { Registered } from '#runtime';
 import { ticketFileEvents } from './ticket-file.events.ts';
 import { resumingTicketFiles } from './ticket-file.process.ts';

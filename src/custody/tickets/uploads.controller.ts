@@ -1,4 +1,5 @@
-// Taking in a file, for routes and pages alike: check all of it, put it in the log, then record it part by part.
+// Imports a ticket file for both the API and the pages: checks it all, stages it in the log, then records it part by
+// part.
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
@@ -37,7 +38,7 @@ export function assertKeeper({ roles }: Viewer): void {
 const digestOf = ({ bytes, options }: Upload): string =>
   createHash('sha256').update(JSON.stringify(options)).update(bytes).digest('hex');
 
-/** One of a request's commands. The request's precondition does not apply to it. */
+/** Derives a command id for one step of the request, and drops the request's precondition. */
 const stepOf = ({ ifPosition: _precondition, ...acting }: Acting, step: string): Acting => ({
   ...acting,
   commandId: derivedId(acting.commandId, step),
@@ -71,7 +72,7 @@ export class TicketUploads {
     private readonly modules: ModuleRef,
   ) {}
 
-  /** Records nothing. @throws Rejection if one of the file's intakes would be refused */
+  /** Checks a file without recording anything. @throws Rejection if one of its intakes would be refused */
   async check(upload: Upload, acting: Acting): Promise<CheckedUpload> {
     const { bytes, options } = upload;
     const { position } = this.log.head();
@@ -96,8 +97,9 @@ export class TicketUploads {
   }
 
   /**
-   * Gives only the check if the file has faults, open questions or nothing new. A resent request carries on where it stopped.
-   * @param patience after so many ms of recording, it answers with the progress so far and records on
+   * Imports a file. If it has faults, open questions or nothing new, returns only the result of the check. A retried
+   * request resumes where it stopped.
+   * @param timeoutMs After this long, return the progress so far and keep recording in the background.
    */
   async takeIn(upload: Upload, acting: Acting, patience?: number): Promise<TakenIn | CheckedUpload> {
     const file = derivedId(acting.commandId);
@@ -108,7 +110,7 @@ export class TicketUploads {
       if (!checked.findings.isClear || checked.intakes.length === 0) return checked;
       const parts = await this.stage(checked, acting);
       await this.commands.run(acceptance(upload, checked, parts), acting).catch((error: unknown) => {
-        // After a double tap, the other request may have got there first.
+        // After a double submit, the other request may already have accepted the file.
         if (!isAccepted()) throw error;
       });
     }
@@ -140,7 +142,7 @@ export class TicketUploads {
     };
   }
 
-  /** A part's id follows from its content, so a resent request stages only what is missing. */
+  /** A part's id is derived from its content, so a retried request stages only the missing parts. */
   private async stage(checked: Checked, acting: Acting): Promise<string[]> {
     const parts: string[] = [];
     for (let from = 0; from < checked.intakes.length; from += MOST_LOTS) {
@@ -162,7 +164,8 @@ export class TicketUploads {
         left = done.dataOf<TicketsRecorded>('TicketsRecorded').partsLeft;
       }
     } catch (error) {
-      // The file is accepted, so this is no refusal of it. The service has finished it, or will when it is less busy.
+      // The file is already accepted, so ignore a rejection. The service has finished the import, or will when it is
+      // less busy.
       if (!(error instanceof Rejection)) throw error;
     }
   }

@@ -1,11 +1,12 @@
-// What the service owes to lots whose holder has left, is suspended, or is back; no route takes the first two.
+// Commands for lots whose holder leaves, is suspended or returns. The service sends the first two itself, so they have
+// no routes.
 import { IsUUID } from 'class-validator';
 
 export class ListHoldings {
   readonly person!: string;
-  /** Position at which the person's standing changed. */
+  /** The log position at which the person's membership status changed. */
   readonly changedAt!: number;
-  /** LotId up to which they have been listed. */
+  /** The id of the last lot in the previous batch. The list continues after it. */
   readonly after?: string;
 }
 
@@ -14,7 +15,7 @@ export class KeepTrust {
   readonly person!: string;
 }
 
-/** By a person who owns it. */
+/** Sent by the lot's owner, to give it to the community. */
 export class GiveUpOwnership {
   @IsUUID()
   readonly lot!: string;

@@ -1,4 +1,5 @@
-// What is owed when a member's standing changes: a list of what it holds, and that each lot follows.
+// Processes that run when a membership status changes. One lists the member's lots, the other moves each lot into or
+// out of trust.
 import type { MembershipEvent } from '#community';
 import { owes, process, type Process } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';

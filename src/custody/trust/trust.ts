@@ -1,5 +1,5 @@
-// Trust: what somebody holds who leaves or is suspended passes into the community's custody, and comes back with the membership. Ownership stays whose it is,
-// until it is given up.
+// When a member leaves or is suspended, the community takes their lots in trust. The lots go back if the membership is
+// restored. Ownership does not change unless the owner gives it up.
 import { belongs, isInForce, isMember, type Charter, type Membership, type PartyId } from '#community';
 import {
   accept,
@@ -26,9 +26,9 @@ import type { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.
 export const holdingsStream = (person: string): string => `holdings-${person}`;
 
 export interface Holdings {
-  /** What the person holds, is offered, or has in trust. */
+  /** The lots that the person holds or has been offered, and those held in trust for them. */
   readonly lots: readonly LotId[];
-  /** The last one listed, where there are more. */
+  /** The last lot in this batch, if more remain. */
   readonly next?: LotId;
 }
 
@@ -47,10 +47,10 @@ export const trustRejections = defineRejections({
   NotYourLot: [403, 'you can only give up a lot that you own, and only in your own name', 'Check who owns this lot.'],
 });
 
-/** What one event lists at most. */
+/** The most lots in one event. */
 const MOST_LISTED = 2_000;
 
-/** Lots that a person's standing matters to, lot by lot after one. */
+/** Lists the next batch of lots affected by a change in the person's membership, starting after the lot `after`. */
 export function holdingsOf(
   { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,
   person: string,
@@ -65,7 +65,10 @@ export function holdingsOf(
   return listed.length < left.length ? { lots: listed, next: listed.at(-1) as LotId } : { lots: listed };
 }
 
-/** The change of standing that was listed last, and up to which lot; `upTo` is absent when it was listed whole. */
+/**
+ * The progress of listing lots for the latest membership change. `upTo` is the last lot listed, and is left out once
+ * the list is complete.
+ */
 type Listed = { readonly changedAt: number; readonly upTo?: LotId };
 
 const listed: Fold<HoldingsEvent, Listed> = {
@@ -87,7 +90,7 @@ export const listing = decider<HoldingsEvent, Listed>()({
     ): Decision<HoldingsEvent> {
       const isNext =
         after === undefined ? changedAt > state.changedAt : changedAt === state.changedAt && after === state.upTo;
-      // The standing has changed once more since, and that list has the rest of this one.
+      // The membership has changed again since, and the newer list covers the remaining lots.
       const isOver = changedAt < state.changedAt;
       if (actor !== SYSTEM_ACTOR || !(isNext || isOver)) return refuse(trustRejections.HoldingsListedAlready());
       return accept({ type: 'HoldingsListed', data: { person, changedAt, ...(isOver ? { lots: [] } : holdings) } });
@@ -97,14 +100,14 @@ export const listing = decider<HoldingsEvent, Listed>()({
 
 export interface TrustContext {
   readonly charter: Charter;
-  /** Of the person whose lot it is, or was. */
+  /** The membership of the lot's current or former holder. */
   readonly standing: Membership;
 }
 
 const lapsed = (lot: HeldLot): readonly LotEvent[] =>
   lot.offer ? [{ type: 'OfferLapsed', data: endsOf(lot, lot.offer) }] : [];
 
-/** What brings a lot in line with the standing of a person. */
+/** The events that move a lot into or out of trust, to match the person's membership status. */
 function following(lot: HeldLot, person: PartyId, standing: Membership, community: PartyId): readonly LotEvent[] {
   const { lot: id, material, owner, custodian, trust: held, offer, overdue } = lot;
   const of = { lot: id, material, owner, person, community, ...(overdue ? { overdue: true as const } : {}) };
@@ -120,7 +123,7 @@ function following(lot: HeldLot, person: PartyId, standing: Membership, communit
 export const trust = decider<LotEvent, Lot>()({
   ...lotFold,
   decide: {
-    /** Whatever has become of the lot meanwhile, it is on record that it was looked at. */
+    /** Always records `TrustSettled`, even if the lot needs no change, so that the process knows it is done. */
     KeepTrust(
       { lot: id, person }: KeepTrust,
       lot: Lot,

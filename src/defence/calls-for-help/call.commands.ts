@@ -1,4 +1,4 @@
-// Commands on calls for help. Those of helpers carry the link's code, because a helper needs no account.
+// Commands for calls for help. Helpers need no account, so their commands carry the secret code from the call's link.
 import { ArrayMinSize, IsIn, IsInt, IsString, IsUUID, Max, MaxLength, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';

@@ -12,16 +12,16 @@ export const NEED_KINDS = ['things', 'hands'] as const;
 export type NeedKind = (typeof NEED_KINDS)[number];
 
 export interface Need {
-  /** Its number within the call, which is never given to another need. */
+  /** The need's number within the call. Numbers are never reused. */
   readonly need: number;
   readonly kind: NeedKind;
   readonly what: string;
   readonly amount: number;
-  /** In the organiser's words, such as "kg" or "buckets". */
+  /** Free text chosen by the organiser, such as "kg" or "buckets". */
   readonly unit?: string;
 }
 
-/** What the organiser writes. Everybody with the link can read it. */
+/** The organiser's description of the call. Anybody with the link can read it. */
 export interface Appeal {
   readonly title: string;
   readonly message?: string;
@@ -45,7 +45,7 @@ export type CallEvent =
   | Event<'CallForHelpOpened', OfCall & Appeal & { readonly occasion: Occasion; readonly subject: string }>
   | Event<'CallForHelpChanged', OfCall & Appeal>
   | Event<'CallForHelpEnded', OfCall>
-  /** Somebody without an account has a `name` instead of `by`. */
+  /** A helper without an account has a `name` instead of `by`. */
   | Event<
       'HelpPledged',
       OfPledge & {
@@ -56,7 +56,7 @@ export type CallEvent =
         readonly name?: Sealed;
       }
     >
-  /** `amount` is what really came. */
+  /** `amount` is how much actually arrived. */
   | Event<'PledgeArrived', OfPledge & { readonly amount: number; readonly by: string }>
   | Event<'PledgeWithdrawn', OfPledge>
   | Event<'PledgeRemoved', OfPledge & { readonly by: string }>;

@@ -1,4 +1,4 @@
-// The streams that each command on a call for help reads and writes.
+// Command handlers for calls for help.
 import { CommandHandler } from '@nestjs/cqrs';
 import { viewerOf } from '#community';
 import { DeciderHandler } from '#http';

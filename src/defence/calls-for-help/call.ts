@@ -1,4 +1,4 @@
-// A call for help as its events leave it, and how far each of its needs is met.
+// The state of a call for help, folded from its events, and how much of each need is covered.
 import type { Fold, Instant, Recorded } from '#kernel';
 import type { CallEvent, Need, Occasion } from './call.events.ts';
 
@@ -9,7 +9,7 @@ export interface Pledge {
   readonly need: number;
   readonly amount: number;
   readonly dueAt: Instant;
-  /** No event makes a pledge late: see `stateAt`. */
+  /** Never stored as `late`. `pledgeStateAt` derives that from the current time. */
   readonly state: PledgeState;
 }
 
@@ -20,9 +20,9 @@ export interface KnownCall {
   readonly by: string;
   readonly until: Instant;
   readonly needs: readonly Need[];
-  /** The highest number that a need has ever had. */
+  /** The highest need number assigned so far. */
   readonly lastNeed: number;
-  /** By id, without those that were withdrawn or removed. */
+  /** Pledges by id, excluding withdrawn and removed ones. */
   readonly pledges: Readonly<Record<string, Pledge>>;
 }
 
@@ -70,7 +70,7 @@ export interface Tally extends Need {
   readonly missing: number;
 }
 
-/** A late pledge counts as missing again. */
+/** Adds up how much of a need has arrived, is on its way and is missing. Late pledges count as missing. */
 export function tally(need: Need, pledges: readonly Pledge[], now: Instant): Tally {
   const total = (state: PledgeState): number =>
     pledges

@@ -1,4 +1,4 @@
-// The organisers' part in a call for help: opening, changing and ending it, and keeping its pledges true.
+// Deciders for organisers: opening, changing and ending a call for help, and marking or removing its pledges.
 import { gatheringRejections, isOrganiser } from '../gatherings/index.ts';
 import {
   accept,
@@ -31,7 +31,7 @@ interface Organising extends Act {
 
 type Before = Pick<KnownCall, 'needs' | 'lastNeed' | 'pledges'>;
 
-/** Gives each new need its number. */
+/** Builds the appeal to store, and numbers any new needs. */
 function appealIn({ title, message, where, until, needs }: WrittenAppeal, lastNeed: number): Appeal {
   let last = lastNeed;
   return {
@@ -52,7 +52,7 @@ function appealIn({ title, message, where, until, needs }: WrittenAppeal, lastNe
 function faultOf({ until, needs }: WrittenAppeal, before: Before, { now }: Act): Rejection | undefined {
   if (msOf(until) <= msOf(now)) return rejections.CallEndsTooEarly();
   const kept = needs.flatMap(({ need }) => need ?? []);
-  // Also refuses a number that is given twice.
+  // This check also rejects a need number that appears twice.
   if (before.needs.filter(({ need }) => kept.includes(need)).length < kept.length) return rejections.NoSuchNeed();
   return Object.values(before.pledges).every(({ need }) => kept.includes(need))
     ? undefined
@@ -90,7 +90,7 @@ const isEnded = ({ status }: KnownCall, { isCalledOff }: Organising): boolean =>
 export const organising = decider<CallEvent, Call>()({
   ...callFold,
   decide: {
-    /** A call that has only run out of time can be given more. */
+    /** A call whose deadline has passed can still be extended, unless it was ended or called off. */
     ChangeCallForHelp: (command: ChangeCallForHelp, state, context: Organising) =>
       asOrganiser(state, context, (before) => {
         const fault = isEnded(before, context) ? rejections.CallEnded() : faultOf(command, before, context);
@@ -106,7 +106,7 @@ export const organising = decider<CallEvent, Call>()({
           : accept({ type: 'CallForHelpEnded', data: { call, by: context.actor } }),
       ),
 
-    /** Also when the pledge is late or the call has ended: what came, came. */
+    /** Allowed even if the pledge is late or the call has ended, because the help did arrive. */
     MarkPledgeArrived: ({ call, pledge, amount }: MarkPledgeArrived, state, context: Organising) =>
       asOrganiser(state, context, ({ pledges: { [pledge]: pledged } }) => {
         if (!pledged) return refuse(rejections.NoSuchPledge());

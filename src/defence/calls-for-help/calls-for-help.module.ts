@@ -1,4 +1,4 @@
-// The wiring for calls for help.
+// The Nest module for calls for help.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import {

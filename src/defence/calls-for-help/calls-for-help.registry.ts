@@ -1,4 +1,4 @@
-// What worker threads need for calls for help.
+// Registers the events and the view of calls for help, for worker threads.
 import type { Registered } from '#runtime';
 import { callEvents } from './call.events.ts';
 import { callsView } from './calls.view.ts';

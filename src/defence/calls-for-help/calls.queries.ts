@@ -1,4 +1,4 @@
-// Reading calls for help. Members see everything; somebody with the link sees the board and their own pledge.
+// Queries on calls for help. Members see everything; somebody with the link sees only the board and their own pledge.
 import { eachShown, paging, type PageOf } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -15,7 +15,7 @@ export type CallTables = ReaderOf<Tables>;
 type CallRow = Read<Tables['call']['columns']>;
 export type PledgeRow = Read<Tables['pledge']['columns']> & Pledge;
 
-/** All that the link shows. */
+/** The part of a call that anybody with its link can see. */
 export interface Board {
   readonly title: string;
   readonly message: string | null;
@@ -27,12 +27,12 @@ export interface Board {
 
 export type CallSeen = CallRow & Board & { readonly occasion: Occasion };
 
-/** How many of the latest calls are searched for those that still run. */
+/** How many of the newest calls to search for ones that are still running. */
 const LOOKED_AT = 50;
 
 const timedPledge = (row: PledgeRow, now: Instant): PledgeRow => ({ ...row, state: stateAt(row, now) });
 
-/** Oldest first, without those that were withdrawn or removed. */
+/** A call's pledges, oldest first, excluding withdrawn and removed ones. */
 export const pledgesTo = ({ pledge }: CallTables, call: string, now: Instant): PledgeRow[] =>
   ([...pledge.scan({ call })] as PledgeRow[])
     .filter(({ state }) => state !== 'withdrawn' && state !== 'removed')
@@ -52,7 +52,7 @@ export function callById(tables: CallTables, id: string, now: Instant): CallSeen
   return row && seen(tables, row, now);
 }
 
-/** Newest first. */
+/** A page of calls, newest first, optionally for one subject. */
 export const callsWhere = (
   tables: CallTables,
   now: Instant,
@@ -74,7 +74,7 @@ export interface Link {
   readonly code: string;
 }
 
-/** @throws Rejection NoSuchCall, alike for a wrong code and an unknown call */
+/** @throws Rejection NoSuchCall, for both a wrong code and an unknown call */
 export function callByLink(tables: CallTables, keys: Keys, { call, code }: Link, now: Instant): CallSeen {
   const found = isCallCode(keys, call, code) ? callById(tables, call, now) : undefined;
   if (!found) throw callRejections.NoSuchCall();

@@ -1,4 +1,4 @@
-// Calls for help as the API describes them.
+// Response schemas for calls for help.
 import { IsString } from 'class-validator';
 import { Acknowledgement, objectOf, rowOf, withProperties } from '#http';
 import { Doc } from '#validation';

@@ -1,4 +1,4 @@
-// Calls for help and their pledges.
+// The view of calls for help and their pledges.
 import type { GatheringEvent } from '../gatherings/index.ts';
 import type { IncidentEvent } from '../incidents/index.ts';
 import { instantOf } from '#kernel';
@@ -17,17 +17,17 @@ const tables = {
       until: 'instant',
       needs: 'json',
       openedAt: 'instant',
-      /** Not set when it merely runs out of time. */
+      /** Stays null if the call simply passes its deadline. */
       endedAt: 'instant?',
     },
     [['subject']],
   ),
-  /** The name is encrypted. */
+  /** The helper's `name` is encrypted. */
   pledge: temporal(
     { call: 'text', need: 'integer', amount: 'integer', dueAt: 'instant', by: 'text?', name: 'text?', state: 'text' },
     [['call']],
   ),
-  /** By subject: the ids of its calls. */
+  /** The ids of the calls for each incident, gathering or rally. */
   calls: temporal({ ids: 'json' }),
 };
 

@@ -1,4 +1,4 @@
-// What other modules may use of calls for help.
+// Public exports of calls for help.
 export { callsForHelpRegistry } from './calls-for-help.registry.ts';
 export * from './call.events.ts';
 export * from './call.ts';

@@ -1,11 +1,12 @@
-// A call's link and a pledge's receipt. Both are derived with a key of the service, so no id or event gives them away.
+// Link codes for calls and receipts for pledges. Both are signed with a service key, so they cannot be derived from ids
+// or events.
 import { INVITATION_KEY } from '#community';
 import { isSameCode, signedCode } from '#kernel';
 import type { Secrets } from '#runtime';
 
 export type Keys = Pick<Secrets, 'key'>;
 
-/** 96 bits, in hex: chat programs leave that in one piece. */
+/** A 96-bit code. It is in hex so that chat apps do not break the link. */
 const codeOf = (keys: Keys, ...parts: readonly string[]): string =>
   Buffer.from(signedCode(keys.key(INVITATION_KEY), ...parts), 'base64url').toString('hex', 0, 12);
 
@@ -18,7 +19,7 @@ export const linkPath = (keys: Keys, call: string): string => `/help/${call}/${c
 
 export const receiptOf = (keys: Keys, pledge: string): string => `${pledge}.${codeOf(keys, 'pledge', pledge)}`;
 
-/** The id of the pledge that a receipt proves, if it is genuine. */
+/** Returns the pledge's id if the receipt is genuine, otherwise undefined. */
 export function pledgeProvenBy(keys: Keys, receipt: string): string | undefined {
   const pledge = /^([0-9a-f-]+)\.[0-9a-f]+$/.exec(receipt)?.[1];
   return pledge !== undefined && isSameCode(receipt, receiptOf(keys, pledge)) ? pledge : undefined;

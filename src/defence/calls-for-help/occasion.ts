@@ -1,4 +1,4 @@
-// Whether what a call is for still needs help: the incident, the gathering or the rally.
+// Checks whether a call's incident, gathering or rally still needs help.
 import { CHARTER_STREAM, type CharterEvent, type LoadNow } from '#community';
 import { gatheringFold, gatheringStream, obstacleToOrganising } from '../gatherings/index.ts';
 import { incidentFold, incidentStream } from '../incidents/index.ts';
@@ -25,7 +25,9 @@ const rallies: Fold<CharterEvent, Readonly<Record<string, { readonly until: Inst
   },
 };
 
-/** Any member may call for help with an incident or a rally. A gathering's call is up to its organisers. */
+/**
+ * Any member may call for help with an incident or a rally. Only a gathering's organisers may call for help with it.
+ */
 export function obstacleToCalling(
   { occasion, subject }: Cause,
   viewer: Viewer,

@@ -1,4 +1,4 @@
-// The helpers' part in a call for help. The link is all they need.
+// Deciders for helpers: making and withdrawing pledges. A helper needs only the call's link.
 import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
 import type { PledgeHelp, WithdrawPledge } from './call.commands.ts';
 import type { CallEvent } from './call.events.ts';
@@ -6,7 +6,7 @@ import { callFold, tally, type Call } from './call.ts';
 import { callRejections as rejections, MOST_PLEDGES } from './rejections.ts';
 
 interface ByLink extends Act {
-  /** Whether the command's code is the call's. */
+  /** Whether the command carries the correct link code for the call. */
   readonly hasLink: boolean;
 }
 
@@ -40,7 +40,7 @@ export const pledging = decider<CallEvent, Call>()({
 export const withdrawing = decider<CallEvent, Call>()({
   ...callFold,
   decide: {
-    /** `pledge` is the one that the command's receipt proves. */
+    /** `pledge` is the id from the command's receipt, or undefined if the receipt is not genuine. */
     WithdrawPledge(
       { call }: WithdrawPledge,
       state,

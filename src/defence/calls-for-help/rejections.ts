@@ -1,10 +1,12 @@
 // Why a command on a call for help is refused.
 import { defineRejections } from '#kernel';
 
-/** In one call, not counting those that were withdrawn or removed. */
+/** The maximum number of pledges per call, not counting withdrawn or removed ones. */
 export const MOST_PLEDGES = 1_000;
 
-/** From one address. They may all come at once, because a hall full of people can share an address. */
+/**
+ * The hourly limit per IP address. It may be used up in one burst, because a hall full of people can share an address.
+ */
 export const PLEDGES_AN_HOUR = 300;
 
 export const callRejections = defineRejections({

@@ -1,4 +1,4 @@
-// Calls for help, and pledges.
+// Texts for calls for help and pledges.
 export const callsForHelp = {
   title: 'Calls for help',
   list: {

@@ -1,12 +1,12 @@
-// How often parties were refused, between any two moments. It costs the same however many attempts there were.
+// Counts each party's refused requests between two points in time. The cost does not grow with the number of attempts.
 import { maySee, type Viewer } from '#kernel';
 import type { DefenceTables } from './defence-log.queries.ts';
 
-/** A party's refused requests. */
+/** The number of refused requests of one party. */
 export interface AttemptsCounted {
   readonly party: string;
   readonly all: number;
-  /** How many a protocol, by its code, or a barrier, by its id, has denied: one can be denied by several. */
+  /** Counts by protocol code or barrier id. A request denied by several of them is counted under each. */
   readonly under: Readonly<Record<string, number>>;
 }
 
@@ -18,7 +18,10 @@ const counted = ({ key: party, all, under }: Row): AttemptsCounted => ({
   under: under as AttemptsCounted['under'],
 });
 
-/** All of them up to the moment that the tables are as of: of every party for members, for others of those that they act for. */
+/**
+ * The running totals at the tables' position. Members get every party's; other viewers get only those of the parties
+ * they represent.
+ */
 export function attemptsCounted(
   { attempts }: Pick<DefenceTables, 'attempts'>,
   viewer: Viewer,
@@ -27,7 +30,7 @@ export function attemptsCounted(
   return viewer.parties.flatMap((party) => attempts.get(party) ?? []).map(counted);
 }
 
-/** Those since an earlier moment, by what had been counted then; parties without any are left out. */
+/** Subtracts the earlier totals from the later ones. Parties with no new attempts are left out. */
 export function attemptsSince(
   now: readonly AttemptsCounted[],
   then: readonly AttemptsCounted[],

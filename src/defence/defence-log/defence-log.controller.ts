@@ -60,7 +60,7 @@ export class SabotageController {
   @Rejects('MayNotReport', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
   async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
     const done = await this.commands.run(command, acting);
-    // Existing programs expect the report as the only event, first and last.
+    // Leave out the incident's events, because existing API clients expect the report to be the only event.
     return Object.assign(done, { events: done.events.slice(0, 1) });
   }
 

@@ -1,4 +1,4 @@
-// Defence's wiring: routes, deciders with their context, views.
+// The Nest module for sabotage reports, evidence and the defence log.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import {

@@ -1,4 +1,5 @@
-// What is asked of the defence log. Tables come bound to a position; rows come filtered by who asks.
+// Queries on the defence log. The tables are read at a fixed position, and rows are filtered by what the viewer may
+// see.
 import { eachShown, paging, visiblePage, type PageOf } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
@@ -12,7 +13,7 @@ export type EvidenceRow = Read<T['evidence']['columns']>;
 export type SabotageRow = Read<T['sabotage']['columns']>;
 export type CorroborationRow = Read<T['corroboration']['columns']>;
 
-/** What an attempt is called until it is upheld. */
+/** The neutral term shown to users for an attempt that has not been upheld. */
 export const CALLED = 'refused request';
 
 export type RefusedRequest = AttemptRow & { readonly called: typeof CALLED };
@@ -21,7 +22,10 @@ const COMMUNITY: readonly Audience[] = ['community'];
 const ofAttempt = ({ party }: AttemptRow): readonly Audience[] => ['community', { party }];
 const ofSabotage = ({ facility }: SabotageRow): readonly Audience[] => ['community', { party: facility }];
 
-/** The named ones of a filter, as a list's `where`: of a table that declares a list by each of them and by all together. */
+/**
+ * Builds a list's `where` option from the filter's defined values. The table needs an index for each field and for
+ * their combination.
+ */
 function where<F extends Readonly<Record<string, string | undefined>>>(
   filter: F,
 ): { readonly where?: { readonly [K in keyof F]?: string } } {
@@ -29,7 +33,9 @@ function where<F extends Readonly<Record<string, string | undefined>>>(
   return named.length === 0 ? {} : { where: Object.fromEntries(named) as { [K in keyof F]?: string } };
 }
 
-/** Newest first. The party concerned sees its own; `party` and `lot` narrow the list. */
+/**
+ * Lists refused requests, newest first, optionally by `party` and `lot`. Members see all of them; a party sees its own.
+ */
 export function refusedRequests(
   { attempt }: DefenceTables,
   viewer: Viewer,
@@ -41,7 +47,7 @@ export function refusedRequests(
   return eachShown(visible, (row) => ({ ...row, called: CALLED }));
 }
 
-/** How many refused requests the viewer can see, from the count that is kept for each party. */
+/** Counts the refused requests that the viewer may see, using the running total kept for each party. */
 export function refusedRequestCount(
   { attempt, attempts }: DefenceTables,
   viewer: Viewer,
@@ -61,7 +67,7 @@ export function refusedRequest({ attempt }: DefenceTables, viewer: Viewer, id: s
   return row && maySee(viewer, ofAttempt(row)) ? { ...row, called: CALLED } : undefined;
 }
 
-/** Offers that a protocol denied to who made them, newest first: the community's own matter, no attempt of the receiver. */
+/** Lists denied offers, newest first. Only members see them, since they are not attempts by the intended receiver. */
 export const deniedOffers = ({ deniedOffer }: DefenceTables, viewer: Viewer, page: PageOf = {}): Page<DeniedOfferRow> =>
   visiblePage(
     viewer,
@@ -74,15 +80,15 @@ export function deniedOffer(tables: DefenceTables, viewer: Viewer, id: string): 
   return row && maySee(viewer, COMMUNITY) ? row : undefined;
 }
 
-/** A row with its sealed statement opened: null where there is none, or its key was destroyed. */
+/** A row with its statement decrypted. The statement is null if there is none or its key was destroyed. */
 export type Opened<R extends { readonly statement: string | null }> = Omit<R, 'statement'> & {
   readonly statement: string | null;
 };
 
-/** Opens a sealed statement for who may see it. */
+/** Returns null if the key was destroyed. The caller must check that the viewer may see the statement. */
 const opened = (secrets: Pick<Secrets, 'open'>, sealed: string): string | null => secrets.open(sealed) ?? null;
 
-/** Reports, newest first; `state` and `facility` narrow the list. */
+/** Lists sabotage reports, newest first, optionally by `state` and `facility`. */
 export function sabotageReports(
   { sabotage }: DefenceTables,
   viewer: Viewer,
@@ -101,7 +107,7 @@ export function sabotageReports(
 
 export type SabotageReport = Opened<SabotageRow> & { readonly corroborators: Page<Opened<CorroborationRow>> };
 
-/** A report with who corroborates it, in order; `page` pages the corroborations. */
+/** One sabotage report, with a page of its corroborations in the order they were given. */
 export function sabotageReport(
   { sabotage, corroboration }: DefenceTables,
   viewer: Viewer,
@@ -124,7 +130,10 @@ export function evidenceOnFile({ evidence }: DefenceTables, viewer: Viewer, hash
   return row && maySee(viewer, COMMUNITY) ? row : undefined;
 }
 
-/** Open reports that the viewer could still corroborate: a member, not the reporter, not among the corroborators. */
+/**
+ * Unconfirmed reports that the viewer can still corroborate. The viewer must be a member who has neither filed nor
+ * corroborated the report.
+ */
 export function awaitingCorroborationBy(
   { sabotage, corroboration }: DefenceTables,
   viewer: Viewer,

@@ -1,21 +1,21 @@
-// The defence log: refused requests, denied offers apart from them, and sabotage with what corroborates it.
+// The defence log view: refused requests, denied offers, evidence, and sabotage reports with their corroborations.
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { AttemptEvent } from '#custody';
 import type { EvidenceEvent } from '#community';
 import type { SabotageEvent } from '../sabotage/sabotage.ts';
 
-/** What a refusal on record has in common, whoever acted. */
+/** Columns shared by refused requests and denied offers. */
 const refused = {
   lot: 'text',
   material: 'text',
-  /** Exact decimal, with a UN/CEFACT unit. */
+  /** An exact decimal. `unit` is a UN/CEFACT code. */
   amount: 'text',
   unit: 'text',
   passes: 'text?',
-  /** `[{ protocol, clause, words }]`: every clause that denied it. */
+  /** Every clause that denied the transfer, as `[{ protocol, clause, words }]`. */
   clauses: 'json',
-  /** `[{ barrier, words }]`: every barrier that did. */
+  /** Every barrier that blocked the transfer, as `[{ barrier, words }]`. */
   barriers: 'json',
   charterRevision: 'integer',
   /** The person who acted. */
@@ -24,19 +24,22 @@ const refused = {
 } as const;
 
 const tables = {
-  /** By AttemptId. */
+  /** Refused requests, keyed by attempt id. */
   attempt: temporal({ ...refused, lot: 'text?', kind: 'text', act: 'text', party: 'text', transfer: 'text?' }, [
     ['party'],
     ['lot'],
     ['party', 'lot'],
   ]),
-  /** How many of a party's attempts there have been so far, by PartyId; `under`: by protocol and by barrier, each as often as it denied one. What lies between two moments is the difference. */
+  /**
+   * Running totals of attempts, keyed by party id. `under` breaks them down by protocol and barrier. To count a period,
+   * subtract the totals at its start.
+   */
   attempts: temporal({ all: 'integer', under: 'json' }),
-  /** By AttemptId. */
+  /** Keyed by attempt id. */
   deniedOffer: temporal({ ...refused, from: 'text', intendedReceiver: 'text', request: 'text?' }, [['from'], ['lot']]),
-  /** By hash. */
+  /** Keyed by the file's hash. */
   evidence: temporal({ size: 'integer', mediaType: 'text', by: 'text', filedAt: 'instant' }),
-  /** By SabotageId. The statement is sealed. */
+  /** Keyed by the report's id. The statement is encrypted. */
   sabotage: temporal(
     {
       facility: 'text',
@@ -52,14 +55,14 @@ const tables = {
     },
     [['facility'], ['state'], ['facility', 'state']],
   ),
-  /** By `<sabotage>/<person>`. */
+  /** Keyed by `<report id>/<person id>`. */
   corroboration: temporal({ sabotage: 'text', by: 'text', statement: 'text?', at: 'instant' }, [['sabotage']]),
 };
 
 type Rows = RowsOf<typeof tables>;
 type Attempted = Extract<AttemptEvent, { type: 'SiphonAttempted' }>['data'];
 
-/** One more of the party. */
+/** Adds an attempt to the party's running totals. */
 function countAttempt(rows: Rows, { party, clauses, barriers = [] }: Attempted): void {
   const before = rows.attempts.current(party);
   const under: Record<string, number> = { ...(before?.under as Readonly<Record<string, number>> | undefined) };

@@ -22,7 +22,7 @@ import { defenceLog } from './defence-log.view.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { Doc } from '#validation';
 
-/** Where a file is on record. */
+/** The response to an evidence upload. */
 export class FiledEvidence {
   @Doc('The file’s SHA-256 hash, which reports use to refer to it.')
   @Matches(/^[0-9a-f]{64}$/)
@@ -102,7 +102,10 @@ export class EvidenceController {
     return this.files.picture(await this.onFile(hash, at, viewer, reply));
   }
 
-  /** Also tells the client which position was read. @throws Rejection NotFound */
+  /**
+   * Looks up the file and sets the response's position header.
+   * @throws Rejection NotFound
+   */
   private async onFile(hash: string, at: Reading, viewer: Viewer, reply: FastifyReply) {
     const { position, tables } = await this.views.read(defenceLog, at);
     const file = evidenceOnFile(tables, viewer, hash) ?? notFound('evidence', hash);

@@ -1,4 +1,4 @@
-// The route that answers why something was refused.
+// The API route that explains a recorded refusal.
 import { Controller, Get } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import { attemptOfStream, custodyRejections, type DecidingBarrier } from '#custody';
@@ -90,7 +90,7 @@ export class RefusalController {
     return answer(read.position, { ...explained(found, before.tables), name, rule });
   }
 
-  /** The attempt whose record stands at a position. */
+  /** If given a log position, returns the id of the attempt recorded there. */
   private attemptAt(asked: string): string | undefined {
     if (!/^[1-9][0-9]{0,14}$/.test(asked)) return undefined;
     const [event] = this.log.readAll(Number(asked) - 1, 1);

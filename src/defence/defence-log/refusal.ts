@@ -1,38 +1,40 @@
-// Why something was refused: a refusal on record, explained by the texts that were in force at its own place of the log.
+// Explains a recorded refusal, using the protocols that were in force when it happened.
 import { isAbout, lasting, wordsOf, type Clause } from '#community';
 import { deniedOffer, refusedRequest, type DefenceTables } from './index.ts';
 import type { DecidingBarrier, DecidingClause, Passes } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Viewer, Instant } from '#kernel';
 
-/** A refusal on record, as the defence log shows it to somebody. */
+/** A recorded refusal, as a viewer sees it in the defence log. */
 export interface RefusalOnRecord {
   readonly attempt: string;
   readonly position: number;
   readonly at: Instant;
-  /** PartyId of who was kept from getting the lot. */
+  /** Id of the party that was refused the lot. */
   readonly party: string;
   readonly lot: string | null;
   readonly material: string;
-  /** null for a request, which does not say. */
+  /** Null for a request, since a request does not say whether it is for custody or ownership. */
   readonly passes: Passes | null;
   readonly charterRevision: number;
   readonly clauses: readonly DecidingClause[];
-  /** Barriers that stood in the way; each went by the id of the proposal that raised it, or of the order. */
+  /** The barriers that blocked the transfer. A barrier's id is the id of the proposal or order that raised it. */
   readonly barriers: readonly DecidingBarrier[];
 }
 
-/** A clause that decided, with its origin and with what would have made it allow the same. */
+/**
+ * A clause that caused a refusal, with the proposal that enacted it and the conditions that would have satisfied it.
+ */
 export interface ExplainedClause extends DecidingClause {
-  /** ProposalId of the vote by which the text was in force. */
+  /** Id of the proposal that enacted the protocol. */
   readonly proposal: string;
-  /** Any one of these is enough for this clause. */
+  /** Meeting any one of these conditions would have satisfied the clause. */
   readonly needed: readonly string[];
 }
 
 export type Explained = Omit<RefusalOnRecord, 'clauses'> & { readonly clauses: readonly ExplainedClause[] };
 
-/** undefined where there is none, or it is not for the viewer to see. */
+/** Returns undefined if there is no such refusal, or the viewer may not see it. */
 export function refusalOnRecord(tables: DefenceTables, viewer: Viewer, attempt: string): RefusalOnRecord | undefined {
   const asked = refusedRequest(tables, viewer, attempt);
   const row = asked ?? deniedOffer(tables, viewer, attempt);
@@ -53,7 +55,10 @@ export function refusalOnRecord(tables: DefenceTables, viewer: Viewer, attempt: 
   };
 }
 
-/** What would have made one clause allow it, in words; what a vote can always do is not among it. */
+/**
+ * Describes the conditions under which a clause would have allowed the transfer. Leaves out changing the clause by a
+ * vote, which is always possible.
+ */
 export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecord, 'party' | 'passes'>): string[] {
   switch (clause.kind) {
     case 'untouchable':
@@ -94,13 +99,16 @@ export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecor
   }
 }
 
-/** A quota on an input does not cover the product. */
+/**
+ * The conditions for a product made of a restricted material. Quotas are left out, since a quota on an input does not
+ * cover the product.
+ */
 const neededForProduct = (clause: Clause, refusal: Pick<RefusalOnRecord, 'party' | 'passes'>): string[] => [
   ...neededFor(clause.kind === 'untouchable' ? { ...clause, quotas: [] } : clause, refusal),
   'The clause frees products made of its materials.',
 ];
 
-/** `governance`: as of the position before the refusal. */
+/** `governance` must be read as of the log position just before the refusal. */
 export function explained(
   { clauses, ...refusal }: RefusalOnRecord,
   governance: Pick<GovernanceTables, 'protocol'>,

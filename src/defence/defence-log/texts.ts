@@ -1,8 +1,7 @@
-// Refusals on record, and sabotage.
+// Texts for recorded refusals and sabotage reports.
 import { strong, type Sentence } from '#web/kit/phrase.tsx';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
-/** Refusals and sabotage. */
 export const defence = {
   telling: {
     title: 'Report sabotage',

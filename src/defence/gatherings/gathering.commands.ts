@@ -1,4 +1,4 @@
-// Commands on gatherings. Everything that they say is published.
+// Commands for gatherings. All their contents become public.
 import { IsUUID } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
 

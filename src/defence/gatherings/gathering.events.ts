@@ -6,7 +6,7 @@ export const gatheringStream = (id: string): string => `gathering-${id}`;
 export interface ProgrammeItem {
   readonly title: string;
   readonly startsAt: Instant;
-  /** Without it, the item lasts until the next one starts. */
+  /** If omitted, the item lasts until the next one starts. */
   readonly endsAt?: Instant;
   readonly where?: string;
 }
@@ -15,11 +15,14 @@ export interface Plan {
   readonly title: string;
   readonly description?: string;
   readonly where: string;
-  /** Id of the facility or place whose material is reported afterwards. Without it, the whole community's is. */
+  /**
+   * The id of the facility or place whose material flows are reported after the gathering. If omitted, the report
+   * covers the whole community.
+   */
   readonly site?: string;
   readonly startsAt: Instant;
   readonly endsAt: Instant;
-  /** In order of time. */
+  /** Sorted by start time. */
   readonly programme: readonly ProgrammeItem[];
 }
 

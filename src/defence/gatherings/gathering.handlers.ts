@@ -1,4 +1,4 @@
-// The streams that each command on a gathering reads and writes.
+// Command handlers for gatherings.
 import { CommandHandler } from '@nestjs/cqrs';
 import { isKnown, party, partyStream, viewerOf } from '#community';
 import { placeFold, placeStream } from '#custody';

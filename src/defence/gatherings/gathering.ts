@@ -1,4 +1,4 @@
-// A gathering as its events leave it, and what its organisers may do.
+// The state of a gathering, and the deciders for planning and running one.
 import {
   accept,
   after,
@@ -31,7 +31,7 @@ export type Gathering =
       readonly status: 'planned' | 'cancelled';
       readonly by: string;
       readonly endsAt: Instant;
-      /** Ids of those that are up. */
+      /** The ids of the announcements currently displayed. */
       readonly announcements: readonly string[];
     };
 
@@ -67,7 +67,7 @@ interface Organising extends Act {
 }
 
 interface Planning extends Organising {
-  /** Also true if the command names none. */
+  /** Also true if the command has no site. */
   readonly isSiteKnown: boolean;
 }
 

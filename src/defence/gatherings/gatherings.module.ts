@@ -1,4 +1,4 @@
-// The wiring for gatherings.
+// The Nest module for gatherings.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import {

@@ -1,4 +1,4 @@
-// Reading gatherings: how far each one has got, and what is on now and next.
+// Queries on gatherings, including each one's current state and what is on now and next.
 import { eachShown, paging, type PageOf } from '#community';
 import { msOf, type Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -20,7 +20,7 @@ export type GatheringSeen = Omit<Row, 'programme' | 'announcements'> & {
   readonly announcements: readonly Announcement[];
 };
 
-/** How many of the latest plans are searched for those that are still ahead. */
+/** How many of the most recently planned gatherings to search for upcoming ones. */
 const LOOKED_AT = 200;
 
 function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): GatheringState {
@@ -29,7 +29,11 @@ function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): Gat
   return now < endsAt ? 'on' : 'over';
 }
 
-/** @param items in order of time @param end of the gathering */
+/**
+ * Marks each programme item as over, now, next or later.
+ * @param items sorted by start time
+ * @param end when the gathering ends
+ */
 export function timed(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
   const firstAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
   const next = firstAfter(now);
@@ -56,11 +60,14 @@ export function gatheringById({ gathering }: Tables, id: string, now: Instant): 
   return row && seen(row, now);
 }
 
-/** The most recently planned first. */
+/** A page of gatherings, the most recently planned first. */
 export const allGatherings = ({ gathering }: Tables, now: Instant, page: PageOf): Page<GatheringSeen> =>
   eachShown(gathering.list({ order: 'newest', ...paging(page) }), (row) => seen(row, now));
 
-/** Soonest first. Cancelled ones stay until their date, so that nobody turns up for nothing. */
+/**
+ * Gatherings that have not ended, soonest first. Cancelled ones stay listed until their end, so that nobody turns up
+ * for nothing.
+ */
 export const gatheringsAhead = ({ gathering }: Tables, now: Instant): GatheringSeen[] =>
   gathering
     .list({ order: 'newest', limit: LOOKED_AT })

@@ -1,4 +1,4 @@
-// What worker threads need for gatherings.
+// Registers the events and the view of gatherings, for worker threads.
 import type { Registered } from '#runtime';
 import { gatheringEvents } from './gathering.events.ts';
 import { gatheringsView } from './gatherings.view.ts';

@@ -1,4 +1,4 @@
-// Gatherings as the API describes them.
+// Response schemas for gatherings.
 import { listOf, objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { GATHERING_STATES, TIMINGS, type TimedItem } from './gatherings.queries.ts';

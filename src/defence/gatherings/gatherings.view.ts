@@ -1,4 +1,4 @@
-// Gatherings, with their programmes and the announcements that are up.
+// The view of gatherings, with their programmes and current announcements.
 import { instantOf, type Instant } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { GatheringEvent, Plan } from './gathering.events.ts';

@@ -1,4 +1,4 @@
-// What other modules may use of gatherings.
+// Public exports of gatherings.
 export { gatheringsRegistry } from './gatherings.registry.ts';
 export * from './gathering.events.ts';
 export * from './gathering.ts';

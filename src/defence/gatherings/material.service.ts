@@ -15,7 +15,7 @@ export class MaterialReports {
     private readonly log: LogReader,
   ) {}
 
-  /** Covers what was recorded during the gathering, up to a position. */
+  /** Reports on the material recorded during the gathering, reading the log no further than `position`. */
   async of({ site, startsAt, endsAt }: GatheringSeen, position: number): Promise<MaterialReport> {
     const before = (at: string): number => Math.min(position, this.log.positionAt(msOf(at) - 1));
     const [start, end] = [before(startsAt), before(endsAt)];

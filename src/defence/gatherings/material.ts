@@ -1,4 +1,4 @@
-// What material came in, went out and was refused at a gathering, read from the ledger and the defence log.
+// Totals the material that came in, went out or was refused at a gathering, using the ledger and the defence log.
 import type { CustodyTables } from '#custody';
 import type { EntryRow, LedgerTables } from '#custody/ledger';
 import type { DefenceTables } from '../defence-log/index.ts';
@@ -13,16 +13,16 @@ export interface MaterialTotal {
 export interface MaterialReport {
   readonly cameIn: readonly MaterialTotal[];
   readonly wentOut: readonly MaterialTotal[];
-  /** What was asked for or offered. A lot that was asked for twice counts twice. */
+  /** The amounts in refused requests and denied offers. A lot that was requested twice counts twice. */
   readonly refused: readonly MaterialTotal[];
   readonly refusals: number;
 }
 
 export interface MaterialSources {
-  /** The position at which the gathering started, and where the lots were then. */
+  /** The log position when the gathering started, and the lots as of that position. */
   readonly start: number;
   readonly lotsAtStart: CustodyTables['lot'];
-  /** These are as of its end. */
+  /** The remaining tables are read as of the gathering's end. */
   readonly custody: CustodyTables;
   readonly ledger: LedgerTables;
   readonly defence: DefenceTables;
@@ -63,7 +63,7 @@ class Totals {
   }
 }
 
-/** Follows the lots through the gathering's entries, in their order. */
+/** Replays the ledger entries in order, and totals the material that enters and leaves the site. */
 class Passages {
   readonly cameIn = new Totals();
   readonly wentOut = new Totals();
@@ -76,7 +76,10 @@ class Passages {
     this.sources = sources;
   }
 
-  /** A request for an amount names no lot, so it belongs to no site in particular. */
+  /**
+   * Whether the lot is at the site. A request without a lot has no location, so it counts only in a community-wide
+   * report.
+   */
   isThere(lot: string | null): boolean {
     if (lot === null) return this.site === null;
     const at = this.moved.get(lot) ?? this.sources.lotsAtStart.get(lot);
@@ -91,7 +94,7 @@ class Passages {
     const isThere = this.isThere(lot);
     const [change, balance] = [quantityOf(entry), quantityOf({ amount: entry.balance, unit })];
     if (kind === 'moved' || entry.formerCustodian !== null) this.pass(wasThere, isThere, material, balance);
-    // A split or a merge has two entries. The second is that of the lot that gets the material.
+    // A split or merge has two entries. Count only the second, which belongs to the lot that receives the material.
     else if (otherLot !== null && isPositive(change)) this.pass(this.isThere(otherLot), isThere, material, change);
     else if (kind === 'intake') this.pass(false, isThere, material, change);
     else if (kind === 'disposed') this.pass(isThere, false, material, negated(change));
@@ -102,7 +105,10 @@ class Passages {
   }
 }
 
-/** Works in steps: run it with `inTurns`. @param site a facility or a place; null for the whole community */
+/**
+ * Builds the report. This generator yields between batches, so run it with `inTurns`.
+ * @param site a facility or a place, or null for the whole community
+ */
 export function* materialAt(site: string | null, sources: MaterialSources): Generator<void, MaterialReport> {
   const { start, ledger, defence } = sources;
   const happenings = [

@@ -2,7 +2,7 @@
 import { defineRejections } from '#kernel';
 
 export const LONGEST_GATHERING = { days: 31 };
-/** Shown at the same time. */
+/** The maximum number of announcements displayed at once. */
 export const MOST_ANNOUNCEMENTS = 10;
 
 export const gatheringRejections = defineRejections({

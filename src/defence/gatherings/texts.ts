@@ -1,4 +1,4 @@
-// Gatherings and their programmes.
+// Texts for gatherings and their programmes.
 export const gatherings = {
   title: 'Gatherings',
   list: {

@@ -1,4 +1,4 @@
-// After the alarm: adding words and photos, and closing the incident.
+// Deciders for an incident after the alarm: adding notes and photos, and closing it.
 import { evidenceRejections, holdsRole, isMember, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
 import type { AddIncidentNote, CloseFalseAlarm, CloseIncident } from './incident.commands.ts';
@@ -12,7 +12,7 @@ type Ending = Omit<Extract<IncidentEvent, { type: 'IncidentClosed' }>['data'], '
 export const noting = decider<IncidentEvent, Incident>()({
   ...incidentFold,
   decide: {
-    /** Also once it is closed, so that nobody loses what they were writing. */
+    /** Allowed even after the incident is closed, so that nobody loses a note they were still writing. */
     AddIncidentNote(
       { incident, text, evidence = [] }: AddIncidentNote,
       state: Incident,
@@ -30,7 +30,7 @@ function close(state: Incident, { membership, actor }: Acting, ending: Ending): 
   if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
   if (state.status !== 'open') return refuse(incidentRejections.IncidentOver());
   const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
-  // Somebody who tapped by mistake can take it back, unless another member has raised the alarm too.
+  // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
   const takesBack = ending.outcome === 'false-alarm' && state.raisers.every((person) => person === actor);
   if (!isOfficer && !state.contacts.includes(actor) && !takesBack)
     return refuse(incidentRejections.MayNotCloseIncident());

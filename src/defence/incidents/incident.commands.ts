@@ -1,4 +1,5 @@
-// Commands on alarms and incidents. Notes and phone numbers are personal, so they are encrypted before they are decided on.
+// Commands for alarms and incidents. Notes and phone numbers are personal data, so they are encrypted before they reach
+// the decider.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches, ValidateBy } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';

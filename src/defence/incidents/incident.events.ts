@@ -1,10 +1,10 @@
-// The events of an incident: the alarms that open and join it, what people add, and how it ends. Members see them.
+// The events of an incident: the alarms that open or join it, notes, and its closing. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Sealed } from '#runtime';
 
 export const incidentStream = (incident: string): string => `incident-${incident}`;
 
-/** The five buttons, in their order. */
+/** The five alarm buttons, in display order. */
 export const ALARM_KINDS = ['hurt', 'heat', 'leak', 'break-in', 'other'] as const;
 export const INCIDENT_KINDS = [...ALARM_KINDS, 'sabotage'] as const;
 export type AlarmKind = (typeof ALARM_KINDS)[number];
@@ -13,7 +13,7 @@ export type IncidentKind = (typeof INCIDENT_KINDS)[number];
 export const OUTCOMES = ['closed', 'false-alarm'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** Where an alarm was raised. All three are absent if it names no place. */
+/** Where an alarm was raised. All three fields are omitted if the alarm has no location. */
 export interface Site {
   readonly place?: string;
   readonly facility?: string;
@@ -22,35 +22,37 @@ export interface Site {
 }
 
 /**
- * Alarms with the same scene belong to one incident. A facility shares the scene of the place where it stands. Alarms
- * that name no place are taken to be about the same thing only if they are of the same kind.
+ * The key that groups alarms into one incident: the place, or else the facility, or else the kind of alarm. A facility
+ * therefore shares a scene with the place where it is located, and alarms without a location are grouped by kind.
  */
 export const sceneOf = ({ place, facility }: Site, kind: IncidentKind): string => place ?? facility ?? kind;
 
-/** Opening and closing an incident touch this stream, which keeps a scene to one open incident. */
+/** Opening and closing an incident also touch this stream, so that a scene can have only one open incident. */
 export const sceneStream = (scene: string): string => `scene-${scene}`;
 
 export interface Alarm extends Site {
   readonly incident: string;
   readonly kind: IncidentKind;
   readonly by: string;
-  /** The place's contacts, apart from `by`. If there are none, all keepers and stewards are alerted: see `alertedBy`. */
+  /**
+   * The site's contacts, excluding `by`. If there are none, all keepers and stewards are alerted (see `peopleToAlert`).
+   */
   readonly contacts: readonly string[];
-  /** When the button was tapped, if the phone could only send the alarm later. */
+  /** When the button was tapped. Set only if the phone sent the alarm late. */
   readonly tappedAt?: Instant;
-  /** Id of the sabotage report that raised it. */
+  /** The id of the sabotage report that raised the alarm, if any. */
   readonly sabotage?: string;
 }
 
 export type IncidentEvent =
   | Event<'IncidentOpened', Alarm>
-  /** `repeats`: the same alarm went out minutes ago, so nobody is alerted again. */
+  /** `repeats` is true if the same kind of alarm went out a few minutes ago, in which case nobody is alerted again. */
   | Event<'AlarmJoined', Alarm & { readonly repeats: boolean }>
   | Event<
       'IncidentNoteAdded',
       { readonly incident: string; readonly by: string; readonly text?: Sealed; readonly evidence: readonly string[] }
     >
-  /** For a false alarm, `cause` is the reason. */
+  /** For a false alarm, `cause` explains why it was false. */
   | Event<
       'IncidentClosed',
       {

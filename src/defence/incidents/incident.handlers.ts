@@ -1,4 +1,4 @@
-// The streams that each command on alarms and incidents reads and writes.
+// Command handlers for alarms, incidents and sabotage reports.
 import { CommandHandler } from '@nestjs/cqrs';
 import {
   charter,
@@ -51,8 +51,9 @@ const inLog = (load: Load): SiteLookup => ({
 });
 
 /**
- * The append is guarded on the scene. Of two alarms sent at once, the second is therefore decided again, and joins the
- * first. `fresh` is the id that a new incident would get: an event can only touch a stream that was loaded.
+ * Loads the site, its contacts and any open incident there. This guards the append on the scene's stream, so if two
+ * alarms race, the second is retried and joins the first. `newIncidentId` is loaded too, because an event may only
+ * touch loaded streams.
  */
 function loadScene(named: string | undefined, kind: IncidentKind, fresh: string, load: Load): Scene {
   const site = named === undefined ? {} : siteOf(named, inLog(load));
@@ -76,7 +77,7 @@ export class RaiseAlarmHandler extends DeciderHandler(raising, RaiseAlarm, {
   }),
 }) {}
 
-/** Opens a report, which other members can then corroborate, and raises the alarm at its facility. */
+/** Records a sabotage report for other members to corroborate, and raises the alarm at the facility. */
 @CommandHandler(ReportSabotage)
 export class ReportSabotageHandler extends DeciderHandler(reportingWithAlarm, ReportSabotage, {
   stream: (_, act) => sabotageStream(act.newId()),
@@ -100,7 +101,7 @@ export class AddIncidentNoteHandler extends DeciderHandler(noting, AddIncidentNo
   }),
 }) {}
 
-/** Closing touches the scene, so it has to be loaded. */
+/** Loads the scene's stream as well, because the closing event touches it. */
 function context(_: object, load: Load, act: Act, state: Incident) {
   if (state.status !== 'absent') load(sceneFold, sceneStream(sceneOf(state, state.kind)));
   return standing(load, act);

@@ -1,4 +1,4 @@
-// An incident as its events leave it, and whom its alarms alert.
+// The state of an incident, folded from its events, and who is alerted by its alarms.
 import type { CommunityTables } from '#community';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import { OUTCOMES, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
@@ -9,11 +9,11 @@ export type IncidentState = (typeof INCIDENT_STATES)[number];
 export interface KnownIncident extends Site {
   readonly status: IncidentState;
   readonly incident: string;
-  /** Of the first alarm. */
+  /** The kind of the first alarm. */
   readonly kind: IncidentKind;
   /** Everybody who raised an alarm, in order. */
   readonly raisers: readonly string[];
-  /** The contacts that its alarms named. */
+  /** The contacts listed in any of the incident's alarms. */
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
@@ -54,7 +54,9 @@ export const sceneFold: Fold<IncidentEvent, string | null> = {
   evolve: (_, { type, data }) => (type === 'IncidentOpened' ? data.incident : null),
 };
 
-/** The place's contacts, or else all keepers and stewards. Never the person who raised the alarm. */
+/**
+ * The site's contacts, or all keepers and stewards if it has none. The person who raised the alarm is never included.
+ */
 export function alertedBy({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
   if (contacts.length > 0) return [...contacts];
   const officers = ['keeper', 'steward'].flatMap((role) => [...people.role.scan({ role })]);

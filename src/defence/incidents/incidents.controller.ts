@@ -1,4 +1,4 @@
-// Routes for alarms, incidents and what is prepared for them.
+// Routes for alarms, incidents, alarm plans and the emergency number.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import {

@@ -1,4 +1,4 @@
-// The wiring for incidents.
+// The Nest module for incidents.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import {

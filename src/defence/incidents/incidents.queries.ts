@@ -1,4 +1,4 @@
-// Reading incidents and plans. They are for members; only the emergency number is public.
+// Queries on incidents and alarm plans. Only members may read them; the emergency number is public.
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import type { IncidentKind } from './incident.events.ts';
@@ -25,7 +25,7 @@ export const seesIncidents = (viewer: Viewer): boolean => maySee(viewer, ['commu
 export const incidentById = (tables: IncidentTables, viewer: Viewer, id: string): IncidentRow | undefined =>
   seesIncidents(viewer) ? (tables.incident.get(id) as IncidentRow | undefined) : undefined;
 
-/** Newest first. */
+/** A page of incidents, newest first. Empty for non-members. */
 export const incidentsWhere = (
   tables: IncidentTables,
   viewer: Viewer,
@@ -36,17 +36,17 @@ export const incidentsWhere = (
     ? (tables.incident.find({ where, order: 'newest', ...asked }) as Page<IncidentRow>)
     : { rows: [] };
 
-/** Oldest first. */
+/** An incident's alarms, oldest first. */
 export const alarmsIn = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
   [...tables.alarm.scan({ incident: key })] as AlarmRow[];
 
 const opened = (sealed: string | null, open: Open): string | null => (sealed === null ? null : (open(sealed) ?? null));
 
-/** Oldest first. */
+/** An incident's notes, decrypted, oldest first. */
 export const notesIn = (tables: IncidentTables, { key }: IncidentRow, open: Open): NoteRow[] =>
   [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: opened(row.text, open) }) as NoteRow);
 
-/** The plan of the first of these places and facilities that has one. */
+/** The alarm plan of the first of `sites` that has one. */
 export function planAmong(tables: IncidentTables, sites: readonly string[], open: Open): PlanRow | undefined {
   const row = sites.map((site) => tables.plan.get(site)).find((plan) => plan !== undefined);
   return row && ({ ...row, call: opened(row.call, open), phone: opened(row.phone, open) } as PlanRow);

@@ -1,4 +1,4 @@
-// What worker threads need for incidents.
+// Registers the events and the view of incidents, for worker threads.
 import type { Registered } from '#runtime';
 import { incidentEvents } from './incident.events.ts';
 import { incidentsView } from './incidents.view.ts';

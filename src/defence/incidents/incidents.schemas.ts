@@ -1,4 +1,4 @@
-// Incidents and plans as the API describes them.
+// Response schemas for incidents and alarm plans.
 import { objectOf, rowOf, withProperties } from '#http';
 import { INCIDENT_KINDS } from './incident.events.ts';
 import { INCIDENT_STATES } from './incident.ts';

@@ -1,4 +1,4 @@
-// Incidents with their alarms and notes, and what is prepared for an alarm.
+// The view of incidents with their alarms and notes, plus alarm plans and the emergency number.
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
@@ -9,7 +9,7 @@ const tables = {
   incident: temporal(
     {
       kind: 'text',
-      /** The kinds of all its alarms, each once. */
+      /** The distinct kinds of the incident's alarms. */
       kinds: 'json',
       scene: 'text',
       place: 'text?',
@@ -26,7 +26,7 @@ const tables = {
     },
     [['state'], ['scene']],
   ),
-  /** By position. */
+  /** Keyed by log position. */
   alarm: temporal(
     {
       incident: 'text',
@@ -40,9 +40,9 @@ const tables = {
     },
     [['incident'], ['sabotage']],
   ),
-  /** By position. The text is encrypted. */
+  /** Keyed by log position. The text is encrypted. */
   note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: 'json', at: 'instant' }, [['incident']]),
-  /** By place or facility. `call` and `phone` are encrypted. */
+  /** Keyed by place or facility id. `call` and `phone` are encrypted. */
   plan: temporal({ contacts: 'json', firstStep: 'text?', call: 'text?', phone: 'text?' }),
   /** At most one row. */
   emergency: temporal({ number: 'text' }),

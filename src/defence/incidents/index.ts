@@ -1,4 +1,4 @@
-// What other modules may use of incidents.
+// Public exports of incidents.
 export * from './incident.events.ts';
 export * from './incident.ts';
 export * from './incidents.queries.ts';

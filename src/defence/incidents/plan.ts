@@ -1,4 +1,4 @@
-// What is prepared for an alarm: a plan for each place or facility, and the public emergency number.
+// Events for alarm plans, one per place or facility, and for the public emergency number.
 import { describeEvents, type Event, type Fold } from '#kernel';
 import type { Sealed } from '#runtime';
 
@@ -7,7 +7,7 @@ export const planStream = (site: string): string => `plan-${site}`;
 
 export const EMERGENCY_NUMBER_STREAM = 'emergency-number';
 
-/** Who can change plans and the emergency number. */
+/** The roles that can change alarm plans and the emergency number. */
 export const PREPARERS = ['keeper', 'steward'] as const;
 
 export interface Plan {
@@ -28,7 +28,7 @@ export const planEvents = describeEvents<PlanEvent>({
   EmergencyNumberSet: { wire: 'incidents.emergency-number-set.v1', visibility: 'public' },
 });
 
-/** An empty plan counts as none, so that the plan of the place or facility around it applies again. */
+/** Saving an empty plan removes it. A facility then falls back to the plan of the place where it is located. */
 export const isEmpty = ({ contacts, firstStep, call, phone }: Plan): boolean =>
   contacts.length === 0 && [firstStep, call, phone].every((text) => text === undefined);
 

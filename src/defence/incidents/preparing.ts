@@ -1,4 +1,4 @@
-// Preparing for an alarm, which keepers and stewards do.
+// Deciders for saving alarm plans and setting the emergency number. Only keepers and stewards may do either.
 import { holdsRole, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act } from '#kernel';
 import type { SaveAlarmPlan, SetEmergencyNumber } from './incident.commands.ts';

@@ -1,4 +1,5 @@
-// Raising the alarm, with a button or with a sabotage report. It opens an incident, or joins the one that is open there.
+// Deciders for raising the alarm, by button or by sabotage report. An alarm opens an incident, or joins the one already
+// open at that site.
 import { isMember, type Membership } from '#community';
 import type { ReportSabotage } from '../sabotage/commands/index.ts';
 import { reporting, type ReportContext, type SabotageEvent } from '../sabotage/index.ts';
@@ -8,15 +9,18 @@ import type { Alarm, IncidentEvent, Site } from './incident.events.ts';
 import type { Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
-/** Five people who see the same smoke should not make every phone ring five times. */
+/**
+ * Repeat alarms within this time alert nobody. Five people who see the same smoke should not make every phone ring five
+ * times.
+ */
 const QUIET = { minutes: 10 };
 
 export interface Scene {
-  /** undefined if the command names something that is neither a place nor a facility. */
+  /** Undefined if the command's site id is neither a place nor a facility. */
   readonly site: Site | undefined;
   /** The contacts in the site's plan who are still members in good standing. */
   readonly contacts: readonly string[];
-  /** The incident that is open there. */
+  /** The incident currently open at the site, if there is one. */
   readonly open: Incident;
 }
 
@@ -32,7 +36,10 @@ function raised(
   return { type: 'AlarmJoined', data: { ...alarm, incident: open.incident, repeats } };
 }
 
-/** A phone's clock may be wrong, and that must never stop an alarm. */
+/**
+ * Keeps `tappedAt` only if it is between a minute and 30 days ago. Other values are ignored, because a wrong phone
+ * clock must never block an alarm.
+ */
 function delayOf({ tappedAt }: RaiseAlarm, { now }: Act): Pick<Alarm, 'tappedAt'> {
   if (tappedAt === undefined) return {};
   const delay = msOf(now) - msOf(tappedAt);
@@ -53,7 +60,10 @@ export const raising = decider<IncidentEvent, null>()({
   },
 });
 
-/** The report and its alarm are appended together, so reports in older logs never raise one. */
+/**
+ * Appends the report and its alarm together. No process reacts to reports, so old ones in the log never trigger an
+ * alarm.
+ */
 export const reportingWithAlarm = decider<SabotageEvent | IncidentEvent, null>()({
   name: 'reporting-with-alarm',
   initial: null,

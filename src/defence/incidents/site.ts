@@ -1,14 +1,17 @@
-// What a label stands for. Decisions look it up in the log, and pages in the views.
+// Resolves a place or facility id to an alarm's site. Deciders look it up in the log, and pages in the views.
 import { defined } from '#kernel';
 import type { Site } from './incident.events.ts';
 
 export interface SiteLookup {
-  /** `place` is where it stands, once it has been described. */
+  /** `place` is the facility's location, which is known only once the facility has been described. */
   facility(id: string): { readonly name: string; readonly place?: string | undefined } | undefined;
   place(id: string): { readonly name: string; readonly party: string } | undefined;
 }
 
-/** `id` names a place or a facility. The place that a facility owns and stands on counts as that facility. */
+/**
+ * Resolves the id of a place or a facility. A place resolves to a facility if that facility owns it and is located
+ * there.
+ */
 export function siteOf(id: string, lookup: SiteLookup): (Site & { readonly location: string }) | undefined {
   const facility = lookup.facility(id);
   if (facility) return { facility: id, ...defined({ place: facility.place }), location: facility.name };
@@ -20,6 +23,6 @@ export function siteOf(id: string, lookup: SiteLookup): (Site & { readonly locat
     : { place: id, location: place.name };
 }
 
-/** Whose plans apply, best first: a facility without a plan follows that of the place where it stands. */
+/** The ids whose alarm plans apply, in order of preference: the facility, then its place. */
 export const plannedFor = (site: { readonly facility?: string | null; readonly place?: string | null }): string[] =>
   [site.facility, site.place].flatMap((id) => id ?? []);

@@ -1,4 +1,4 @@
-// Alarms and incidents.
+// Texts for alarms and incidents.
 const kinds = {
   hurt: 'Somebody is hurt',
   heat: 'Too hot',
@@ -13,9 +13,9 @@ const afterClosing =
 
 export const incidents = {
   title: 'Incidents',
-  /** On the buttons. */
+  /** The labels of the alarm buttons. */
   kinds,
-  /** In titles. */
+  /** The kinds of incident as they appear in titles. */
   wrong: { ...kinds, other: 'Something is wrong' },
   states: { open: 'Open', closed: 'Closed', 'false-alarm': 'False alarm' },
   raise: 'Raise the alarm',

@@ -1,4 +1,4 @@
-// The check at a gate: finds what a label stands for, and says whether it may leave.
+// The check at a gate: finds the lot or container for a label, and says whether it may leave.
 import type { containersView } from '#custody/containers';
 import { anyLot, type CustodyTables } from '#custody';
 import { mayLeave, type LotLeaving } from '#custody/leaving';
@@ -10,7 +10,7 @@ export const GATE_ANSWERS = ['yes', 'no', 'wait'] as const;
 
 export interface GateCheck {
   readonly answer: (typeof GATE_ANSWERS)[number];
-  /** null if the label is a lot's. */
+  /** Null if the label belongs to a lot rather than a container. */
   readonly container: string | null;
   readonly lots: readonly LotLeaving[];
 }
@@ -28,7 +28,10 @@ interface Sources {
 
 const ID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 
-/** A QR code holds an address with the id. People type a lot's number or a container's name. */
+/**
+ * Finds the lots or containers that match a label: a URL with an id from a QR code, or a typed lot number or container
+ * name.
+ */
 function idsFor({ custody, containers }: Sources, label: string): string[] {
   const text = label.trim().toLowerCase();
   const id = ID.exec(text)?.[0];
@@ -45,7 +48,10 @@ function idsFor({ custody, containers }: Sources, label: string): string[] {
   return found.map(({ key }) => key);
 }
 
-/** One lot that may not leave stops its whole container. @throws Rejection NoSuchLabel, LabelNotUnique */
+/**
+ * A container may leave only if every lot in it may.
+ * @throws Rejection NoSuchLabel, LabelNotUnique
+ */
 export async function checkAtGate(
   sources: Sources,
   { label, to, by }: { readonly label: string; readonly to: string | undefined; readonly by: string },

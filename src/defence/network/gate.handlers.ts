@@ -1,4 +1,4 @@
-// What the marking of a gate is decided with.
+// The command handler for marking a gate.
 import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream, party, partyStream } from '#community';
 import { placeFold, placeStream } from '#custody';

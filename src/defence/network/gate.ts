@@ -1,4 +1,4 @@
-// Gates: the places where material enters and leaves. Marking one changes the map, but no rule.
+// Gates are the places where material enters and leaves. Marking one changes only the map, not any rule.
 import { holdsRole, isExternal, type Membership, type Party } from '#community';
 import { movementRejections, type Place } from '#custody';
 import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event } from '#kernel';
@@ -16,7 +16,7 @@ export const gateEvents = describeEvents<GateEvent>({
 interface Context extends Act {
   readonly standing: Membership;
   readonly place: Place;
-  /** Whose place it is, if that is a registered party. */
+  /** The party that owns the place, if it is a registered party. */
   readonly host: Party;
 }
 
@@ -26,7 +26,7 @@ export const gating = decider<GateEvent, boolean>()({
   evolve: (_, { data }) => data.gate,
   decide: {
     MarkGate({ gate }: MarkGate, _, { standing, place, host }: Context): Decision<GateEvent> {
-      // A new community has stewards, but no keepers yet.
+      // Stewards may do this too, because a new community has no keepers yet.
       if (!holdsRole(standing, 'keeper') && !holdsRole(standing, 'steward'))
         return refuse(networkRejections.MayNotMarkGates());
       if (place.status === 'absent') return refuse(movementRejections.NoSuchPlace());

@@ -1,4 +1,4 @@
-// What other modules may use of the network of places.
+// Public exports of the network of places.
 export { checkAtGate, type GateCheck } from './gate-check.ts';
 export * from './network.queries.ts';
 export { networkRegistry } from './network.registry.ts';

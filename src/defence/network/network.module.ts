@@ -1,4 +1,4 @@
-// The wiring for the network of places.
+// The Nest module for the network of places.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { MarkGateHandler } from './gate.handlers.ts';

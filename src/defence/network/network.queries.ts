@@ -1,4 +1,4 @@
-// Reading the network: a place with its routes, what it stores, and how much of that the barriers protect.
+// Queries on the network: a place's routes, the materials stored there, and how many lots the barriers protect.
 import { keepsIn, type BarrierScope } from '#community';
 import type { mandatesView } from '#governance';
 import type { Instant } from '#kernel';
@@ -29,7 +29,10 @@ export interface NetworkPlace extends NetworkPlaceRow {
 export const standingBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>, now: Instant): BarrierRow[] =>
   [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
 
-/** The material with the most lots comes first. A barrier also covers what was made of its materials. */
+/**
+ * The materials stored at a place, those with the most lots first. A barrier also covers anything made from its
+ * materials.
+ */
 export function storedAt({ stored }: NetworkTables, place: NetworkPlaceRow, barriers: readonly BarrierRow[]): Stored[] {
   const isKeptIn = (material: string) =>
     barriers.some(({ scope }) => keepsIn({ scope: scope as BarrierScope }, material));
@@ -42,7 +45,7 @@ export function storedAt({ stored }: NetworkTables, place: NetworkPlaceRow, barr
   return [...sums.values()].toSorted((a, b) => b.lots - a.lots);
 }
 
-/** The busiest route comes first. */
+/** Adds a place's stored materials and its routes, busiest first. */
 export function placeInNetwork(
   tables: NetworkTables,
   row: NetworkPlaceRow,

@@ -1,4 +1,4 @@
-// What worker threads need for the network of places.
+// Registers the network's events, view and inquiry, for worker threads.
 import { mayLeave } from '#custody/leaving';
 import type { Registered } from '#runtime';
 import { gateEvents } from './gate.ts';

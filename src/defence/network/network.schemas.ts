@@ -1,4 +1,4 @@
-// The network and the check at a gate, as the API describes them.
+// Response schemas for the network and the gate check.
 import { LEAVING_GROUNDS, type LotLeaving } from '#custody/leaving';
 import { objectOf, rowOf, withProperties } from '#http';
 import { GATE_ANSWERS, type GateCheck } from './gate-check.ts';

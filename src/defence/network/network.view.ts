@@ -1,5 +1,5 @@
-// The network: the community's places, the loads that moved between them, and what is stored at each. All of it is
-// counted as it happens, so that reading it costs the same however long the log is.
+// The network view: the community's places, the loads moved between them, and what each stores. It keeps running
+// counts, so reads do not slow down as the log grows.
 import type { PartyEvent } from '#community';
 import type { AnyLotEvent, PlaceEvent } from '#custody';
 import type { Quantity } from '#kernel';
@@ -10,11 +10,11 @@ const tables = {
   /** Outsiders' places are not part of the network. */
   place: temporal({ name: 'text', party: 'text', gate: 'boolean', loads: 'integer' }),
   outsider: temporal({}),
-  /** By name. As elsewhere, a lot whose location is a place's name counts as being at that place. */
+  /** Place ids by name. As elsewhere, a lot whose location text equals a place's name counts as being at that place. */
   named: temporal({ place: 'text' }),
-  /** Loads in both directions together. Each route has a row from either end. */
+  /** `loads` counts both directions. Each route has two rows, one for each end. */
   route: temporal({ place: 'text', other: 'text', loads: 'integer' }, [['place']]),
-  /** `spot` is a place's id, or else the location as it was typed. `last`: the last place on the map that it was at. */
+  /** `spot` is a place id or a free-text location. `last` is the last place on the map where the lot was. */
   lot: temporal({ spot: 'text', last: 'text?', material: 'text', madeOf: 'json', isEmpty: 'boolean' }),
   stored: temporal({ spot: 'text', material: 'text', madeOf: 'json', lots: 'integer' }, [['spot']]),
 } as const;
@@ -58,7 +58,9 @@ function countLoad(rows: Rows, place: string, other: string): void {
   rows.place.change(place, { loads: (rows.place.cell(place, 'loads') ?? 0) + 1 });
 }
 
-/** A load that stops off the map on its way, with a carrier say, still joins the two places. */
+/**
+ * A load that makes a stop off the map, with a carrier for example, still counts on the route between the two places.
+ */
 function move(rows: Rows, id: string, spot: string | undefined): void {
   const lot = rows.lot.current(id);
   if (!lot || spot === undefined) return;

@@ -1,4 +1,4 @@
-// What is refused at gates.
+// Why marking a gate or checking a label is refused.
 import { defineRejections } from '#kernel';
 
 export const networkRejections = defineRejections({

@@ -1,4 +1,4 @@
-// The map of places, and its gates.
+// Texts for the map of places and its gates.
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 export const network = {

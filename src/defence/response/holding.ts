@@ -1,4 +1,4 @@
-// Ordering and lifting a hold. Custody enforces it, and a vote repeats it.
+// Deciders for ordering and lifting a hold on lots. The custody module enforces holds, and only a vote can renew one.
 import {
   charter,
   holdRejections as rejections,

@@ -1,4 +1,4 @@
-// What other modules may use of answering an incident.
+// Public exports of incident response.
 export * from './response.events.ts';
 export * from './response.queries.ts';
 export { responseRejections } from './rejections.ts';

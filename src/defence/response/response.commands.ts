@@ -1,4 +1,5 @@
-// Commands on an incident's countdown, tasks and hold. Reports are personal, so they are encrypted before they are decided on.
+// Commands for an incident's countdown, tasks and holds. Task reports are personal data, so they are encrypted before
+// they reach the decider.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
 import { LONGEST_HOLD_HOURS } from '#community';
 import { Personal } from '#runtime';

@@ -1,8 +1,8 @@
-// The events of the response to an incident: its countdown, and who does what. Members see them.
+// The events of an incident's countdown and tasks. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Sealed } from '#runtime';
 
-/** Apart from the incident's own stream, so that tasks never hold up an alarm. */
+/** Separate from the incident's own stream, so that task updates never delay an alarm. */
 export const responseStream = (incident: string): string => `response-${incident}`;
 
 export interface OfTask {
@@ -10,9 +10,9 @@ export interface OfTask {
   readonly task: string;
   /** What is to be done. */
   readonly title: string;
-  /** The taker, in an overdue task's event. */
+  /** The person who acted. In `IncidentTaskOverdue`, the person who had taken the task. */
   readonly by: string;
-  /** When the next report on any of the incident's tasks is due, after this event. */
+  /** The earliest report deadline across all of the incident's tasks, as of this event. */
   readonly nextDue?: Instant;
 }
 

@@ -1,4 +1,4 @@
-// The wiring for answering an incident.
+// The Nest module for incident response.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { HoldsController } from './holds.controller.ts';

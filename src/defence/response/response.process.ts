@@ -1,4 +1,4 @@
-// An open incident has one obligation while any task is taken: to reopen what is overdue when the next report is due.
+// Reopens an incident's overdue tasks. While any task is taken, one run is scheduled for the earliest report deadline.
 import { owes, process, type Owed } from '#runtime';
 import type { IncidentEvent } from '../incidents/incident.events.ts';
 import type { ReopenOverdueTasks } from './response.commands.ts';

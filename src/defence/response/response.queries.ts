@@ -1,4 +1,4 @@
-// Reading the response to an incident. It is for whoever may see the incident.
+// Queries on an incident's tasks and their reports. Anybody who may see the incident may read them.
 import type { ReaderOf } from '#runtime';
 import type { IncidentRow } from '../incidents/incidents.queries.ts';
 import type { TASK_STATES } from './response.ts';
@@ -10,10 +10,10 @@ type RowIn<T extends keyof ResponseTables> = NonNullable<ReturnType<ResponseTabl
 export type CountdownRow = RowIn<'countdown'>;
 export type TaskRow = RowIn<'task'> & { readonly state: (typeof TASK_STATES)[number] };
 
-/** In the order in which they were added. */
+/** An incident's tasks, oldest first. */
 export const tasksIn = (tables: ResponseTables, { key }: IncidentRow): TaskRow[] =>
   [...tables.task.scan({ incident: key })] as TaskRow[];
 
-/** Oldest first. A text is null if its author's key was destroyed. */
+/** A task's reports, decrypted, oldest first. `text` is null if the author's key was destroyed. */
 export const reportsOn = (tables: ResponseTables, { key }: TaskRow, open: (sealed: string) => string | undefined) =>
   Array.from(tables.report.scan({ task: key }), (row) => ({ ...row, text: open(row.text) ?? null }));

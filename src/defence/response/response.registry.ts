@@ -1,4 +1,4 @@
-// What worker threads need for answering an incident.
+// Registers the events, views and process of incident response, for worker threads.
 import { holdsView } from '#custody/holds';
 import type { Registered } from '#runtime';
 import { responseEvents } from './response.events.ts';

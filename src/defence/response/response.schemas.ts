@@ -1,4 +1,4 @@
-// Countdowns, tasks and holds as the API describes them.
+// Response schemas for countdowns, tasks and holds.
 import { holdsView } from '#custody/holds';
 import { objectOf, rowOf, withProperties } from '#http';
 import { TASK_STATES } from './response.ts';

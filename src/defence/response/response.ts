@@ -1,4 +1,4 @@
-// The response to an incident: a countdown, and tasks that open again unless their taker reports in time.
+// The decider for an incident's countdown and tasks. A task reopens if the person who took it does not report in time.
 import { isMember, type Membership } from '#community';
 import {
   accept,
@@ -73,7 +73,10 @@ export function stillOpen(incident: Incident): KnownIncident {
   return incident;
 }
 
-/** What every event says. @throws Rejection MayNotRespond, and as `stillOpen` */
+/**
+ * Checks that the actor is a member and the incident is open, and returns the fields common to all response events.
+ * @throws Rejection MayNotRespond, NoSuchIncident, IncidentOver
+ */
 function responder({ incident, membership, actor }: Responding) {
   if (!isMember(membership)) throw rejections.MayNotRespond();
   return { incident: stillOpen(incident).incident, by: actor };
@@ -93,7 +96,9 @@ function own(id: string, state: Response, context: Responding): OfTask {
   return data;
 }
 
-/** Accepts the events, each with the time of the next report. That is when the service next looks at the incident. */
+/**
+ * Accepts the events, adding the earliest report deadline to each. The service checks for overdue tasks at that time.
+ */
 function withNextDue(state: Response, ...events: readonly TaskEvent[]) {
   const tasks = Object.values(events.reduce(evolve, state).tasks);
   const [nextDue] = tasks.flatMap((task) => (task.state === 'taken' ? task.reportBy : [])).toSorted();
@@ -137,7 +142,7 @@ export const responding = decider<ResponseEvent, Response>()({
       return withNextDue(state, { type: 'IncidentTaskReported', data });
     },
 
-    /** Any member may, since the person who did the work often has no hand free for a phone. */
+    /** Any member may finish a task, since the person who did the work often has no hand free for a phone. */
     FinishIncidentTask({ task, report }: FinishIncidentTask, state, context: Responding) {
       const data = { ...unfinished(task, state, context).data, ...defined({ report }) };
       return withNextDue(state, { type: 'IncidentTaskFinished', data });

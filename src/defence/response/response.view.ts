@@ -1,10 +1,10 @@
-// Incidents' countdowns, tasks and reports.
+// The view of incidents' countdowns, tasks and task reports.
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { ResponseEvent } from './response.events.ts';
 
 const tables = {
-  /** By incident. */
+  /** Keyed by incident id. */
   countdown: temporal({ loss: 'text', endsAt: 'instant', stoppedAt: 'instant?' }),
   task: temporal(
     {
@@ -18,7 +18,7 @@ const tables = {
     },
     [['incident']],
   ),
-  /** By position. The text is encrypted. */
+  /** Keyed by log position. The text is encrypted. */
   report: temporal({ task: 'text', by: 'text', text: 'text', at: 'instant' }, [['task']]),
 };
 

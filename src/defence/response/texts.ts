@@ -1,4 +1,4 @@
-// Who does what in an incident.
+// Texts for who does what during an incident.
 export const response = {
   title: 'Who does what',
   none: 'There are no tasks yet. Add what needs doing, so that somebody can take it.',

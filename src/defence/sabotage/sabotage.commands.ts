@@ -1,4 +1,4 @@
-// Commands on sabotage. What people state is personal: sealed before it is decided on.
+// Commands for sabotage reports. Statements are personal data, so they are encrypted before they reach the decider.
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsUUID, Matches } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';

@@ -1,4 +1,5 @@
-// Command handlers for evidence and corroboration. A report also raises the alarm, so its handler is in `incidents`.
+// Command handlers for evidence and corroboration. Reporting sabotage also raises the alarm, so the incidents module
+// handles it.
 import { CommandHandler } from '@nestjs/cqrs';
 import { evidence, evidenceStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
@@ -10,7 +11,7 @@ import { addingEvidence, corroborating, sabotageStream } from './sabotage.ts';
 
 const standing = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
 
-/** Attaches files to a report that has been made already. */
+/** Attaches files to an existing report. */
 @CommandHandler(AddSabotageEvidence)
 export class AddSabotageEvidenceHandler extends DeciderHandler(addingEvidence, AddSabotageEvidence, {
   stream: ({ sabotage }) => sabotageStream(sabotage),

@@ -1,4 +1,5 @@
-// Sabotage of a facility: reported by one member with evidence, confirmed when enough others corroborate it.
+// Events and deciders for sabotage of a facility. One member reports it with evidence, and it is confirmed once enough
+// others corroborate it.
 import {
   evidenceRejections,
   isMember,
@@ -31,7 +32,7 @@ export type SabotageId = string;
 
 export const sabotageStream = (sabotage: SabotageId): string => `sabotage-${sabotage}`;
 
-/** Files in one report. */
+/** The maximum number of files in one report. */
 export const MOST_EVIDENCE = 50;
 
 export type SabotageEvent =
@@ -44,7 +45,7 @@ export type SabotageEvent =
         readonly statement: Sealed;
         readonly evidence: readonly EvidenceHash[];
         readonly occurredAt?: Instant;
-        /** How many other members must corroborate it, by the rules at the time of the report. */
+        /** How many other members must corroborate the report, according to the charter at the time it was made. */
         readonly needed: number;
       }
     >
@@ -63,7 +64,7 @@ export type SabotageEvent =
     >
   | Event<'SabotageConfirmed', { readonly sabotage: SabotageId; readonly facility: string; readonly k: number }>;
 
-/** The community's members, and those who answer for the facility. */
+/** Sabotage events are visible to members and to the facility's representatives. */
 const concerned = ({ facility }: { readonly facility: string }): readonly Audience[] => [
   'community',
   { party: facility },
@@ -97,7 +98,7 @@ export const sabotageRejections = defineRejections({
   ],
 });
 
-/** reported, then confirmed by enough corroborations. */
+/** A report starts as `reported`, and becomes `confirmed` once it has enough corroborations. */
 export const SABOTAGE_STATES = ['reported', 'confirmed'] as const;
 export type SabotageState = (typeof SABOTAGE_STATES)[number];
 

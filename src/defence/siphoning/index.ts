@@ -1,4 +1,4 @@
-// What other modules may use of watching outside parties.
+// Public exports for monitoring outside parties' attempts to get material.
 export * from './patterns.queries.ts';
 export { siphoningRejections, type Channel } from './report.ts';
 export { siphoningRegistry } from './siphoning.registry.ts';

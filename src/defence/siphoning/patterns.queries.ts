@@ -1,5 +1,5 @@
-// Patterns in what a party and its affiliates did. They are observations with their entries: nothing is scored, and no
-// rule depends on them. Members' reports are left out, because nobody has checked those.
+// Detects patterns in what a party and its affiliates did. A pattern is only an observation: nothing is scored, and no
+// rule depends on it. Members' reports are ignored, because they are unverified.
 import type { Quantity } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { Entry, siphoningTables } from './siphoning.rows.ts';
@@ -19,7 +19,7 @@ export interface Pattern {
   readonly later: string;
 }
 
-/** `member`: who handed it over, or sold it. */
+/** `member` is the member who handed over or sold the material. */
 export type PatternEntry = Entry & { readonly member?: string };
 
 export interface PatternWithEntries extends Pattern {
@@ -28,10 +28,10 @@ export interface PatternWithEntries extends Pattern {
   readonly hasMore: boolean;
 }
 
-/** A pattern shows this many of its latest entries, and the refusals that they followed. */
+/** How many of a pattern's latest entries are shown, in addition to the refusals that preceded them. */
 export const LATEST_ENTRIES = 10;
 
-/** `tallies`: those of one group. */
+/** `tallies` must all belong to one group of affiliated parties. */
 export function patternsIn({ followed }: SiphoningTables, tallies: readonly TallyRow[]): Pattern[] {
   const byMaterial = Map.groupBy(tallies, ({ material }) => material);
   return tallies.flatMap(({ party, material, refused, firstRefused }) => {

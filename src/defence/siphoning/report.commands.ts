@@ -1,4 +1,5 @@
-// The commands by which a member records an attempt, or takes that back. The statement is personal, so it is encrypted.
+// Commands for a member to report an attempt or withdraw that report. The statement is personal data, so it is
+// encrypted.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, Optional } from '#validation';

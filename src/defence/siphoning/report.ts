@@ -1,4 +1,5 @@
-// A member's report of an attempt made in person or by phone. It is one person's word, so no clause counts it.
+// A member's report of an attempt made in person or by phone. It is unverified, so it never counts towards a clause's
+// limit on attempts.
 import { communityRejections, isExternal, isMember, type Material, type Membership, type Party } from '#community';
 import { sabotageRejections } from '../sabotage/index.ts';
 import {
@@ -29,10 +30,10 @@ type AttemptReported = Event<
     readonly report: string;
     readonly reporter: string;
     readonly channel: Channel;
-    /** Absent if nobody knows who it was, or the party is not registered. */
+    /** Omitted if the party is unknown or not registered. */
     readonly party?: string;
     readonly material?: string;
-    /** Sealed. */
+    /** Encrypted. */
     readonly statement: string;
     readonly occurredAt?: Instant;
   }
@@ -40,7 +41,7 @@ type AttemptReported = Event<
 
 export type AttemptReportEvent = AttemptReported | Event<'AttemptReportWithdrawn', { readonly report: string }>;
 
-// The party that is named does not see the report.
+// Only members see a report. The party that it names does not.
 export const attemptReportEvents = describeEvents<AttemptReportEvent>({
   AttemptReported: { wire: 'defence.attempt-reported.v1', visibility: 'community' },
   AttemptReportWithdrawn: { wire: 'defence.attempt-report-withdrawn.v1', visibility: 'community' },

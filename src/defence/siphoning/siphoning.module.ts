@@ -1,4 +1,4 @@
-// The wiring for watching outside parties.
+// The Nest module for monitoring outside parties.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ReportAttemptHandler, WithdrawAttemptReportHandler } from './report.handlers.ts';

@@ -1,4 +1,4 @@
-// What worker threads need for watching outside parties.
+// Registers the siphoning events and view, for worker threads.
 import type { Registered } from '#runtime';
 import { attemptReportEvents } from './report.ts';
 import { siphoningView } from './siphoning.view.ts';

@@ -1,13 +1,13 @@
-// The tables of the siphoning view. Totals are kept as events arrive, so reading them costs the same in any log.
+// The tables of the siphoning view. It keeps running totals, so reads do not slow down as the log grows.
 import type { Instant, Quantity } from '#kernel';
 import { facts, temporal } from '#runtime';
 
 export const ENTRY_KINDS = ['request', 'refusal', 'handover'] as const;
 
-/** One thing that an outside party did or got. */
+/** One request, refusal or handover involving an outside party. */
 export interface Entry {
   readonly kind: (typeof ENTRY_KINDS)[number];
-  /** Of the request, the refused request or the transfer. */
+  /** The id of the request, the refused request or the transfer. */
   readonly id: string;
   readonly party: string;
   readonly quantity: Quantity;
@@ -15,7 +15,7 @@ export interface Entry {
   readonly at: Instant;
 }
 
-/** How often each protocol, by its code, and each barrier, by its id, refused something. */
+/** The number of refusals, by protocol code or barrier id. */
 export type RuleCounts = Readonly<Record<string, number>>;
 
 /** Amounts, by the id of the outsider that handed them over. */
@@ -27,13 +27,16 @@ export const tallyKey = (party: string, material: string): string => `${party}/$
 export const ALL = 'all';
 
 export const siphoningTables = {
-  /** By party. `activeAt` is null until it asks for or gets something, or is reported. */
+  /** Keyed by party id. `activeAt` is null until the party requests or receives something, or is reported. */
   outsider: temporal({ refused: 'integer', reports: 'integer', activeAt: 'instant?' }),
-  /** The community and its facilities. Any other holder that is not an outsider is a person. */
+  /** The ids of the community and its facilities. A holder that is in neither `ours` nor `outsider` is a person. */
   ours: temporal({}),
-  /** Handovers do not repeat the amount, so the view follows every lot's. */
+  /** Each lot's current amount. It is tracked here because handover events do not carry the amount. */
   lot: temporal({ amount: 'text', unit: 'text' }),
-  /** By `tallyKey`. `asked` includes what was refused; `received` has one quantity for each dimension. */
+  /**
+   * Totals per party and material, keyed by `tallyKey`. `asked` includes refused requests. `received` has one quantity
+   * each for mass, volume and pieces.
+   */
   tally: temporal(
     {
       party: 'text',
@@ -44,7 +47,7 @@ export const siphoningTables = {
       received: 'json',
       /** `FromOutsiders`: the part of `received` that other outsiders handed over. */
       fromOutsiders: 'json',
-      /** Log positions. */
+      /** The log positions of the first refusal and the latest request. */
       firstRefused: 'integer?',
       lastAsked: 'integer?',
       /** An `Entry`. */
@@ -52,13 +55,13 @@ export const siphoningTables = {
     },
     [['party']],
   ),
-  /** By material: every party that it was ever refused to. */
+  /** For each material, every party that it has ever been refused to. */
   refusedTo: temporal({ parties: 'json' }),
   /** Requests and refusals. */
   asking: facts({ kind: 'text', id: 'text', party: 'text', material: 'text', quantity: 'json', at: 'instant' }, [
     ['party', 'material', 'kind'],
   ]),
-  /** By transfer: what an outsider accepted. */
+  /** Handovers accepted by outside parties, keyed by transfer id. */
   handover: temporal(
     {
       party: 'text',
@@ -72,16 +75,16 @@ export const siphoningTables = {
     [['party']],
   ),
   /**
-   * A member handed a material to `receiver` soon after it was refused to `party`. Every such pair is kept, because two
-   * parties may be declared affiliates only later.
+   * Each row says that a member handed a material to `receiver` soon after it was refused to `party`. All such pairs
+   * are kept, because the two may be declared affiliates later.
    */
   followed: facts(
     { party: 'text', receiver: 'text', material: 'text', refusal: 'json', transfer: 'text', member: 'text' },
     [['party', 'receiver', 'material']],
   ),
-  /** How many of the community's own offers were stopped so far. */
+  /** A running count of the community's own offers that were denied. */
   stopped: temporal({ offers: 'integer' }),
-  /** By report. The statement is sealed. */
+  /** Members' reports of attempts, keyed by report id. The statement is encrypted. */
   report: temporal(
     {
       reporter: 'text',

@@ -1,4 +1,4 @@
-// Summaries, patterns and members' reports as the API describes them.
+// Response schemas for summaries, patterns and members' reports.
 import { IsUUID } from 'class-validator';
 import { objectOf, Paging, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';

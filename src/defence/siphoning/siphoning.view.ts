@@ -1,4 +1,4 @@
-// Who is after what: what each outside party asked for, was refused and got, and what members reported.
+// The siphoning view: what each outside party requested, was refused and received, and what members reported about it.
 import type { CharterEvent, PartyEvent } from '#community';
 import type { AttemptEvent, LotEvent, MovementEvent, RequestEvent } from '#custody';
 import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Recorded } from '#kernel';
@@ -7,7 +7,7 @@ import type { AttemptReportEvent } from './report.ts';
 import { ALL, siphoningTables, tallyKey, type Entry, type FromOutsiders, type RuleCounts } from './siphoning.rows.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
-/** A handover this many days after a refusal, or fewer, counts as soon after it. */
+/** A handover within this many days of a refusal counts as following it. */
 export const SOON_DAYS = 30;
 const SOON = SOON_DAYS * 86_400_000;
 
@@ -36,7 +36,10 @@ function changeTally(rows: Rows, party: string, material: string, change: (befor
   else rows.tally.open(key, { ...empty, ...change(empty) });
 }
 
-/** Returns false, and notes nothing, if the party is not an outsider. */
+/**
+ * Updates an outside party's last activity, and optionally one of its counters. Returns false, changing nothing, for
+ * any other party.
+ */
 function noteActivity(rows: Rows, party: string, time: number, counted?: 'refused' | 'reports'): boolean {
   const before = rows.outsider.current(party);
   if (before)
@@ -86,7 +89,10 @@ function refused({ data, position, time }: Of<'SiphonAttempted'>, rows: Rows): v
 
 const refusedTo = (rows: Rows, material: string) => (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
 
-/** The member who held the lot, or else the one who sold it while somebody else held it. */
+/**
+ * The member responsible for a handover: the one who held the lot, or else the owner who sold it. Undefined if neither
+ * is a member.
+ */
 function memberBehind({ from, owner, passes }: Of<'OfferAccepted'>['data'], rows: Rows): string | undefined {
   const givers = passes === 'custody' ? [from] : [from, owner];
   return givers.find((id) => !rows.ours.current(id) && !rows.outsider.current(id));
@@ -94,7 +100,7 @@ function memberBehind({ from, owner, passes }: Of<'OfferAccepted'>['data'], rows
 
 function handedOver({ data, position, time }: Of<'OfferAccepted'>, rows: Rows): void {
   const { transfer, lot, material, from, to, arrival } = data;
-  // A party that buys what it already holds gets nothing more.
+  // Skip a party buying a lot that it already holds, since no material moves.
   if (from === to || !noteActivity(rows, to, time)) return;
   const quantity = amountOf(rows, lot);
   const turnedAway = arrival?.refused ?? null;

@@ -34,7 +34,10 @@ export const seesEverybody = (viewer: Viewer): boolean => maySee(viewer, ['commu
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** Affiliation is declared one way, but groups parties both ways, and through each other. */
+/**
+ * Groups outside parties by affiliation. An affiliation is declared in one direction, but is treated as mutual and
+ * transitive.
+ */
 function grouped(outsiders: readonly string[], people: People): Group[] {
   const ties = new Map(outsiders.map((party) => [party, new Set<string>()]));
   const declared = new Set<string>();
@@ -46,7 +49,7 @@ function grouped(outsiders: readonly string[], people: People): Group[] {
     }
   const groups: Group[] = [];
   const placed = new Set<string>();
-  // A group is named after a party that is nobody's affiliate, if it has one.
+  // A group is headed by a party that is not declared as anybody's affiliate, if there is one.
   for (const head of [...outsiders.filter((party) => !declared.has(party)), ...declared]) {
     if (placed.has(head)) continue;
     const group = new Set([head]);
@@ -67,11 +70,11 @@ export function groupOf(tables: SiphoningTables, people: People, viewer: Viewer,
   return groupsSeenBy(viewer, outsiders, people).find((group) => group.includes(party));
 }
 
-/** Groups that have anything to show. Those that were refused or reported come first, then the most recently active. */
+/** The groups with any activity. Those that were refused or reported come first, then the most recently active. */
 export function activeGroups(tables: SiphoningTables, people: People, viewer: Viewer): Group[] {
   const outsiders = new Map([...tables.outsider.scan()].map((row) => [row.key, row]));
   const groups = groupsSeenBy(viewer, [...outsiders.keys()], people);
-  // Reports must not show through the order, or through which parties are listed.
+  // For representatives, neither the order nor the choice of parties may reveal that members have filed reports.
   if (!seesEverybody(viewer)) return groups.filter(([party]) => tables.tally.count({ party }) > 0);
   return groups
     .map((group) => {
@@ -87,7 +90,7 @@ export function activeGroups(tables: SiphoningTables, people: People, viewer: Vi
     .map(({ group }) => group);
 }
 
-/** What one party of a group hands to another is nothing new to the group. */
+/** The amounts that a party received, minus those from its own group, which are not new to the group. */
 const receivedBy = (group: Group, { received, fromOutsiders }: TallyRow): Quantity[] => [
   ...(received as readonly Quantity[]),
   ...group.flatMap((giver) => (fromOutsiders as FromOutsiders)[giver] ?? []).map(negated),
@@ -103,7 +106,7 @@ const materialSummary = (group: Group, material: string, tallies: readonly Tally
   received: sumQuantities(tallies.flatMap((tally) => receivedBy(group, tally))),
 });
 
-/** `group` must come from `groupOf` or `activeGroups`, for the same viewer. */
+/** `group` must come from `findGroup` or `activeGroups`, called for the same viewer. */
 export function summaryOf(tables: SiphoningTables, viewer: Viewer, group: Group): Summary {
   const [party, ...affiliates] = group;
   const tallies = group.flatMap((one) => [...tables.tally.scan({ party: one })]);
@@ -133,7 +136,7 @@ export const handoversTo = ({ handover }: SiphoningTables, group: Group, limit: 
 type ReportRow = Read<typeof siphoningTables.report.columns>;
 export type ReportedAttempt = Omit<ReportRow, 'statement'> & { readonly statement: string | null };
 
-/** Newest first; empty for readers outside the community. */
+/** Lists members' reports of attempts, newest first. Empty for readers outside the community. */
 export function reportedAttempts(
   { report }: SiphoningTables,
   viewer: Viewer,

@@ -1,11 +1,11 @@
-// Who is after what. Patterns say what the record shows, and never why it happened.
+// Texts for siphoning patterns: which parties seek which materials. They state what the record shows, never a motive.
 import type { Part, Sentence } from '#web/kit/phrase.tsx';
 import { count } from '#web/words/en/grammar.ts';
 
 interface Observed {
   /** The party that was refused. */
   readonly party: string;
-  /** Its affiliate, if that is who asked or received afterwards. */
+  /** The refused party's affiliate, if it was the affiliate that later requested or received the material. */
   readonly later: string | undefined;
   readonly stuff: string;
   readonly days: number;
@@ -24,7 +24,7 @@ export const siphoning = {
   never: 'never',
   andMore: (n: number) => `and ${n} more`,
   times: (n: number, shown: string) => (n === 1 ? 'once' : n === 2 ? 'twice' : `${shown} times`),
-  /** Follows a list of materials. */
+  /** Appended to a list of materials. */
   byRule: (rule: Part, times: string): Sentence => [', by ', rule, ` (${times})`],
   timesByRule: (times: string, rule: Part): Sentence => [`${times}, by `, rule],
   trendTitle: 'Trend',

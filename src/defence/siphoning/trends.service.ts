@@ -1,4 +1,4 @@
-// What happened between two moments is the difference between the view's totals at both.
+// Computes trends in refusals, by comparing the siphoning view's running totals at different log positions.
 import { Injectable } from '@nestjs/common';
 import { LogReader, Views } from '#http';
 import type { SiphoningTables } from './patterns.queries.ts';
@@ -16,7 +16,7 @@ export class Trends {
     private readonly log: LogReader,
   ) {}
 
-  /** Gives a group's refusals in each of the eight weeks up to `now` (ms), oldest first. */
+  /** Returns a function that gives a group's refusals in each of the eight weeks up to `now` (in ms), oldest first. */
   async weekly(position: number, now: number): Promise<(group: Group) => number[]> {
     const begins = Array.from({ length: WEEKS }, (_, n) => this.positionAt(now - (WEEKS - n) * WEEK, position));
     const moments = await Promise.all([...begins, position].map((at) => this.tablesAt(at)));
@@ -28,7 +28,7 @@ export class Trends {
     };
   }
 
-  /** How many of the community's own offers were stopped from `begins` (ms) up to a position. */
+  /** How many of the community's own offers were denied between the time `begins` (in ms) and `position`. */
   async stoppedSince(begins: number, position: number): Promise<number> {
     const stoppedBy = async (at: number) => (await this.tablesAt(at))?.stopped.get(ALL)?.offers ?? 0;
     return (await stoppedBy(position)) - (await stoppedBy(this.positionAt(begins - 1, position)));
@@ -38,7 +38,7 @@ export class Trends {
     return Math.min(this.log.positionAt(time), latest);
   }
 
-  /** undefined before the log began. */
+  /** Returns undefined for a position before the start of the log. */
   private async tablesAt(position: number): Promise<SiphoningTables | undefined> {
     if (position < 1) return undefined;
     return (await this.views.read(siphoningView, { asOf: position, waitFor: position })).tables;

@@ -1,9 +1,9 @@
-// An append as texts, checked: what both adapters send on. JSON text is made here, once.
+// Validates an append request and serialises it to JSON, once, for either log adapter.
 import { AppendTooLarge, InvalidAppend } from './errors.ts';
 import { APPEND_LIMIT, STREAM_NAME_LIMIT, type AppendRequest, type Guard } from './event-log.ts';
 import { isUuid } from '#kernel';
 
-/** Bytes that every event costs besides its texts: ids, revision, framing. */
+/** Bytes counted for each event in addition to its JSON: ids, revision and framing. */
 export const EVENT_OVERHEAD = 256;
 
 export interface EncodedAppend {
@@ -14,11 +14,11 @@ export interface EncodedAppend {
   readonly guards: readonly Guard[];
   /** Other streams that its events touch. */
   readonly touched: readonly string[];
-  /** Type, and `JSON.stringify` of data and metadata, by index. */
+  /** Each event's type, data and metadata, in parallel arrays. Data and metadata are JSON text. */
   readonly types: readonly string[];
   readonly datas: readonly string[];
   readonly metadatas: readonly string[];
-  /** What APPEND_LIMIT bounds. */
+  /** The size that is compared with APPEND_LIMIT. */
   readonly bytes: number;
 }
 
@@ -48,7 +48,7 @@ function jsonOf(value: unknown): string {
   return text;
 }
 
-/** An event may only touch what it was decided on. @throws InvalidAppend */
+/** Lists the other streams that the events touch. Each must have a guard. @throws InvalidAppend */
 function touchedBy({ stream, events, guards }: AppendRequest): string[] {
   const touched = events.flatMap(({ touches = [] }) => touches);
   if (touched.length === 0) return touched;
@@ -60,8 +60,8 @@ function touchedBy({ stream, events, guards }: AppendRequest): string[] {
 }
 
 /**
- * Checks and encodes a request. Its size is the sum over the events of type, data, metadata (UTF-8 bytes of the JSON) and
- * EVENT_OVERHEAD, plus the guards' names.
+ * Validates and encodes a request. Its size counts the UTF-8 bytes of each event's type, data and metadata and of each
+ * guard's stream name, plus EVENT_OVERHEAD for each.
  * @throws InvalidAppend, AppendTooLarge
  */
 export function encodeAppend(request: AppendRequest): EncodedAppend {
@@ -95,5 +95,5 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
   return { stream, expected, commandId, attempt, guards, touched: touchedBy(request), types, datas, metadatas, bytes };
 }
 
-/** Whether a log would take a request by its form and size. @throws InvalidAppend, AppendTooLarge */
+/** Checks a request's form and size without appending it. @throws InvalidAppend, AppendTooLarge */
 export const assertFits = (request: AppendRequest): void => void encodeAppend(request);

@@ -1,4 +1,4 @@
-// What can go wrong with a log, by name.
+// The event log's error classes.
 
 export class LogError extends Error {
   constructor(message: string, options?: ErrorOptions) {
@@ -7,10 +7,10 @@ export class LogError extends Error {
   }
 }
 
-/** What did not hold: the expected revision, a guard's revision, or a guard's last touch, which is a position. */
+/** Which check failed: the stream's expected revision, a guard's revision, or a guard's `touchedAt` position. */
 export type ConflictKind = 'stream' | 'guard' | 'touch';
 
-/** The expected revision or a guard did not hold. Nothing is in effect; decide again. */
+/** The expected revision or a guard no longer matches. The append had no effect, so decide the command again. */
 export class RevisionConflict extends LogError {
   readonly stream: string;
   readonly expected: number | 'none';
@@ -26,7 +26,7 @@ export class RevisionConflict extends LogError {
   }
 }
 
-/** The command is in the log already, in effect; its answer can be read there. */
+/** The command is already in effect, and its response can be read from the log. */
 export class CommandAlreadyAppended extends LogError {
   readonly commandId: string;
 
@@ -48,12 +48,15 @@ export class AppendTooLarge extends LogError {
   }
 }
 
-/** A request no log could take: no events, an empty or overlong stream name, an id that is no UUID. A bug of the caller. */
+/**
+ * A malformed request, such as one with no events, a bad stream name or an id that is not a UUID. It is a bug in the
+ * caller.
+ */
 export class InvalidAppend extends LogError {}
 
 /** The log cannot be reached or written now. */
 export class LogUnavailable extends LogError {
-  /** 'none': nothing was written. 'unknown': it may have been; resend the very same request, or read. */
+  /** 'none' if nothing was written. 'unknown' if it may have been: resend the identical request, or check the log. */
   readonly outcome: 'none' | 'unknown';
 
   constructor(message: string, outcome: 'none' | 'unknown', options?: ErrorOptions) {
@@ -62,7 +65,7 @@ export class LogUnavailable extends LogError {
   }
 }
 
-/** The file is no log of this program, or of a newer format, or damaged. Nothing was changed. */
+/** The file is not a Biolithic log, has a newer format, or is damaged. It was left unchanged. */
 export class LogFileRejected extends LogError {
   readonly file: string;
   readonly why: 'foreign' | 'newer' | 'truncated' | 'damaged' | 'other-namespace' | 'other-clock' | 'unreadable';
@@ -74,13 +77,13 @@ export class LogFileRejected extends LogError {
   }
 }
 
-/** Another process writes this log. */
+/** Another process is writing to this log. */
 export class LogLocked extends LogError {}
 
-/** The local copy holds another history than the log it follows, or a checkpoint does. */
+/** The local copy, or a checkpoint, has a different history from the log that it follows. */
 export class LogDiverged extends LogError {}
 
-/** A data directory or a namespace holds only part of a backup, so nothing may be decided on it. */
+/** A data directory or a namespace holds only part of a backup, so no commands may run on it. */
 export class RestoreUnfinished extends LogDiverged {
   constructor(target: string) {
     super(`a restore into ${target} has not finished; wait for it, or run the same biolithic restore again`);

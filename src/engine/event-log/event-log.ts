@@ -1,49 +1,55 @@
-// The EventLog port: one ordered log, appended to under exact expectations, read from a local copy, followed live.
-// Adapters: sqlite/ (the local log file is the log) and eventstoredb/ (the cluster is; a local log file follows it).
+// The interface of the event log: one ordered log with optimistic concurrency, local reads and live subscriptions. With
+// SQLite, the local file is the log. With EventStoreDB, the cluster is the log and the local file is a copy of it.
 import type { LogUnavailable } from './errors.ts';
 
-/** Largest sum, in bytes, of the JSON of one append's events and metadata; the same in both adapters. */
+/** The most bytes of JSON, events and metadata together, in one append. Both adapters use the same limit. */
 export const APPEND_LIMIT = 900 * 1024;
 
 /** Longest stream name in UTF-8 bytes. */
 export const STREAM_NAME_LIMIT = 512;
 
 export interface NewEvent {
-  /** Wire name. */
+  /** The wire name: the versioned name under which the event type is stored. */
   readonly type: string;
   /** Plain JSON. */
   readonly data: unknown;
-  /** Other streams whose folds see this event, too. The append must be guarded on each of them. */
+  /** Other streams whose folds also see this event. The append must have a guard for each of them. */
   readonly touches?: readonly string[];
 }
 
-/** The append holds iff, at its place in the order, the stream's last event in effect has this revision, and its last touch is this one. */
+/**
+ * A condition on a stream that a decision has read. The append takes effect only if the stream's last non-void revision
+ * and its `touchedAt` still match.
+ */
 export interface Guard {
   readonly stream: string;
   readonly revision: number | 'none';
-  /** Position of the last event that touched the stream; absent: none has. Revisions cannot count touches, as a cluster numbers each stream itself. */
+  /**
+   * Position of the last event from another stream that touched this one, if any. The revision cannot reflect touches,
+   * because a cluster numbers each stream by its own events.
+   */
   readonly touchedAt?: number;
 }
 
-/** What every event of one append says of its cause. Opaque ids and keyed hashes only. */
+/** Metadata shared by all events of one append. It holds only opaque ids and keyed hashes. */
 export interface EventMetadata {
   readonly actor: string;
   readonly onBehalfOf?: string;
-  /** Keyed hash of the command's name and body: tells a resend from another body under the same key. */
+  /** A keyed hash of the command's name and body. It distinguishes a resend from a reuse of the idempotency key. */
   readonly body?: string;
-  /** The recorded refusal (RejectionJson), where the events are the record of one. */
+  /** The rejection, as RejectionJson, if these events record a refusal. */
   readonly refusal?: unknown;
-  /** Added by the log to an event that touches other streams, so that the chain covers their names. */
+  /** The streams that the event touches. The log adds them here so that the hash chain covers them. */
   readonly touches?: readonly string[];
 }
 
 export interface AppendRequest {
   readonly stream: string;
-  /** Revision of the stream's last event (void ones included: revisions are the log's), or 'none'. Never 'any'. */
+  /** The revision of the stream's last event, even a void one, or 'none' for a new stream. There is no 'any'. */
   readonly expected: number | 'none';
-  /** At least one. */
+  /** Must not be empty. */
   readonly events: readonly NewEvent[];
-  /** Must include the append's own stream once something has touched that. */
+  /** Must include the append's own stream if another stream's event has ever touched it. */
   readonly guards: readonly Guard[];
   /** UUID. Event ids derive from it: `eventIdOf(commandId, attempt, index)`. */
   readonly commandId: string;
@@ -61,14 +67,14 @@ export interface Appended {
   readonly time: number;
 }
 
-/** An event as it stands in the log. */
+/** An event as it is stored in the log. */
 export interface StoredEvent {
-  /** 1, 2, 3, … without gaps, equal on every replica. */
+  /** 1, 2, 3, … without gaps, and the same on every replica. */
   readonly position: number;
   readonly stream: string;
-  /** From 0, without gaps. */
+  /** The event's number within its stream, from 0 and without gaps. */
   readonly revision: number;
-  /** Wire name. */
+  /** The wire name: the versioned name under which the event type is stored. */
   readonly type: string;
   readonly data: unknown;
   readonly metadata: EventMetadata;
@@ -76,15 +82,17 @@ export interface StoredEvent {
   readonly attempt: number;
   /** Index within its append. */
   readonly index: number;
-  /** When the log took it, ms. */
+  /** When the log accepted the event, in ms. */
   readonly recordedAt: number;
-  /** Log time: running maximum of `recordedAt`, ms. */
+  /** Log time, in ms: the running maximum of `recordedAt`, so it never goes backwards. */
   readonly time: number;
-  /** Keeps its number, but is not in effect: a guard was broken at its place, or its event id came before. */
+  /**
+   * A void event keeps its position but has no effect, because one of its guards failed or its event id is a duplicate.
+   */
   readonly void: boolean;
 }
 
-/** A place in this very history: checkpoint of views, followers and cursors. */
+/** A position together with its chain hash, which ties it to one history. Used by views, followers and cursors. */
 export interface Checkpoint {
   /** 0 = before the first event. */
   readonly position: number;
@@ -97,10 +105,10 @@ export interface Head extends Checkpoint {
   readonly time: number;
 }
 
-/** What happened, and when. */
+/** A stored event without its stream, command and metadata. */
 export type StoredFact = Pick<StoredEvent, 'position' | 'revision' | 'type' | 'data' | 'time'>;
 
-/** All events one command left in the log, in log order: per attempt one append. */
+/** All the events that one command wrote, in log order. Each attempt is one append. */
 export interface CommandTrace {
   readonly events: readonly StoredEvent[];
 }
@@ -112,14 +120,17 @@ export interface ReadStreamOptions {
   readonly limit?: number;
   /** Only events at or before this position. */
   readonly upTo?: number;
-  /** Also the events after this position that touch the stream, merged in log order. They have their own stream and revision. */
+  /**
+   * Also read the events after this position that touch the stream, merged in log order. They keep their own stream and
+   * revision.
+   */
   readonly touchedAfter?: number;
 }
 
 export interface Subscription {
-  /** Position of the last event handed over. */
+  /** Position of the last event delivered. */
   readonly position: number;
-  /** Settles when the handler threw: a subscription never ends silently. */
+  /** Resolves with the error if the handler throws, so that a subscription never ends silently. */
   readonly failed: Promise<Error>;
   close(): void;
 }
@@ -134,14 +145,14 @@ export interface LogStatus {
 
 export type OutcomeListener = (failure?: LogUnavailable) => void;
 
-/** Where the log's bytes are, for workers that open their own reader. */
+/** The log file's path, for workers that open their own reader. */
 export interface LogLocation {
   readonly file: string;
 }
 
 /**
- * Reads are synchronous: they read the local log file, in microseconds. No statement is left open between calls.
- * They see every event that an acknowledged append of this process wrote.
+ * Reads are synchronous, because the local log file answers in microseconds. No statement stays open between calls.
+ * Reads see every append that this process has had acknowledged.
  */
 export interface LogReader {
   head(): Head;
@@ -149,17 +160,22 @@ export interface LogReader {
   streamHead(stream: string): { revision: number; position: number; inEffect: number | 'none' } | undefined;
   /** Position of the last event in effect that touches the stream; 0 when there is none. */
   touchedAt(stream: string): number;
-  /** In revision order; [] beyond the end or where the stream does not exist. Void events included, marked. */
+  /** Returns events in revision order, including void ones. Returns [] past the end or for an unknown stream. */
   readStream(stream: string, options?: ReadStreamOptions): StoredEvent[];
   /**
-   * Events with position > `after`, in order, at most `limit` (default and maximum 4096). 'proven': held against their chain
-   * hashes, at some two microseconds each: for what is handed out.
-   * @throws LogFileRejected the file is damaged
+   * Returns up to `limit` events (default and maximum 4096) after position `after`. 'proven' also verifies their chain
+   * hashes, at about two microseconds each; use it for events that leave the service.
+   * @throws LogFileRejected if the file is damaged
    */
   readAll(after: number, limit?: number, proof?: 'proven'): StoredEvent[];
-  /** Events of these wire names with `after` < position <= `upTo`, in order: what is of no concern is neither read nor parsed. */
+  /**
+   * Returns events with these wire names and `after` < position <= `upTo`, in order. Other events are not even read.
+   */
   readOf(types: readonly string[], after: number, upTo: number): StoredEvent[];
-  /** The same, of those in effect, without who did it by which command: at half the cost, for what is counted by the million. */
+  /**
+   * Like `readOf`, but without void events, actors or command ids, which halves the cost. Use it to count millions of
+   * events.
+   */
   readFacts(types: readonly string[], after: number, upTo: number): StoredFact[];
   /** undefined when the log never saw the command. */
   findCommand(commandId: string): CommandTrace | undefined;
@@ -175,32 +191,36 @@ export interface EventLog extends Omit<LogReader, 'close' | 'readOf' | 'readFact
   /** Namespace of the log, fixed in its first event; stream names are given and returned without it. */
   readonly namespace: string;
   /**
-   * Appends all events or none. Settles when they are durable, numbered and in effect.
-   * Resending the same command, attempt and expectation gives the first result again.
-   * @throws RevisionConflict expected revision or a guard does not hold: nothing is in effect
-   * @throws CommandAlreadyAppended the command (another attempt, stream or expectation) is in the log already, in effect
-   * @throws AppendTooLarge, InvalidAppend the request cannot be stored in either adapter
-   * @throws LogUnavailable `outcome: 'none'` nothing was written; `'unknown'` resend the very same request, or read
+   * Appends all the events or none, and resolves once they are durable, numbered and in effect. Resending the same
+   * command, attempt and expected revision returns the original result.
+   * @throws RevisionConflict if the expected revision or a guard does not match; nothing takes effect
+   * @throws CommandAlreadyAppended if the command is already in effect from a different request
+   * @throws AppendTooLarge, InvalidAppend if the request cannot be stored
+   * @throws LogUnavailable whose `outcome` says whether anything may have been written
    */
   append(request: AppendRequest): Promise<Appended>;
   /**
-   * Settles when reads see every event that was acknowledged before the call, by whichever replica. At once on the local log.
-   * @throws LogUnavailable 'none' this cannot be found out now
+   * Resolves once reads see every event that any replica acknowledged before this call. Immediate on the local log.
+   * @throws LogUnavailable if the log cannot be reached
    */
   catchUp(): Promise<void>;
   /**
-   * Hands over all events after `after` in order, then live ones, without gap or repeat. Void events included.
-   * The next batch comes when the handler's promise settles; a slow handler pins nothing. A throwing handler ends it.
+   * Delivers all events after `after`, then live ones, in order and without gaps or repeats. Void events are included.
+   * The next batch waits for the handler's promise, and a slow handler holds no resources. If the handler throws, the
+   * subscription ends.
    */
   subscribe(after: number, handler: (events: readonly StoredEvent[]) => void | Promise<void>): Subscription;
   /**
-   * Has `changed` told of each stream that may have new events, before an append to it settles; without a name, of all. For what keeps streams
-   * in memory: to be told is much cheaper than to ask. For as long as the log is open.
+   * Calls `changed` for each stream that may have new events, before the append resolves. No argument means that any
+   * stream may have changed. Caches use this instead of polling. The listener stays until the log closes.
    */
   onChange(changed: (stream?: string) => void): void;
-  /** Has `told` called after each append that succeeds, and with the failure whenever an append or `catchUp` finds the log unavailable. */
+  /**
+   * Calls the listener after each successful append, and with the error whenever an append or `catchUp` finds the log
+   * unavailable.
+   */
   onOutcome(told: OutcomeListener): void;
   status(): LogStatus;
-  /** Finishes what was accepted, then closes. Idempotent. */
+  /** Finishes the pending appends, then closes. Idempotent. */
   shutdown(): Promise<void>;
 }

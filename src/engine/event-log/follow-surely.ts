@@ -1,15 +1,15 @@
-// A subscription that is taken up again where it failed, until it is closed.
+// A subscription that resumes after a failure, until it is closed.
 import type { EventLog, Subscription } from './event-log.ts';
 import type { EventHandler } from './tail.ts';
 
-/** Between a failure and the next try, ms: a log that cannot be read is not asked in a hot loop. */
+/** The delay before resuming, in ms, so that an unreadable log is not retried in a tight loop. */
 const RESUME_AFTER = 1_000;
 
 export interface Following {
   close(): void;
 }
 
-/** As EventLog.subscribe; a batch whose handler threw comes again. `onFailure` is told of each failure. */
+/** Like EventLog.subscribe, but if the handler throws, calls `onFailure` and delivers the batch again. */
 export function followSurely(
   log: Pick<EventLog, 'subscribe'>,
   after: number,

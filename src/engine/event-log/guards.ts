@@ -1,10 +1,10 @@
-// Whether guards still hold, by what can be read now.
+// Checks an append's guards against the current log.
 import { RevisionConflict } from './errors.ts';
 import type { AppendRequest, LogReader } from './event-log.ts';
 
 type Guarded = Pick<AppendRequest, 'stream' | 'guards'>;
 
-/** The conflict that an append would meet by its guards; undefined when all hold. */
+/** Returns a conflict for the first guard that fails, or undefined if all of them hold. */
 export function brokenGuard(
   log: Pick<LogReader, 'streamHead' | 'touchedAt'>,
   { stream: own, guards }: Guarded,

@@ -1,4 +1,4 @@
-// The event log: port, errors, and the way to open, read, check, back up and restore one.
+// The event log's exports: its interface, its errors, and functions to open, verify, back up and restore it.
 export { assertFits } from './append-encoding.ts';
 export * from './errors.ts';
 export * from './event-log.ts';

@@ -1,4 +1,4 @@
-// The first event of every log, position 1: fixes format, namespace and the kind of clock.
+// The first event of every log. It fixes the format, the namespace and the kind of clock.
 import { v5 } from 'uuid';
 import type { AppendRequest } from './event-log.ts';
 import { SYSTEM_ACTOR } from '#kernel';
@@ -15,7 +15,7 @@ export interface LogOpened {
   readonly clock: 'system' | 'simulated';
 }
 
-/** The same for every replica: whoever opens the log first wins, the others' appends are resends. */
+/** Every replica builds the same request, so the first one opens the log and the others count as resends. */
 export const logOpening = (namespace: string, clock: LogOpened['clock']): AppendRequest => ({
   stream: LOG_OPENED_STREAM,
   expected: 'none',

@@ -1,4 +1,4 @@
-// Tells listeners how appends turn out. A log can fail them while its status is still fine.
+// Reports the outcome of appends to listeners. Appends can fail while the log's status is still ok.
 import { LogUnavailable } from './errors.ts';
 import type { OutcomeListener } from './event-log.ts';
 
@@ -13,7 +13,7 @@ export class Outcomes {
     for (const told of this.listeners) told();
   };
 
-  /** Conflicts and other refusals are no failures of the log. */
+  /** Only LogUnavailable counts. Conflicts and other refusals are not failures of the log. */
   readonly failed = (error: unknown): void => {
     if (error instanceof LogUnavailable) for (const told of this.listeners) told(error);
   };

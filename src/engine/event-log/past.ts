@@ -1,9 +1,9 @@
-// All that a stream's fold has to see: its own events and those that touch it, in log order.
+// Reads everything that a stream's fold needs: its own events and those that touch it, in log order.
 import type { LogReader, ReadStreamOptions, StoredEvent } from './event-log.ts';
 
 const PAGE = 4096;
 
-/** Page by page, so no statement stays open. The stream's own void events are included. */
+/** Reads in pages, so that no statement stays open. Includes the stream's own void events. */
 export function* pastOf(
   log: Pick<LogReader, 'readStream'>,
   stream: string,

@@ -1,5 +1,5 @@
-// The tail of a log: what was committed is read and parsed once and handed to every subscriber that keeps up; those that lag
-// read pages by themselves. No statement is open while a handler runs, so a slow one pins nothing.
+// Delivers new events to subscribers. Those that keep up share one parsed page, and those that lag read their own. No
+// statement is open while a handler runs, so a slow handler blocks nothing.
 import { setImmediate as tick } from 'node:timers/promises';
 import type { LogReader, StoredEvent, Subscription } from './event-log.ts';
 
@@ -11,7 +11,7 @@ const PAGE = 512;
 export class Tail {
   private readonly reader: Pick<LogReader, 'readAll'>;
   private readonly subscribers = new Set<Subscriber>();
-  /** The newest page read, and the position before it: what several subscribers are about to ask for. */
+  /** The newest page and the position before it, cached because several subscribers will ask for it. */
   private page: { readonly after: number; readonly events: readonly StoredEvent[] } = { after: 0, events: [] };
   private announced = false;
 
@@ -19,7 +19,7 @@ export class Tail {
     this.reader = reader;
   }
 
-  /** Tells that events were committed. Cheap; several calls of one tick wake the subscribers once. */
+  /** Wakes the subscribers after a commit. Several calls in one tick wake them only once. */
   announce(): void {
     if (this.announced || this.subscribers.size === 0) return;
     this.announced = true;
@@ -29,7 +29,7 @@ export class Tail {
     });
   }
 
-  /** As EventLog.subscribe. */
+  /** See EventLog.subscribe. */
   subscribe(after: number, handler: EventHandler): Subscription {
     const subscriber = new Subscriber(after, handler, (position) => this.pageAfter(position));
     this.subscribers.add(subscriber);
@@ -46,7 +46,7 @@ export class Tail {
     const end = after + events.length;
     if (position >= after && position < end) return position === after ? events : events.slice(position - after);
     const read = this.reader.readAll(position, PAGE, 'proven');
-    // A subscriber far behind must not drive out the page that the others share.
+    // A subscriber that is far behind must not evict the page that the others share.
     if (read.length > 0 && position >= end) this.page = { after: position, events: read };
     return read;
   }
@@ -83,7 +83,7 @@ class Subscriber implements Subscription {
 
   async run(): Promise<void> {
     try {
-      // The first events come after `subscribe` has returned.
+      // Wait a tick, so that no events are delivered before `subscribe` returns.
       for (await tick(); !this.closed;) await this.next();
     } catch (error) {
       this.fail(error instanceof Error ? error : new Error(String(error)));
@@ -97,7 +97,8 @@ class Subscriber implements Subscription {
     const handled = this.handler(events);
     if (handled) await handled;
     this.position = events.at(-1)?.position ?? this.position;
-    // A full page means there is more: requests get their turn in between. Else the next commit wakes it.
+    // A full page means that more events follow, so let requests run first. Otherwise the next commit wakes this
+    // subscriber.
     if (events.length >= PAGE) await tick();
   }
 

@@ -1,4 +1,4 @@
-// The edge as one thing: Nest on Fastify around a service, from open doors to a clean end.
+// The HTTP server (the "edge"): sets up Nest on Fastify, listens, and shuts down cleanly.
 import 'reflect-metadata';
 import { randomBytes } from 'node:crypto';
 import type { Server as HttpsServer } from 'node:https';
@@ -32,26 +32,29 @@ export interface EdgeSettings {
   readonly bodyLimit: number;
   /** Largest evidence file, in bytes. */
   readonly evidenceLimit: number;
-  /** Addresses and networks of proxies; absent: nobody's X-Forwarded-For is believed. */
+  /** The addresses and networks of trusted proxies. Without any, X-Forwarded-For is ignored. */
   readonly trustProxy: readonly string[] | undefined;
-  /** Absent: plain HTTP. */
+  /** Without a certificate, the server speaks plain HTTP. */
   readonly certificate?: CertificateFiles | undefined;
   readonly logger: Logger;
   readonly timeline: Timeline;
   readonly onProblem: (name: string) => void;
 }
 
-/** A request has this long to arrive, ms, plus what the largest file takes: slow senders do not hold connections for ever. */
+/**
+ * The time allowed for receiving a request, in ms, plus time for the largest upload. It stops slow senders from holding
+ * connections open.
+ */
 const ARRIVAL = 120_000;
 /** A phone with poor reception sends 256 kbit/s. */
 const SLOW_BYTES_PER_SECOND = 32 * 1024;
-/** While closing, idle connections are looked for this often, ms. */
+/** How often idle connections are closed during shutdown, in ms. */
 const SWEEP = 20;
-/** While closing, a connection over which nothing was ever asked is given this long, ms. */
+/** How long a connection that has sent no request may stay open during shutdown, in ms. */
 const SILENCE = 500;
 const LONGEST_PARAMETER = 256;
 
-/** Makes the application; nothing listens yet. @throws CertificateUnusable */
+/** Creates the application without listening yet. @throws CertificateUnusable */
 export async function openEdge(root: DynamicModule | Type, settings: EdgeSettings): Promise<Edge> {
   const { bodyLimit, evidenceLimit, trustProxy, certificate, logger, timeline, onProblem } = settings;
   const run = randomBytes(4).toString('hex');
@@ -59,18 +62,18 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   const adapter = new FastifyAdapter({
     ...(certificate ? { https: readCertificate(certificate) } : {}),
     bodyLimit,
-    // Fastify's own messages repeat ours, but for what goes wrong.
+    // Fastify's info messages duplicate ours, so log only its warnings and errors, unless debugging.
     loggerInstance: logger.child(
       {},
       logger.isLevelEnabled('debug') ? {} : { level: logger.isLevelEnabled('warn') ? 'warn' : logger.level },
     ),
     logController: new LogController({ disableRequestLogging: true }),
-    // One logger for all: a child for every request costs more than the few lines that are written.
+    // Share one logger, because creating a child for each request costs more than the few lines that we write.
     childLoggerFactory: () => logger,
     requestTimeout: ARRIVAL + Math.ceil(evidenceLimit / SLOW_BYTES_PER_SECOND) * 1000,
-    // While closing, what comes on open connections is still answered.
+    // Keep answering requests on open connections during shutdown.
     return503OnClosing: false,
-    // Nothing that a client says about itself is believed, but where a known proxy says it.
+    // Trust forwarding headers only from known proxies.
     trustProxy: trustProxy === undefined ? false : [...trustProxy],
     genReqId: () => `${run}-${(requests += 1).toString(36)}`,
     routerOptions: { maxParamLength: LONGEST_PARAMETER, constraints: { representation } },
@@ -113,9 +116,9 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
 export class Edge {
   readonly app: INestApplication;
   private readonly server: FastifyInstance;
-  /** Ends looking for new certificates. */
+  /** Stops watching for renewed certificates. */
   private readonly unfollow: (() => void) | undefined;
-  /** Connections over which nothing has been asked yet: to the HTTP server they are not idle. */
+  /** Connections that have sent no request yet. Node does not count them as idle, so we must close them ourselves. */
   private readonly silent = new Set<Socket>();
 
   constructor(app: INestApplication, server: FastifyInstance, unfollow: (() => void) | undefined) {
@@ -129,16 +132,16 @@ export class Edge {
     server.server.on('request', ({ socket }) => this.silent.delete(socket));
   }
 
-  /** @returns where it listens, as a URL without a slash at the end */
+  /** @returns the server's URL, without a trailing slash */
   async listen(host: string, port: number): Promise<string> {
     await this.server.ready();
     return this.server.listen({ host, port });
   }
 
-  /** Takes no new connections, answers what was sent, and closes. */
+  /** Stops accepting connections, finishes the pending requests, and closes. */
   async close(): Promise<void> {
     this.unfollow?.();
-    // A connection whose last answer was on its way when closing began is kept open by its client.
+    // A connection that was busy when shutdown began stays open after its response, so keep closing idle ones.
     const sweep = setInterval(() => this.server.server.closeIdleConnections(), SWEEP);
     const hangUp = setTimeout(() => {
       for (const socket of this.silent) socket.destroy();
@@ -151,13 +154,13 @@ export class Edge {
     }
   }
 
-  /** Cuts the connections that are left. */
+  /** Closes the remaining connections by force. */
   cut(): void {
     this.server.server.closeAllConnections();
   }
 }
 
-/** Modules can be served without pages. */
+/** Returns undefined if the application was assembled without pages. */
 function pagesOf(app: INestApplication): BrowserPages | undefined {
   try {
     return app.get(BrowserPages, { strict: false });
@@ -169,7 +172,7 @@ function pagesOf(app: INestApplication): BrowserPages | undefined {
 function rememberRoutes(server: FastifyInstance): Routes {
   const routes: { method: string; pattern: RegExp }[] = [];
   server.addHook('onRoute', ({ method, url, constraints }) => {
-    // Pages are beside the routes of programs.
+    // Record only API routes, not pages.
     if (constraints && 'representation' in constraints) return;
     const pattern = new RegExp(`^${url.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/:[^/]+/g, '[^/]+')}$`);
     for (const one of [method].flat()) routes.push({ method: one, pattern });
@@ -177,7 +180,7 @@ function rememberRoutes(server: FastifyInstance): Routes {
   return routes;
 }
 
-/** What is no HTTP at all, or has headers beyond measure, never gets to a route. */
+/** Responds to requests that never reach a route: invalid HTTP, oversized headers, or a timeout. */
 function refuseUnreadable(error: NodeJS.ErrnoException, socket: Socket): void {
   if (error.code === 'ECONNRESET' || socket.destroyed) return;
   const rejection =

@@ -38,7 +38,7 @@ export function featureModule(parts: FeatureParts): ModuleMetadata {
   };
 }
 
-/** The features that module classes were declared with. */
+/** Reads the `Feature` that each module class was declared with. */
 export function featuresOf(modules: readonly Type[]): Feature[] {
   return modules.map((module) => {
     const providers = (Reflect.getMetadata('providers', module) as { useValue?: unknown }[] | undefined) ?? [];

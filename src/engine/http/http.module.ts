@@ -1,4 +1,4 @@
-// The edge's own routes, and the ports that every module's controllers may ask for.
+// The global Nest module: the HTTP layer's own routes, and the services that any controller can inject.
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { CqrsModule } from '@nestjs/cqrs';
@@ -59,7 +59,7 @@ export interface EdgeParts {
   readonly standing: CallerStanding;
   readonly tokens: TokenVerifier;
   readonly localIssuer: LocalIssuer;
-  /** Where people sign in to pages with the account that they have elsewhere. */
+  /** Set if people sign in to pages through an OpenID Connect provider. */
   readonly openIdIssuer?: OpenIdIssuer | undefined;
   readonly feed: Feed;
   readonly readers: FeedReaders;
@@ -72,11 +72,11 @@ export interface EdgeParts {
   readonly post: Post;
   readonly outbound: Outbound;
   readonly backups?: Backups;
-  /** Who builds the views anew. */
+  /** Reports on the views and rebuilds them. */
   readonly viewKeeping?: ViewKeeping;
-  /** With a simulated clock only: it can be moved. */
+  /** Moves the clock. Set only if the clock is simulated. */
   readonly dial?: ClockDial;
-  /** In the example only: whom visitors can be. */
+  /** The people that visitors can sign in as. Set only in the example. */
   readonly example?: ExampleCast;
 }
 

@@ -1,66 +1,48 @@
-// The edge's kit for writing controllers.
-//
-//   @Controller('proposals')
-//   export class ProposalController {
-//     constructor(private readonly commands: Commands, private readonly views: Views) {}
-//
-//     @Post(':proposal/ballot')
-//     @ForLinkedPersons()
-//     @Describes('Cast a ballot', 'Replaces an earlier ballot of the same voter until the polls close.')
-//     @Rejects('VotingNotOpen', 'NotOnRoll')
-//     cast(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting): Promise<Acknowledgement> {
-//       return this.commands.run(command, acting);
-//     }
-//
-//     @Get()
-//     @ForLinkedPersons()
-//     @Describes('Proposals in motion and decided')
-//     @Answers(ProposalRow, 'page')                             // or @Answers(ProposalRow)
-//     async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
-//       const { position, tables } = await this.views.read(protocolStatus, at);
-//       return answer(position, tables.proposal.list({ limit: filter.limit, after: filter.cursor }));
-//     }
-//
-//     @Get(':proposal')
-//     @ForLinkedPersons()
-//     @Answers(ProposalRow)
-//     @Rejects('NoSuchProposal')
-//     async one(@PathId('proposal') proposal: string, @Reading() at: Reading) {
-//       const { position, tables } = await this.views.read(protocolStatus, at);
-//       return answer(position, tables.proposal.get(proposal) ?? notFound('proposal', proposal));
-//     }
+// Everything needed to write a controller. A typical command route:
+//   @Post(':proposal/ballot')
+//   @ForLinkedPersons()
+//   @Describes('Cast a ballot')
+//   @Rejects('VotingNotOpen', 'NotOnRoll')
+//   cast(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting) {
+//     return this.commands.run(command, acting);
 //   }
-//
-//   @Module(featureModule({ controllers: [ProposalController], handlers: [CastBallotHandler], views: [protocolStatus], processes: [closing] }))
-//   export class GovernanceModule {}
-//
+// A typical read:
+//   @Get(':proposal')
+//   @ForLinkedPersons()
+//   @Answers(ProposalRow)
+//   async one(@PathId('proposal') id: string, @Reading() at: Reading) {
+//     const { position, tables } = await this.views.read(view, at);
+//     return answer(position, tables.proposal.get(id) ?? notFound('proposal', id));
+//   }
 // Commands
-// - `@Command(CastBallot)`: body and path parameters merged into one validated instance. Path parameters are properties of
-//   the class with class-validator decorators like all others; a body that names one, or any unknown property, is 400.
-//   A property that only the service may set has no place in a class that a route takes.
-// - `@Acting() acting: Acting`: who acts (PersonId), for which party (`Biolithic-On-Behalf-Of`, checked against the log), the
-//   command id (from `Idempotency-Key`, required) and the position of `If-Match`. Where nobody is identified yet
-//   (`@Public()` routes) say who acts: `acting.as(person)`.
-// - `commands.run(command, acting)` gives the acknowledgement; return it as it is, or with more properties, as a class that extends
-//   `Acknowledgement` and is named by `@Answers`. Its events have their data: `ack.dataOf<InvitationIssued>('InvitationIssued')`. Commands
-//   answer 200. The position header comes of itself. It throws `Rejection`s, which become problem details.
+// - `@Command(Class)` merges the body and path parameters into one validated instance. Unknown properties, and path
+// parameters repeated in the body, get a 400. Never put a property that only the service may set in such a class.
+// - `@Acting()` gives the sender, the party they act for (`Biolithic-On-Behalf-Of`), the command id (from the required
+// `Idempotency-Key`) and the `If-Match` position. On a `@Public()` route, name the sender with `acting.as(person)`.
+// - `commands.run` returns an `Acknowledgement`, sent with status 200 and the position header. To add properties,
+// extend that class, name it in `@Answers`, and read events with `ack.dataOf(type)`. A thrown `Rejection` becomes a
+// problem response.
 // Reads
-// - `@Reading() at`: `asOf` (position or instant) and `waitFor`, resolved; hand it to `views.read(view, at)`.
-// - `@Listing(Filter) filter`: the rest of the query string, validated; `class Filter extends Paging` has `cursor` and `limit`.
-//   Query values are text: use `@Type(() => Number)` for numbers. Without `@Listing` a query property other than asOf and waitFor is 400.
-// - `return answer(position, body)` sets ETag and `Biolithic-Position`, and answers If-None-Match.
-//   A read that uses the clock returns `timedAnswer` instead.
-// - Response schemas: `@Answers(Class)` of a class with class-validator decorators, or `@Answers(rowOf(view.tables.lot, { state: { enum: STATES } }))`:
-//   what is in JSON columns, and which texts a column knows, is said here. In a schema, a class stands for its own.
-// - What is not open to every member: `await disclosures.record(viewer, 'claim', persons)` before it is answered, with those whose it is.
-// Access: every route carries exactly one of these; without one it is refused to everybody.
-// - `@Public()`; `@ForIdentified()` valid token, person need not be linked; `@ForLinkedPersons()`; `@ForRoles('auditor', …)` any of them; `@ForOperator()`.
-//   Deciders judge what a person may do; access only says who may knock.
-// Files: `@TakesFile()` on the route and `@FileContent() file: FileContent` for a streamed body of any media type.
-// Ports to inject by class: Views, Obligations (`await obligations.settled(ack.position)`), Secrets, Blobs, EvidenceLimit,
-// LogReader, ServiceClock, LocalIssuer, PublicUrl, Post. Import them from here as values, not types; plain interfaces in decorated
-// signatures (Viewer) need `import type`. ExampleCast is there in the example only: `@Optional() private readonly example?: ExampleCast`; so is
-// OpenIdIssuer, where people have their accounts with one. Names, Disclosures and Standing come from community/services.
+// - `@Reading()` parses `asOf` and `waitFor`. Pass the result to `views.read`.
+// - `@Listing(Filter)` validates the rest of the query; without it, other parameters get a 400. Extend `Paging` for
+// `cursor` and `limit`. Query values are text, so numbers need `@Type(() => Number)`.
+// - `answer(position, body)` sets ETag and `Biolithic-Position`, and handles If-None-Match. Use `timedAnswer` if the
+// read depends on the clock.
+// - `@Answers` takes a class with class-validator decorators, or `rowOf(table, columns)`, where you describe JSON
+// columns and enums. Add 'page' for a paged list.
+// - Before returning data that not every member may see, call `await disclosures.record(viewer, 'claim', persons)` with
+// the people it concerns.
+// Access
+// - Every route needs exactly one of `@Public()`, `@ForIdentified()`, `@ForLinkedPersons()`, `@ForRoles(…)` and
+// `@ForOperator()`, or it is closed to everybody. These control who may call a route; deciders control what a person
+// may do.
+// Files
+// - Use `@TakesFile()` with a `@FileContent()` parameter to stream a body of any media type.
+// Injection
+// - Inject Views, Obligations, Secrets, Blobs, EvidenceLimit, LogReader, ServiceClock, LocalIssuer, PublicUrl and Post
+// by class, and import them as values. Interfaces in decorated signatures, such as Viewer, need `import type`.
+// - ExampleCast and OpenIdIssuer are not always provided, so inject them with `@Optional()`. Names, Disclosures and
+// Standing come from the community module.
 export {
   type Access,
   ForCrowds,

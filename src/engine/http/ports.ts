@@ -22,16 +22,17 @@ export abstract class Views {
   abstract read<T extends Tables>(view: View<T>, at?: ReadAt): Promise<Snapshot<T>>;
 }
 
-/** Answers from the log alone, off the threads that serve; see `Inquiries` in the runtime. */
+/** Runs inquiries over the log in worker threads; see `Inquiries` in the runtime. */
 export abstract class Inquiries {
   abstract answer<A, R>(inquiry: Inquiry<A, R>, asked: A, asking: Asking): Promise<R>;
 }
 
-/** What the service owes itself. */
+/** The commands that the service has scheduled for itself. */
 export abstract class Obligations {
   /**
-   * Waits until what a position gave rise to and is due has been carried out, chains included: before an answer that rests
-   * on it. Gives what was not, refused or late.
+   * Waits for the due obligations opened up to `position`, and their follow-ups. Call it before a response that depends
+   * on them.
+   * @returns those that were refused or did not finish in time
    */
   abstract settled(position: number, within?: number): Promise<readonly OpenObligation[]>;
 }
@@ -54,7 +55,7 @@ export abstract class Blobs implements BlobsPort {
 export abstract class LogReader implements Omit<LogReaderPort, 'close' | 'readOf' | 'readFacts'> {
   /** For workers that open their own reader. */
   abstract readonly location: LogLocation;
-  /** Settles when reads see what any replica has acknowledged. */
+  /** Resolves once reads see everything that any replica has acknowledged. */
   abstract catchUp(): Promise<void>;
   abstract head(): ReturnType<LogReaderPort['head']>;
   abstract streamHead(stream: string): ReturnType<LogReaderPort['streamHead']>;
@@ -66,7 +67,7 @@ export abstract class LogReader implements Omit<LogReaderPort, 'close' | 'readOf
   abstract chainAt(position: number): string | undefined;
 }
 
-/** Log time of the event at a position, ms. */
+/** Returns a function that gives the log time at a position, in ms. */
 export const timeOfPosition =
   (log: Pick<LogReaderPort, 'readAll'>) =>
   (position: number): number =>
@@ -78,35 +79,37 @@ export abstract class ServiceClock implements Clock {
   abstract readonly kind: 'system' | 'simulated';
 }
 
-/** Where people reach the service: a URL without a slash at the end. */
+/** The service's public URL, without a trailing slash. */
 export abstract class PublicUrl {
   abstract readonly url: string;
 }
 
-/** Somebody whom visitors of the example can be. */
+/** A person that visitors to the example can sign in as. */
 export interface ExamplePart {
   readonly key: 'steward' | 'member' | 'keeper' | 'guardian' | 'arbiter' | 'chronicler' | 'outsider';
-  /** PersonId. */
+  /** The person's id. */
   readonly person: string;
   readonly name: string;
-  /** PartyId of whom they act for, if there is one to show. */
+  /** The id of the party that they act for, if any. */
   readonly party?: string;
 }
 
-/** The people of the example whom visitors can be. Provided in the example only. */
+/** The people that visitors can sign in as. Provided only in the example. */
 export abstract class ExampleCast {
   abstract readonly cast: readonly ExamplePart[];
 }
 
-/** Letters that somebody asks for, and that are sent now or not at all. What the service owes people to be told goes its own way. */
+/**
+ * Sends mail that somebody has just requested, immediately and without retries. Notices are sent by a process instead.
+ */
 export abstract class Post {
-  /** `file`: letters are written into a directory, and reach nobody. */
+  /** With `file`, letters are only written to a directory and reach nobody. */
   abstract readonly means: Mail['kind'];
   /** @throws MailUnavailable when no letter can be sent now */
   abstract send(letter: Letter): Promise<Delivery>;
 }
 
-/** Provided for a real community on a local log: a cluster is backed up by its own means. */
+/** Provided only for a real community on a local log. A cluster has its own backups. */
 export abstract class Backups {
   /** When the last full backup was made, if there is one on record. */
   abstract last(): Promise<Instant | undefined>;

@@ -2,7 +2,7 @@
 import { createHash, hash, type Hash } from 'node:crypto';
 import canonicalize from 'canonicalize';
 
-/** @throws TypeError for what JSON cannot say (NaN, infinities, functions, lone surrogates). */
+/** @throws TypeError for values that JSON cannot represent: NaN, infinities, functions and lone surrogates */
 export function canonicalJson(value: unknown): string {
   const text = canonicalize(value);
   if (text === undefined) throw new TypeError('the value has no JSON form');
@@ -16,7 +16,7 @@ const BLOCK_BYTES = 64;
 const DIGEST_BYTES = 32;
 
 interface KeyPads {
-  /** SHA-256 that has taken in key ⊕ ipad. */
+  /** A SHA-256 state that has already been fed key ⊕ ipad. */
   readonly inner: Hash;
   /** key ⊕ opad, with room for the inner digest. */
   readonly outer: Buffer;
@@ -39,7 +39,10 @@ function padsOf(key: Uint8Array): KeyPads {
   return pads;
 }
 
-/** HMAC-SHA-256 (RFC 2104) of a text, in base64url or hexadecimal, as `createHmac` gives it, at a tenth of its cost. A key is not to be changed in place. */
+/**
+ * HMAC-SHA-256 (RFC 2104) of a text. Gives the same result as `createHmac` at a tenth of the cost. Its pads are cached,
+ * so never mutate a key.
+ */
 export function hmacOf(key: Uint8Array, text: string, encoding: 'base64url' | 'hex'): string {
   const { inner, outer } = padsOf(key);
   inner.copy().update(text).digest().copy(outer, BLOCK_BYTES);

@@ -1,9 +1,9 @@
-// Clock: injected wherever time matters; nothing else may read the time.
+// Clocks and timestamps. Code that needs the time is given a `Clock`, and never reads the system time directly.
 
 /** Canonical RFC 3339 instant in UTC with milliseconds; such strings sort by time. */
 export type Instant = string;
 
-/** An RFC 3339 instant as requests state it: with its offset from UTC, and always readable by `msOf`. */
+/** Matches an RFC 3339 instant in a request. It must have a UTC offset, and `msOf` can parse every match. */
 export const INSTANT =
   /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-3]):[0-5]\d:[0-5]\d(\.\d{1,9})?(Z|[+-]([01]\d|2[0-3]):[0-5]\d)$/;
 
@@ -24,7 +24,7 @@ export const systemClock: Clock = {
 /** A clock that only moves when told to. */
 export class SimulatedClock implements Clock {
   readonly kind = 'simulated';
-  /** Whether it stands still meanwhile. */
+  /** Whether the clock stands still between moves. */
   readonly stands: boolean = true;
   private time: number;
 
@@ -48,7 +48,7 @@ export class SimulatedClock implements Clock {
   }
 }
 
-/** A simulated clock that goes on by itself from where a story has ended. It can be moved forward besides. */
+/** A simulated clock that keeps running from the time at which the story ended. It can also be moved forward. */
 export class StoryClock extends SimulatedClock {
   override readonly stands = false;
   private readonly started = systemClock.monotonic();
@@ -61,7 +61,7 @@ export class StoryClock extends SimulatedClock {
     return this.now();
   }
 
-  /** Where it has got there by itself in the meantime, it goes on. */
+  /** Does nothing if the clock has already passed that time. */
   override advanceTo(instant: Instant | number): void {
     const to = typeof instant === 'number' ? instant : msOf(instant);
     super.advanceTo(Math.max(to - this.passed(), super.now()));
@@ -77,7 +77,8 @@ const YEAR_10000 = 253_402_300_800_000;
 const ENDINGS = Array.from({ length: 1_000 }, (_, ms) => `${String(ms).padStart(3, '0')}Z`);
 const SECONDS = Array.from({ length: 60 }, (_, s) => `${String(s).padStart(2, '0')}.`);
 
-// Events come in order of time, and each is written and read several times: most instants share their minute with the one before.
+// Caches the last formatted minute. Events arrive in time order, so most timestamps share their minute with the
+// previous one.
 let minute = 0;
 let ofMinute = '1970-01-01T00:00:';
 
@@ -94,7 +95,7 @@ export function instantOf(ms: number): Instant {
 
 const LAST_INSTANT = 8_640_000_000_000_000;
 
-/** NaN for a text that is no instant. */
+/** Parses a timestamp to ms. Returns NaN if the text is not one. */
 export function readInstant(text: string): number {
   if (text.length === 24 && text.startsWith(ofMinute)) {
     const [tens, ones] = [text.charCodeAt(17) - 48, text.charCodeAt(18) - 48];
@@ -110,7 +111,7 @@ export function readInstant(text: string): number {
 
 const isDigit = (n: number): boolean => n >= 0 && n <= 9;
 
-/** @throws RangeError for a text that is no instant. */
+/** Parses a timestamp to ms. @throws RangeError if the text is not one */
 export function msOf(instant: Instant): number {
   const ms = readInstant(instant);
   if (Number.isNaN(ms)) throw new RangeError(`not an instant: ${instant}`);

@@ -1,26 +1,27 @@
-// Decider: decisions and fold of one stream, as pure functions.
+// A decider holds one kind of stream's rules as pure functions: decisions that turn commands into events, and a fold
+// that turns events into state.
 import type { Event, Recorded } from './event.ts';
 import type { Rejection } from './rejection.ts';
 
-/** A command by class name and body: who owes it need not know its class. */
+/** A command given by class name and body, so that a process can request it without importing the class. */
 export interface OwedCommand {
   readonly command: string;
   readonly body: object;
 }
 
-/** Such a command, checked against its class: `owes<ClosePolls>('ClosePolls', { proposal })`. */
+/** Builds a `NamedCommand`, type-checked against its class: `commandToRun<ClosePolls>('ClosePolls', { proposal })`. */
 export const owes = <C extends object>(command: string, body: C): OwedCommand => ({ command, body });
 
-/** What the service does on another stream before events are appended. */
+/** A command that the service must run on another stream before a decision's events can be appended. */
 export interface Preparation {
   readonly command: OwedCommand;
-  /** The refusal, where it cannot be done. */
+  /** The rejection to give if that command is refused. */
   readonly orElse: Rejection;
 }
 
-/** Outcome of a decision: events to append, or a refusal, which may leave a record of its own. */
+/** The outcome of a decision: events to append, or a refusal, optionally with events that record it. */
 export type Decision<E extends Event> =
-  /** `first`: when that is done, it is decided anew. */
+  /** If `first` is set, the service runs that command and then decides this one again. */
   | { readonly accepted: true; readonly events: readonly E[]; readonly first?: Preparation }
   | { readonly accepted: false; readonly rejection: Rejection; readonly record: readonly Event[] };
 
@@ -28,35 +29,39 @@ export function accept<E extends Event>(...events: readonly E[]): Decision<E> {
   return { accepted: true, events };
 }
 
-/** Refuses; `record` (say a siphon attempt) goes to a stream of its own before the reply. */
+/**
+ * Refuses the command. Any `record` events, such as a siphon attempt, are appended to their own stream before the
+ * reply.
+ */
 export function refuse(rejection: Rejection, ...record: readonly Event[]): Decision<never> {
   return { accepted: false, rejection, record };
 }
 
-/** Accepts once something else has been done: a reservation, say. The service does it, and decides anew, on what stands then. */
+/**
+ * Accepts only after another command, such as a reservation, has succeeded. The service runs that command, then decides
+ * again on the new state.
+ */
 export function acceptAfter<E extends Event>(first: Preparation, ...events: readonly E[]): Decision<E> {
   return { accepted: true, events, first };
 }
 
 /** Who acts, when, and under which command: the part of the context that every decision gets. */
 export interface Act {
-  /** PersonId of who acts, or `SYSTEM_ACTOR`. */
+  /** The id of the acting person, or `SYSTEM_ACTOR`. */
   readonly actor: string;
   readonly onBehalfOf?: string;
   readonly commandId: string;
-  /** The injected clock's reading, as a canonical RFC 3339 instant in UTC. */
+  /** The current time from the injected clock, as an RFC 3339 instant in UTC. */
   readonly now: string;
-  /**
-   * It is only asked what would come of it. A decision does not look at this, but to refuse an answer that must not be had in advance.
-   */
+  /** Set in a dry run. A decision should check it only to refuse a result that nobody may learn in advance. */
   readonly rehearsed?: true;
   /** A new entity id, derived from the command id: the same for every attempt of the same command. */
   readonly newId: (label?: string) => string;
 }
 
 /**
- * One decision. `command` is a validated command, `state` the fold of the command's stream,
- * `context` what was folded from other streams (all guarded) or read as a closed set, with the act.
+ * Decides one validated command. `state` is the folded state of the command's stream. `context` holds the `Act` and
+ * whatever the command's binding loaded from other streams or views.
  */
 export type Decide<C, E extends Event, S, X> = (command: C, state: S, context: X & Act) => Decision<E>;
 
@@ -66,20 +71,20 @@ export interface Decider<E extends Event, S, D extends Record<string, Decide<nev
   readonly initial: S;
   /** Decisions by the name of the command class. */
   readonly decide: D;
-  /** Pure and total for the stream's events; events of other types leave the state as it is. */
+  /** Applies one event to the state. Must be pure, handle every event of the stream, and ignore other event types. */
   readonly evolve: Evolve<E, S>;
 }
 
 export type Evolve<E extends Event, S> = (state: S, event: Recorded<E>) => S;
 
-/** The fold alone: what a decider of another stream may load as context. */
+/** A decider's fold without its decisions. Commands on other streams load it as context. */
 export interface Fold<E extends Event, S> {
   readonly name: string;
   readonly initial: S;
   readonly evolve: Evolve<E, S>;
 }
 
-/** Gives a decider its types: `decider<BallotEvent, Ballot>()({ name, initial, decide: { CastBallot(…) {…} }, evolve })`. */
+/** Defines a decider: `decider<BallotEvent, Ballot>()({ name, initial, decide: { CastBallot(…) {…} }, evolve })`. */
 export function decider<E extends Event, S>() {
   return <const D extends Record<string, Decide<never, E, S, never>>>(definition: Decider<E, S, D>): Decider<E, S, D> =>
     definition;

@@ -1,31 +1,32 @@
-// Events: plain typed objects. The code name (`type`) is free to change; the wire name is chosen once and versioned.
+// Events are plain typed objects. The name in code (`type`) may change, but the wire name stored in the log is fixed
+// and versioned.
 
-/** A fact as a decision states it, before it has a place in the log. `data` is plain JSON. */
+/** An event as a decision returns it, before it is stored. `data` is plain JSON. */
 export interface Event<Type extends string = string, Data = unknown> {
   readonly type: Type;
   readonly data: Data;
 }
 
-/** Where an event stands in the log, and who caused it. */
+/** An event's place in the log, and who caused it. */
 export interface Place {
   /** Place in the order of all events: 1, 2, 3, … without gaps. */
   readonly position: number;
   readonly stream: string;
-  /** Place in its stream, from 0. Exact expected revisions refer to it. */
+  /** The event's number within its stream, from 0. An append's expected revision refers to this. */
   readonly revision: number;
   /** Log time in ms since 1970-01-01T00:00:00Z: the running maximum of the recorded times. */
   readonly time: number;
   readonly commandId: string;
   /** The person (or `SYSTEM_ACTOR`) who acted. */
   readonly actor: string;
-  /** The party in whose name the actor acted, where it is another. */
+  /** The party that the actor acted for, if any. */
   readonly onBehalfOf?: string;
 }
 
-/** An event with its place: what folds and views see. Void events never get here. */
+/** A stored event as folds and views see it. They never see void events. */
 export type Recorded<E extends Event = Event> = E extends Event ? E & Place : never;
 
-/** Whom an event or a row may be shown to, besides auditors, who may read everything. */
+/** Who may see an event or a row. Auditors may always see everything. */
 export type Audience =
   | 'public'
   /** Members in good standing. */
@@ -34,18 +35,18 @@ export type Audience =
   | { readonly party: string }
   | { readonly person: string };
 
-/** One declared audience, several, or a function of the event's data. */
+/** Who may see an event type: a fixed audience, or a function of the event's data. */
 export type Visibility<Data> = 'public' | 'community' | 'officers' | ((data: Data) => readonly Audience[]);
 
 export interface EventDescription<Data> {
   /** `<module>.<what-happened>.v<n>`, never changed once released. */
   readonly wire: string;
   readonly visibility: Visibility<Data>;
-  /** Properties of the data that nobody is told, auditors neither: the service alone needs them. */
+  /** Properties that only the service uses. They are hidden from everybody, including auditors. */
   readonly withheld?: readonly (keyof Data & string)[];
-  /** Streams whose folds see it, whichever stream it is appended to. The command's binding has to load each of them. */
+  /** Other streams whose folds also see this event. The command's binding must load each of them. */
   readonly touches?: (data: Data) => readonly string[];
-  /** Older wire names, each with the step that turns its data into today's. */
+  /** Older wire names, each with a function that converts its data to the current form. */
   readonly upcasters?: Readonly<Record<string, (data: never) => Data>>;
 }
 
@@ -65,7 +66,7 @@ interface Decoding {
   readonly upcast?: (data: never) => unknown;
 }
 
-/** Every event type of the service: the one place where wire names become code names and back. */
+/** Knows every event type, and is the only place that translates between wire names and names in code. */
 export class EventCatalogue {
   private readonly byType = new Map<string, EventDescription<never>>();
   private readonly byWire = new Map<string, Decoding>();
@@ -104,7 +105,7 @@ export class EventCatalogue {
     return visibility === 'officers' ? [{ role: 'steward' }, { role: 'guardian' }] : [visibility];
   }
 
-  /** What of an event's data may be told to those who may see it. */
+  /** An event's data without its `withheld` properties. */
   toldOf({ type, data }: Event): unknown {
     const { withheld } = this.describe(type);
     return withheld

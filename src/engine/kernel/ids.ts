@@ -1,7 +1,7 @@
-// Ids: opaque, and derived wherever they can be, so that a resent command meets its own past.
+// Opaque ids. They are derived instead of random wherever possible, so that a resent command gets the same ids again.
 import { hash } from 'node:crypto';
 
-/** Actor of commands that the service owes itself (obligations). */
+/** The actor of commands that the service sends itself. */
 export const SYSTEM_ACTOR = 'system';
 
 const HTTP_COMMANDS = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b01';
@@ -22,21 +22,26 @@ function v5(name: string, namespace: string): string {
 
 const SEPARATOR = '\u001f';
 
-/** Command id of a request: v5 over actor and Idempotency-Key, so a key belongs to who sent it. */
+/**
+ * A request's command id: a UUID v5 of the actor and the Idempotency-Key, so that different people's keys never
+ * collide.
+ */
 export const commandIdOfRequest = (actor: string, idempotencyKey: string): string =>
   v5(actor + SEPARATOR + idempotencyKey, HTTP_COMMANDS);
 
-/** Command id of an obligation, in a namespace that no request can reach. */
+/** An obligation's command id. It has its own UUID namespace, so no request can produce the same id. */
 export const commandIdOfObligation = (process: string, key: string, openedAt: number): string =>
   v5([process, key, openedAt].join(SEPARATOR), OBLIGATIONS);
 
-/** PersonId of an identity: v5 over issuer and subject. */
+/** A person's id: a UUID v5 of their token's issuer and subject. */
 export const personIdOf = (issuer: string, subject: string): string => v5(issuer + SEPARATOR + subject, PERSONS);
 
 /** A new entity's id, derived from the command that makes it. */
 export const derivedId = (commandId: string, label = ''): string => v5(`entity${SEPARATOR}${label}`, commandId);
 
-/** Event id: v5 over command, attempt and index. Attempt = number of void attempts of the command in the log. */
+/**
+ * An event's id: a UUID v5 of the command id, attempt and index. `attempt` counts the command's earlier void attempts.
+ */
 export const eventIdOf = (commandId: string, attempt: number, index: number): string =>
   v5(`event${SEPARATOR}${attempt}${SEPARATOR}${index}`, commandId);
 

@@ -1,7 +1,7 @@
-// Instants as people say them where they live.
+// Formats times in a local time zone and language.
 import { msOf, type Instant } from './clock.ts';
 
-/** Day and time in a zone (IANA name) and a language (BCP 47); in English where the language is none. */
+/** Formats a date and time for an IANA zone and a BCP 47 language. Falls back to English if the language is invalid. */
 export function localTime(at: Instant, timeZone: string, language: string): string {
   const key = `${timeZone} ${language}`;
   const format = formats.get(key) ?? formatOf(timeZone, language);
@@ -10,7 +10,7 @@ export function localTime(at: Instant, timeZone: string, language: string): stri
   return format.format(msOf(at));
 }
 
-/** A format takes much longer to make than to use, and a vote is announced to many. */
+/** Formatters are cached because they are slow to create, and announcing a vote formats a time for every voter. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 const KEPT = 100;
 

@@ -6,7 +6,7 @@ const NODE = Buffer.of(1);
 
 export const HASH_BYTES = 32;
 
-/** Going through a string takes the result from the shared buffer pool, which is twice as fast as allocating it. */
+/** Converting through a string allocates the result from Node's shared buffer pool, which is twice as fast. */
 export const sha256 = (...parts: readonly Uint8Array[]): Buffer =>
   Buffer.from(hash('sha256', Buffer.concat(parts), 'binary'), 'binary');
 

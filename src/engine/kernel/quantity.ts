@@ -28,7 +28,7 @@ const BASE: Record<Dimension, Unit> = { mass: 'KGM', volume: 'LTR', count: 'H87'
 /** At most 15 digits before and 9 after the point: amounts of any unit convert and add up exactly. */
 export const AMOUNT = /^(0|[1-9][0-9]{0,14})(\.[0-9]{1,9})?$/;
 
-/** Zeros at the end of a fraction: people may type them, but no result has them. */
+/** Matches trailing zeros after the decimal point. Input may have them, but results never do. */
 const PADDED = /\.\d*0$/;
 
 const Exact = Decimal.clone({ precision: 200, toExpNeg: -9e15, toExpPos: 9e15 });
@@ -66,7 +66,7 @@ export function convert(from: Quantity, unit: Unit): Quantity {
 /** The same quantity in its dimension's base unit: KGM, LTR or H87. */
 export const inBaseUnit = (q: Quantity): Quantity => convert(q, BASE[dimensionOf(q.unit)]);
 
-/** In kilograms; undefined for what has no mass: none is assumed. */
+/** Converts to kilograms. Returns undefined for a volume or a count, whose mass is never guessed. */
 export const massOf = (q: Quantity): Quantity | undefined =>
   dimensionOf(q.unit) === 'mass' ? inBaseUnit(q) : undefined;
 
@@ -107,13 +107,13 @@ export function negated(q: Quantity): Quantity {
   return { amount: amount.startsWith('-') ? amount.slice(1) : `-${amount}`, unit };
 }
 
-/** As much of a quantity as `part` is of `whole`, rounded down to a billionth of its unit. @throws UnitsDoNotAgree */
+/** Computes q × part / whole, rounded down to a billionth of the unit. @throws UnitsDoNotAgree */
 export function inProportion(q: Quantity, part: Quantity, whole: Quantity): Quantity {
   const exact = new Exact(q.amount).times(convert(part, whole.unit).amount).div(whole.amount);
   return { amount: exact.toDecimalPlaces(9, Decimal.ROUND_DOWN).toFixed(), unit: q.unit };
 }
 
-/** The quantity in a view's row, whose columns are plain text. */
+/** Reads a quantity from a view's row, whose columns are plain text. */
 export const quantityOf = ({ amount, unit }: Record<keyof Quantity, string>): Quantity => ({
   amount,
   unit: unit as Unit,

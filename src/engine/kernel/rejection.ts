@@ -2,7 +2,7 @@
 
 export type Details = Readonly<Record<string, unknown>>;
 
-/** A refusal with a name. Thrown at the edge, returned as a value by deciders. */
+/** A named refusal. Deciders return it as a value, and the HTTP layer throws it. */
 export class Rejection extends Error {
   /** The rejection's name, the last part of its problem type. */
   override readonly name: string;
@@ -10,9 +10,9 @@ export class Rejection extends Error {
   readonly status: number;
   /** Why it was refused and what to do now, in full sentences. */
   readonly rule: string;
-  /** Facts of the case: plain JSON. */
+  /** Plain JSON with the specifics of this refusal. */
   readonly details: Details;
-  /** Position of the record that the refusal left in the log; absent for one that left none. */
+  /** The log position at which the refusal was recorded, if it was. */
   readonly recordedAt?: number;
 
   constructor(name: string, status: number, reason: string, rule: string, details: Details = {}, recordedAt?: number) {
@@ -24,7 +24,7 @@ export class Rejection extends Error {
     if (recordedAt !== undefined) this.recordedAt = recordedAt;
   }
 
-  /** The same refusal, on record at a position. */
+  /** Copies the rejection, adding the log position at which it was recorded. */
   recorded(position: number): Rejection {
     return new Rejection(this.name, this.status, this.message, this.rule, this.details, position);
   }
@@ -53,9 +53,9 @@ export type Rejections<D> = { readonly [Name in keyof D]: (details?: Details) =>
 const declared = new Map<string, RejectionDeclaration>();
 
 /**
- * Declares named rejections next to the rule: `{ VotingNotOpen: [409, reason, rule] }`. Pages show both texts.
- * `reason` says what happened, starting in lower case and without a full stop. `rule` says why, and what the person can do now.
- * Translations go in `pages/words/<language>/refusals`.
+ * Declares rejections: `{ VotingNotOpen: [409, reason, rule] }`. Pages show both texts, so both need translating.
+ * `reason` says what happened, starting in lower case and without a full stop. `rule` says why, and what the person can
+ * do now.
  */
 export function defineRejections<const D extends Record<string, RejectionDeclaration>>(declarations: D): Rejections<D> {
   const made: Record<string, (details?: Details) => Rejection> = {};

@@ -1,7 +1,7 @@
 // Codes that only the holder of a key can make, for cookies and links.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
-/** Purpose of the service-wide key that cookies and links are made with. */
+/** The name of the service-wide key that signs cookies and links. */
 export const SIGN_IN_KEY = 'sign-in';
 
 export const signedCode = (key: Uint8Array, ...parts: readonly string[]): string =>

@@ -1,4 +1,4 @@
-// Two times that readers mistake: one in the hour that comes twice when clocks go back, and a deadline at midnight.
+// Formats two easily misread times: one in the hour that repeats when clocks go back, and a deadline at midnight.
 import { instantOf, msOf, type Instant } from './clock.ts';
 import { localTime } from './local-time.ts';
 
@@ -15,27 +15,27 @@ function offsetAt(ms: number, timeZone: string): { readonly text: string; readon
   return { text, ms: (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE };
 }
 
-/** ` UTC+02:00`, to follow a time that local clocks show twice; empty for any other time. */
+/** Returns a suffix such as ` UTC+02:00` for a local time that occurs twice, and '' for any other time. */
 export function offsetIfAmbiguous(ms: number, timeZone: string): string {
   const setBack = offsetAt(ms - DAY, timeZone).ms - offsetAt(ms + DAY, timeZone).ms;
   if (setBack <= 0 || offsetAt(ms - setBack, timeZone).ms === offsetAt(ms + setBack, timeZone).ms) return '';
   return ` UTC${offsetAt(ms, timeZone).text}`;
 }
 
-/** For a deadline in the first minute of a local day: a moment of the day that it ends. */
+/** If a deadline is at local midnight, returns a time in the day that it ends. Otherwise returns undefined. */
 export function dayEndedBy(ms: number, timeZone: string): number | undefined {
   const dayOf = (at: number): number => Math.floor((at + offsetAt(at, timeZone).ms) / DAY);
   return dayOf(ms - MINUTE) < dayOf(ms) ? ms - MINUTE : undefined;
 }
 
-/** The day and time at which something happens or begins. */
+/** Formats the date and time at which something happens or begins. */
 export const timeInWords = (at: Instant, timeZone: string, language: string): string =>
   localTime(at, timeZone, language) + offsetIfAmbiguous(msOf(at), timeZone);
 
-/** The day and time at which something ends. Midnight is 24:00 of the day before, so that nobody comes a day late. */
+/** Formats a deadline. Midnight is shown as 24:00 on the day before, so that nobody comes a day late. */
 export function deadlineInWords(at: Instant, timeZone: string, language: string): string {
   const lastDay = dayEndedBy(msOf(at), timeZone);
   if (lastDay === undefined) return timeInWords(at, timeZone, language);
-  // Intl has no 24:00: it takes the place of `23:59` or `11:59 PM`.
+  // Intl cannot format 24:00, so replace `23:59` or `11:59 PM` with it.
   return localTime(instantOf(lastDay), timeZone, language).replace(/\d\d[:.]59\D*$/, '24:00');
 }

@@ -6,25 +6,25 @@ import type { Audience } from './event.ts';
 export const OPERATOR = 'operator';
 
 /**
- * member: votes · steward: admits proposals, convenes · keeper: moves material · guardian: vetoes · chronicler: tells ·
- * auditor: reads all · arbiter: settles disputes.
+ * Members vote, stewards admit proposals and convene sessions, keepers move material, guardians veto, chroniclers
+ * publish stories, auditors read everything, and arbiters settle disputes.
  */
 export const ROLES = ['member', 'steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'] as const;
 export type Role = (typeof ROLES)[number];
 
 export interface Viewer {
-  /** Absent = the public. */
+  /** Omitted for an anonymous visitor. */
   readonly person?: string;
-  /** Known to this community by an accepted invitation. */
+  /** Whether the person has accepted an invitation to this community. */
   readonly linked: boolean;
   readonly member: boolean;
   readonly roles: readonly Role[];
   /**
-   * PartyIds that the person represents now, the community itself for a keeper among them. A member is also a party by its own
-   * PersonId; that is not listed.
+   * The ids of the parties that the person currently represents. For a keeper this includes the community itself. A
+   * member is also a party under their own person id, which is not listed.
    */
   readonly parties: readonly string[];
-  /** When the first of these terms ends: from then on the viewer is another one. Absent where none does. */
+  /** When the first of these roles or mandates expires, if any does. The viewer must then be worked out again. */
   readonly until?: Instant;
 }
 

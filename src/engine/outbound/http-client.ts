@@ -1,4 +1,4 @@
-// Node's HTTP client for an address. Loaded when first used: importing it would slow down the start of every thread and command.
+// Picks Node's http or https client for a URL. It is loaded on first use, to keep threads and commands quick to start.
 import type * as http from 'node:http';
 
 export const clientFor = ({ protocol }: URL): Pick<typeof http, 'get' | 'request'> =>

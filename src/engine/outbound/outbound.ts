@@ -1,4 +1,5 @@
-// Reads from another community's service. It follows no redirect, and limits where it connects, how long and how much.
+// An HTTP client for reading other communities' services. It follows no redirects, and limits addresses, time and
+// response size.
 import type { Agent, IncomingMessage } from 'node:http';
 import type { LookupFunction } from 'node:net';
 import { Rejection } from '#kernel';
@@ -7,7 +8,7 @@ import { isPublicHttps, isRefusedAddress, publicAgent } from './public-address.t
 import { outboundRejections } from './rejections.ts';
 
 const MOST_BYTES = 512 * 1024;
-/** For a whole request, from looking up the name to the last byte. In ms. */
+/** The timeout for a whole request, from the DNS lookup to the last byte, in ms. */
 const PATIENCE = 10_000;
 
 export interface OutboundSettings {
@@ -23,7 +24,7 @@ export interface Reply {
   readonly text: string;
 }
 
-/** An address as people type it: `https://` may be left out. @throws Rejection NotAWebAddress */
+/** Parses a URL that somebody typed, where `https://` is optional. @throws Rejection NotAWebAddress */
 export function webAddress(typed: string): URL {
   const text = typed.trim();
   const url = /\s/.test(text) ? null : URL.parse(text.includes('://') ? text : `https://${text}`);
@@ -41,7 +42,7 @@ export class Outbound {
     this.settings = settings;
   }
 
-  /** The body of a 200 answer. Nothing about its shape has been checked. */
+  /** Fetches the JSON body of a 200 response. The caller must validate its shape. */
   async json(address: string): Promise<unknown> {
     const { status, text } = await this.get(address);
     if (status !== 200) throw outboundRejections[status >= 500 ? 'SiteNotReached' : 'SiteNotUnderstood']({ status });
@@ -52,7 +53,7 @@ export class Outbound {
     }
   }
 
-  /** Any answer but a redirect. */
+  /** Returns a response of any status, but throws on a redirect. */
   async get(address: string): Promise<Reply> {
     const url = webAddress(address);
     const agent = await this.agentFor(url);
@@ -74,7 +75,7 @@ export class Outbound {
     }
   }
 
-  /** Gives up on every request, so that no other site can delay a shutdown. */
+  /** Aborts all requests, so that no other site can delay a shutdown. */
   close(): void {
     this.closing.abort();
   }
@@ -83,11 +84,12 @@ export class Outbound {
     return this.closing.signal.aborted;
   }
 
-  /** Plain HTTP can be altered on the way, so it is only for an IP address that the operator has listed. */
+  /** Plain HTTP can be tampered with, so it is allowed only for IP addresses that the operator has listed. */
   private async agentFor({ protocol, hostname, href }: URL): Promise<Agent | false> {
     const { permitted, isExample, lookup } = this.settings;
     if (isExample) throw outboundRejections.ExampleContactsNobody();
-    // A stray word or a local name is not even looked up, unless it could lead to an address that the operator has listed.
+    // Refuse single words and local names without a DNS lookup, unless they might resolve to an address that the
+    // operator has listed.
     if (permitted.length === 0 && !isPublicHttps(href)) throw outboundRejections.AddressNotPublic();
     if (protocol === 'https:') return publicAgent(lookup, permitted);
     if (permitted.includes(hostname.replace(/^\[|\]$/g, ''))) return false;

@@ -1,10 +1,10 @@
-// Tells public addresses from private ones, by their text and again when connecting.
+// Distinguishes public addresses from private ones, first by the URL's text and again when connecting.
 import type { Agent } from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 
 const LOCAL_NAME = /\.(localhost|localdomain|local|internal|lan|home|arpa)$/;
 
-/** By the text alone. Public services have names, so every IP address is refused, in any notation. */
+/** Checks only the URL's text. Public services have host names, so IP addresses are refused in any notation. */
 export function isPublicHttps(endpoint: string): boolean {
   const url = URL.parse(endpoint);
   if (url?.protocol !== 'https:' || url.username !== '' || url.password !== '') return false;
@@ -23,5 +23,5 @@ export async function publicAgent(lookup?: LookupFunction, permitted: readonly s
   });
 }
 
-/** The agent's refusals have no code of their own. */
+/** The agent's errors have no code, so they are recognised by their message. */
 export const isRefusedAddress = ({ message }: Error): boolean => /^DNS lookup .* is not allowed/.test(message);

@@ -1,11 +1,11 @@
-// The answer to an accepted command: made when it is appended, and made again, equal, from the log.
+// The response to an accepted command. A resent command gets the same response, rebuilt from the log.
 import type { CommandTrace, StoredEvent } from '#event-log';
 import { instantOf, Rejection, type EventCatalogue, type Instant, type RejectionJson } from '#kernel';
 
 export interface AcknowledgedEvent {
-  /** Code name. */
+  /** The event's name in code, not its name in the log. */
   readonly type: string;
-  /** As the event holds it: not yet filtered by who asks. */
+  /** The event's full data, not yet filtered for the viewer. */
   readonly data: unknown;
   readonly position: number;
 }
@@ -13,19 +13,19 @@ export interface AcknowledgedEvent {
 export interface Acknowledgement {
   readonly commandId: string;
   readonly stream: string;
-  /** Of the command's last event in its stream. */
+  /** Stream revision of the command's last event. */
   readonly revision: number;
-  /** Of the command's last event in the log. */
+  /** Log position of the command's last event. */
   readonly position: number;
   /** Log time of the last event. */
   readonly time: Instant;
-  /** At least one. */
+  /** Never empty. */
   readonly events: readonly AcknowledgedEvent[];
 }
 
-/** What the log remembers of a command. */
+/** Whether a command is already in the log, and if so, its events. */
 export type Remembered =
-  /** Never seen, or all its attempts are void: `attempt` is the next one's number. */
+  /** The command is new, or all its attempts were void. `attempt` is the number to use next. */
   | { readonly inEffect: false; readonly attempt: number }
   | { readonly inEffect: true; readonly events: readonly [StoredEvent, ...StoredEvent[]] };
 
@@ -36,7 +36,10 @@ export function rememberedIn(trace: CommandTrace | undefined): Remembered {
   return { inEffect: false, attempt: Math.max(-1, ...trace.events.map(({ attempt }) => attempt)) + 1 };
 }
 
-/** The answer that the command got when it was appended. @throws Rejection the refusal whose record the events are */
+/**
+ * Rebuilds a command's original response from its stored events.
+ * @throws Rejection the original rejection, if the events record a refusal
+ */
 export function answerFrom(
   catalogue: EventCatalogue,
   events: readonly [StoredEvent, ...StoredEvent[]],

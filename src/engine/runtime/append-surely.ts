@@ -1,24 +1,24 @@
-// Appending through a log that may lose its reply: the very same request is sent again until the outcome is known.
+// Appends with retries. If the log's reply is lost, the same request is resent until the outcome is known.
 import { CommandAlreadyAppended, LogUnavailable, type Appended, type AppendRequest, type EventLog } from '#event-log';
 import { rememberedIn } from './acknowledgement.ts';
 import { runtimeRejections } from './rejections.ts';
 
-/** Between two sendings, in ms: about four seconds in all. */
+/** Delays between retries, in ms. They add up to about four seconds. */
 const PAUSES = [10, 50, 200, 500, 1_000, 2_000];
-/** How long a local copy is waited for, in ms. */
+/** How long to wait for the local copy of the log to catch up, in ms. */
 const PATIENCE = 1_000;
 
 export const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
-/** Waits until something holds, at most a second. */
+/** Polls until the condition holds. Returns after a second even if it does not. */
 export async function until(holds: () => boolean): Promise<void> {
   for (let waited = 0, step = 1; !holds() && waited < PATIENCE; waited += step, step = Math.min(step * 2, 50))
     await pause(step);
 }
 
 /**
- * @throws Rejection LogUnavailable nothing was written; OutcomeUnknown the log did not say in time
- * @throws RevisionConflict, CommandAlreadyAppended, AppendTooLarge, LogDiverged as the log does
+ * @throws Rejection LogUnavailable if nothing was written, or OutcomeUnknown if the log did not reply in time
+ * @throws RevisionConflict, CommandAlreadyAppended, AppendTooLarge or LogDiverged, passed on from the log
  */
 export async function appendSurely(log: EventLog, request: AppendRequest): Promise<Appended> {
   let unknown = false;

@@ -1,4 +1,4 @@
-// Blobs in a local directory, which several replicas may share: `<xx>/<hash>`, published whole.
+// Stores blobs atomically as `<xx>/<hash>` in a local directory, which several replicas may share.
 import { createHash, randomBytes, type Hash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { link, mkdir, open, readdir, stat, unlink, type FileHandle } from 'node:fs/promises';
@@ -11,7 +11,7 @@ const HASH = /^[0-9a-f]{64}$/;
 export const INCOMING = 'incoming';
 const ABANDONED_AFTER = 24 * 3_600_000;
 
-/** The stored bytes are not those that were filed under this hash. */
+/** The file's content no longer matches the hash in its name. */
 export class BlobDamaged extends Error {
   constructor(file: string) {
     super(`${file}: the content does not have the hash it is filed under; restore it from a backup`);
@@ -19,7 +19,7 @@ export class BlobDamaged extends Error {
   }
 }
 
-/** Makes the directory when missing, and removes uploads that were abandoned more than a day ago. */
+/** Creates the directory if needed, and removes uploads that were abandoned more than a day ago. */
 export async function openBlobsDirectory(directory: string): Promise<Blobs> {
   const incoming = join(directory, INCOMING);
   mkdirSync(incoming, { recursive: true, mode: 0o700 });
@@ -75,7 +75,7 @@ class BlobsDirectory implements Blobs {
     return join(this.directory, hash.slice(0, 2), hash);
   }
 
-  /** Links, never renames: content that is there stays the file it is. */
+  /** Uses a link instead of a rename, so that an existing file is never replaced. */
   private async publish(incoming: string, hash: string): Promise<void> {
     const path = this.pathOf(hash);
     const directory = join(this.directory, hash.slice(0, 2));
@@ -103,7 +103,10 @@ async function receive(content: Readable, file: FileHandle, limit: number): Prom
   return { hash: hash.digest('hex'), size };
 }
 
-/** Hands on what it reads, the end of it only when all of it has the hash: nobody gets the whole of something else. */
+/**
+ * Passes a stream through, but holds back the last chunk until the hash matches, so a damaged file never arrives
+ * complete.
+ */
 function verified(hash: string, path: string): Transform {
   const actual = createHash('sha256');
   let last: Uint8Array | undefined;

@@ -1,4 +1,4 @@
-// Blobs (port): evidence files by content hash.
+// The interface for storing evidence files by the hash of their content.
 import type { Readable } from 'node:stream';
 
 export interface StoredBlob {
@@ -9,8 +9,8 @@ export interface StoredBlob {
 
 export interface Blobs {
   /**
-   * Stores a stream under its hash; the same content twice is stored once. Nothing is left behind when it fails.
-   * @throws BlobTooLarge beyond `limit` bytes
+   * Stores a stream under its hash. Identical content is stored once, and a failure leaves nothing behind.
+   * @throws BlobTooLarge if the content exceeds `limit` bytes
    */
   put(content: Readable, limit: number): Promise<StoredBlob>;
   /** undefined when there is no such blob. */

@@ -1,12 +1,12 @@
-// Whether the wall clock may be believed: it is held against the monotonic clock, which never jumps.
+// Detects jumps of the wall clock by comparing it with the monotonic clock.
 import type { Clock } from '#kernel';
 import { runtimeRejections } from './rejections.ts';
 
-/** Wall and monotonic clock may part by this much, in ms, since the reading they are compared with. */
+/** How far the two clocks may drift apart since the reference reading, in ms. */
 const TOLERANCE = 2_000;
-/** A trusted reading becomes the one to compare with after this long, in ms: small corrections do not add up. */
+/** How often the reference reading is renewed, in ms, so that small clock corrections do not add up. */
 const REANCHOR = 60_000;
-/** After a jump the clock must run steadily for this long, in ms, so that a brief error closes no vote. */
+/** How long the clock must run steadily after a jump, in ms, so that a brief error cannot close a vote. */
 const PROBATION = 60_000;
 
 /**
@@ -18,7 +18,7 @@ export class ClockWatch {
   private readonly clock: Clock;
   private wall: number;
   private monotonic: number;
-  /** The latest jump, and when it was noticed by the monotonic clock. */
+  /** The size of the latest jump, and the monotonic time at which it was noticed. */
   private jump: { readonly drift: number; readonly noticed: number } | undefined;
 
   constructor(clock: Clock) {
@@ -27,7 +27,7 @@ export class ClockWatch {
     this.monotonic = clock.monotonic();
   }
 
-  /** By how many ms the wall clock is ahead of (or, negative, behind) where it should be. */
+  /** How many ms the wall clock is ahead of the expected time. Negative if it is behind. */
   drift(): number {
     return this.clock.now() - this.wall - (this.clock.monotonic() - this.monotonic);
   }
@@ -50,7 +50,7 @@ export class ClockWatch {
     return true;
   }
 
-  /** In how many ms the new time is accepted, unless the clock jumps again. */
+  /** Milliseconds until the new time is accepted, unless the clock jumps again. */
   trustedIn(): number {
     return this.jump ? Math.max(0, this.jump.noticed + PROBATION - this.clock.monotonic()) : 0;
   }

@@ -4,21 +4,24 @@ import type { Inquire } from './inquiries/index.ts';
 import type { KeyPurpose } from './secrets.ts';
 import type { ReaderOf, Tables, View } from './view.ts';
 
-/** Loads context while a command is decided. Everything loaded is guarded. */
+/** Loads other state that a decision needs. The append succeeds only if the loaded state is still current. */
 export interface Load {
-  /** Folds another stream as it stands in the log; the append is guarded on it. */
+  /** Folds another stream to its current state, and guards the append against changes to that stream. */
   <E extends Event, S>(fold: Fold<E, S>, stream: string): S;
-  /** Reads a closed set from a view as of an exact position, after waiting for it. */
+  /** Reads a view as of an exact position, so the result cannot change. Waits for the view to reach that position. */
   closedSet<T extends Tables, R>(view: View<T>, position: number, read: (tables: ReaderOf<T>) => R): Promise<R>;
-  /** Answers from the log as of an exact position, off the thread that serves. */
+  /** Runs an inquiry over the log as of an exact position, in a worker thread. */
   inquire: Inquire;
-  /** Last position whose log time is not later than an instant that an event of the command's stream or context has passed. */
+  /**
+   * The last log position at or before `instant`. Use it only if the command's stream or context has an event after
+   * `instant`.
+   */
   positionAt(instant: Instant): number;
-  /** A service-wide key by purpose, for what only the service may derive: codes, salts. */
+  /** The service's secret key for a purpose, used to derive codes and salts. */
   key(purpose: KeyPurpose): Uint8Array;
 }
 
-// Command classes are Nest's edge: constructors without arguments, properties with class-validator decorators.
+// A command class has a constructor without arguments, and properties with class-validator decorators.
 export type CommandClass<C extends object = object> = new () => C;
 
 export interface CommandBinding {
@@ -28,12 +31,12 @@ export interface CommandBinding {
   readonly context: (command: never, load: Load, act: Act, state: never) => object | Promise<object>;
 }
 
-/** Commands that a decider's decisions take. */
+/** The union of the commands that a decider accepts. */
 export type CommandOf<D> = {
   [K in keyof D]: D[K] extends Decide<infer C, infer _E, infer _S, infer _X> ? C : never;
 }[keyof D];
 type UnionToIntersection<U> = (U extends unknown ? (u: U) => void : never) extends (i: infer I) => void ? I : never;
-/** What a decider's decisions ask for beyond the act itself. */
+/** The context that a decider's decisions need in addition to the `Act`. */
 export type ContextOf<D> = UnionToIntersection<
   {
     [K in keyof D]: D[K] extends (command: never, state: never, context: infer X) => unknown
@@ -43,7 +46,7 @@ export type ContextOf<D> = UnionToIntersection<
 >;
 
 export interface CommandStreams<C, S, D> {
-  /** The stream whose state the decision gets, and to which its events are appended. */
+  /** The stream that the command is decided on and appends to. */
   readonly stream: (command: C, act: Act) => string;
   /** Loads whatever else the decision needs. If any of it changes before the append, the command is decided again. */
   readonly context?: (command: C, load: Load, act: Act, state: S) => ContextOf<D> | Promise<ContextOf<D>>;

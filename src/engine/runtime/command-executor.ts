@@ -1,4 +1,4 @@
-// The command executor: takes a command, seals what is personal in it, and has it decided in the queue of its stream.
+// Runs commands: encrypts their personal fields, queues them by stream, and passes them to the decision loop.
 import type { EventLog } from '#event-log';
 import {
   derivedId,
@@ -26,12 +26,12 @@ import { StreamQueues } from './stream-queues.ts';
 import type { Views } from './view.ts';
 
 export interface Submission {
-  /** An instance of a bound command class, validated. */
+  /** A validated instance of a command class that is bound to a decider. */
   readonly command: object;
-  /** PersonId, or `SYSTEM_ACTOR`. */
+  /** A person's id, or `SYSTEM_ACTOR`. */
   readonly actor: string;
   readonly onBehalfOf?: string;
-  /** `commandIdOfRequest` or `commandIdOfObligation`: the same for every resend. */
+  /** Stays the same when the command is resent. Comes from `commandIdOfRequest` or `commandIdOfObligation`. */
   readonly commandId: string;
   /** Refuse with `StreamChanged` when the command's stream has an event after this position. */
   readonly ifPosition?: number;
@@ -43,13 +43,13 @@ export interface CommandExecutorParts {
   readonly bindings: readonly CommandBinding[];
   readonly views: Views;
   readonly secrets: Secrets;
-  /** What decisions ask the whole log. */
+  /** Lets a decision run an inquiry over the whole log. */
   readonly inquire: Inquire;
   readonly clock: Clock;
-  /** Shared with the obligations' runner; default: one of its own. */
+  /** Shared with the obligations runner. By default the executor creates its own. */
   readonly clockWatch?: ClockWatch;
   readonly observer?: ExecutorObserver;
-  /** Bytes that cached streams may take; default 64 MiB. */
+  /** Size limit of the stream cache, in bytes. Defaults to 64 MiB. */
   readonly cacheBytes?: number;
 }
 
@@ -60,7 +60,7 @@ interface Bound {
   readonly personal: readonly string[];
 }
 
-/** Waiting commands of one stream beyond which new ones are turned away. */
+/** The most commands that may queue for one stream. Further commands are rejected. */
 const MAX_QUEUE = 1_024;
 
 export class CommandExecutor {
@@ -68,7 +68,7 @@ export class CommandExecutor {
   private readonly clock: Clock;
   private readonly clockWatch: ClockWatch;
   private readonly observer: ExecutorObserver;
-  /** Folds of streams, kept up to date: for whoever else asks what stands in the log now. */
+  /** The cache of folded streams. Public, so that other code can read a stream's current state. */
   readonly folds: StreamCache;
   private readonly loop: DecisionLoop;
   private readonly queues = new StreamQueues();
@@ -92,8 +92,9 @@ export class CommandExecutor {
   }
 
   /**
-   * Decides and appends; settles when the events are durable, numbered and in effect. A resend is answered equal.
-   * @throws Rejection the decider's, or one of `runtimeRejections`; 503 ones carry `details.retryAfter` in seconds
+   * Decides a command and appends its events. Resolves once they are durable, numbered and in effect. A resent command
+   * gets the same response.
+   * @throws Rejection from the decider or from `runtimeRejections`. A 503 has `details.retryAfter`, in seconds.
    */
   async execute(submission: Submission): Promise<Acknowledgement> {
     const began = performance.now();
@@ -118,8 +119,9 @@ export class CommandExecutor {
   }
 
   /**
-   * What `execute` would come to now, with nothing appended, queued or counted: others are not held up by who only asks.
-   * @throws Rejection one of `runtimeRejections`, where nothing can be decided
+   * A dry run of `execute`. It appends nothing, is left out of the metrics, and skips the queue so that it delays no
+   * real command.
+   * @throws Rejection one of `runtimeRejections`, if the command cannot be decided right now
    */
   async rehearse(submission: Submission): Promise<Rehearsal> {
     if (this.closing) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
@@ -128,14 +130,18 @@ export class CommandExecutor {
     return this.loop.rehearse({ ...execution, act: () => ({ ...execution.act(), rehearsed: true }) });
   }
 
-  /** A command by class name and body, for processes, which know no classes. Not validated. @throws Error for an unknown name */
+  /**
+   * Builds a command from its class name and body, without validating it. Processes need this because they do not
+   * import command classes.
+   * @throws Error for an unknown name
+   */
   commandNamed(name: string, body: object): object {
     const bound = this.byName.get(name);
     if (!bound) throw new Error(`no command is named ${name}`);
     return Object.assign(bound.make(), body);
   }
 
-  /** Takes no more commands, and settles when those taken are answered. */
+  /** Stops accepting commands, and waits for the queued ones to finish. */
   async close(): Promise<void> {
     this.closing = true;
     await this.queues.whenIdle();
@@ -163,14 +169,15 @@ export class CommandExecutor {
     this.bodyKey ??= secrets.key('body-hash');
     const { name, personal, binding } = bound;
     const holder = keyHolderOf(given, actor);
-    // Personal texts count under their person's own key: with it, what could be guessed from the hash is gone as well.
+    // Hash personal texts with the person's own key, so that once the key is erased nobody can guess them from the
+    // fingerprint.
     const told =
       personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.mark(holder, text));
-    // Over the command's id as well: bodies that are alike, as ballots are, do not look alike in the log.
+    // The fingerprint includes the command id, so that identical bodies, such as ballots, look different in the log.
     const fingerprint = (of: readonly unknown[]): string => keyedHash(this.bodyKey as Uint8Array, of);
     const body = fingerprint([name, told, commandId]);
     const metadata = onBehalfOf === undefined ? { actor, body } : { actor, onBehalfOf, body };
-    // Logs have fingerprints from before that.
+    // Older logs hold fingerprints made without the command id, so accept those too.
     const isBody = (recorded: unknown): boolean => recorded === body || recorded === fingerprint([name, told]);
     const command =
       personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.seal(holder, text));

@@ -1,4 +1,5 @@
-// One command on its way: decided on the folded past of its stream, appended, and decided again as often as what it rests on moves.
+// Decides a command on its stream's current state and appends the events. Retries if that state changes before the
+// append.
 import {
   AppendTooLarge,
   assertFits,
@@ -34,17 +35,17 @@ import type { Secrets } from './secrets.ts';
 import type { StreamCache } from './stream-cache.ts';
 import type { Views } from './view.ts';
 
-/** One command as it is to be executed, whatever number of times it is decided. */
+/** A command that is ready to run. It stays the same across retries. */
 export interface Execution {
   /** Name of the command's class. */
   readonly name: string;
   readonly binding: CommandBinding;
-  /** Personal texts in it are sealed. */
+  /** The command, with its personal texts encrypted. */
   readonly command: object;
-  /** The act at the present moment: each decision is made with the time of its own. */
+  /** Builds the `Act` with the current time, so that each retry gets a fresh timestamp. */
   readonly act: () => Act;
   readonly commandId: string;
-  /** Whether a recorded fingerprint is that of this command's body. */
+  /** Whether a fingerprint from the log matches this command's body. */
   readonly isBody: (recorded: unknown) => boolean;
   /** Refuse with `StreamChanged` when the command's stream has an event after this position. */
   readonly ifPosition: number | undefined;
@@ -52,7 +53,7 @@ export interface Execution {
   readonly metadata: EventMetadata;
 }
 
-/** What executions share. */
+/** The dependencies of the decision loop. */
 export interface ExecutionMeans {
   readonly log: EventLog;
   readonly catalogue: EventCatalogue;
@@ -61,11 +62,11 @@ export interface ExecutionMeans {
   readonly inquire: Inquire;
   readonly cache: StreamCache;
   readonly observer: ExecutorObserver;
-  /** Has the service carry out a command of its own. */
+  /** Runs another command, with the service itself as the actor. */
   readonly carryOut: (command: OwedCommand, commandId: string) => Promise<unknown>;
 }
 
-/** How often a command is decided again when what it rests on has moved. */
+/** The most times that one command is decided, including retries after conflicts. */
 const MAX_DECISIONS = 16;
 
 const tooLarge = ({ bytes, limit }: AppendTooLarge): Rejection => runtimeRejections.CommandTooLarge({ bytes, limit });
@@ -85,8 +86,9 @@ export class DecisionLoop {
   }
 
   /**
-   * Settles when the events are durable, numbered and in effect. `remembered` is called when a resend is answered from the log.
-   * @throws Rejection the decider's, or one of `runtimeRejections`
+   * Resolves once the events are durable, numbered and in effect. Calls `onResend` if the command is already in the
+   * log.
+   * @throws Rejection from the decider or from `runtimeRejections`
    */
   async run(execution: Execution, remembered: () => void): Promise<Acknowledgement> {
     const { commandId } = execution;
@@ -97,7 +99,7 @@ export class DecisionLoop {
       const past = this.remember(execution);
       if (past.inEffect) {
         remembered();
-        // Another replica may have done it, and what is read here may not have been told here yet.
+        // Another replica may have run the command, so this replica's cached state may be stale.
         this.means.cache.changed(execution.stream);
         return answerFrom(this.catalogue, past.events);
       }
@@ -115,8 +117,9 @@ export class DecisionLoop {
         const decision = first ? refuse(first.orElse) : decided;
         if (decision.accepted && decision.events.length > 0)
           return await this.appendAccepted(execution, moment, attempt, decision.events);
-        // A refusal is given only while all that it was decided on stands, and when no resend came before. One that is put on
-        // record is guarded on that; for one that is not, the copy must have what other replicas acknowledged.
+        // Refuse only if the state behind the decision is still current and no resend of this command got in first. A
+        // recorded refusal is protected by the guards on its append. An unrecorded one has no append, so catch up with
+        // the other replicas first.
         if (decision.accepted || decision.record.length === 0) await this.upToDate();
         if (moment.stands(this.log) && !this.remember(execution).inEffect) {
           if (decision.accepted) throw runtimeRejections.NothingToDo();
@@ -136,8 +139,8 @@ export class DecisionLoop {
   }
 
   /**
-   * What `run` would come to now: decided in the same way, on what stands in the log, and appended nowhere.
-   * @throws Rejection one of `runtimeRejections`, where nothing can be decided
+   * A dry run of `run`: decides on the current state in the same way, but appends nothing.
+   * @throws Rejection one of `runtimeRejections`, if the command cannot be decided right now
    */
   async rehearse(execution: Execution): Promise<Rehearsal> {
     for (let decisions = 0; decisions < MAX_DECISIONS; decisions += 1) {
@@ -171,7 +174,7 @@ export class DecisionLoop {
     return { position, events: told(decision.events) };
   }
 
-  /** The command has been done, or refused on record, under this very id. */
+  /** The dry-run result for a command whose events, or recorded refusal, are already in the log. */
   private recalled(past: Parameters<typeof answerFrom>[1]): Rehearsal {
     const { position } = this.log.head();
     try {
@@ -187,7 +190,10 @@ export class DecisionLoop {
     }
   }
 
-  /** @throws Rejection IdempotencyKeyReused when the log has another command or body under this command's id */
+  /**
+   * Looks the command up in the log by its id.
+   * @throws Rejection IdempotencyKeyReused if that id was used for a different command or body
+   */
   private remember({ commandId, metadata, isBody }: Execution): Remembered {
     const past = rememberedIn(this.log.findCommand(commandId));
     if (past.inEffect) {
@@ -219,8 +225,9 @@ export class DecisionLoop {
   }
 
   /**
-   * What a decision needs done on another stream. Its id follows from how far the log has got: what was done once and undone since is
-   * done anew, and nothing twice. @returns whether it was done now
+   * Runs a command that must succeed on another stream before this one can be accepted. Its id includes the log's
+   * current position, so it can run again if its effect was undone, but never twice on the same state.
+   * @returns false if it was refused
    */
   private async prepare(first: OwedCommand, commandId: string): Promise<boolean> {
     try {
@@ -266,8 +273,9 @@ export class DecisionLoop {
   }
 
   /**
-   * The record of a refusal goes to a stream of its own: no hot stream, none lost. It is guarded like an acceptance: nobody is put
-   * on record under rules that are not in force at the record's place.
+   * Records a refusal in a stream of its own, so that refusals never compete for a busy stream and none is lost. The
+   * append has the same guards as an accepted command, so nobody is recorded as breaking a rule that is no longer in
+   * force.
    */
   private async appendRecord(
     { commandId, metadata }: Execution,
@@ -278,7 +286,7 @@ export class DecisionLoop {
     const stream = `attempt-${commandId}`;
     const { lastPosition } = await this.append({
       stream,
-      // Void attempts of this command are all that can be there.
+      // The stream can only hold void attempts of this same command.
       expected: this.log.streamHead(stream)?.revision ?? 'none',
       events: record.map((event) => this.catalogue.encode(event)),
       guards: moment.guardsOfRecord,
@@ -312,7 +320,10 @@ export class DecisionLoop {
     }
   }
 
-  /** Waits until the local copy shows what an append ran into: it may be behind the log. */
+  /**
+   * After a conflict, waits for the local copy of the log to show the conflicting event. Repeated conflicts add a
+   * random backoff.
+   */
   private async untilMoved(conflict: RevisionConflict, decisions: number): Promise<void> {
     this.observer.conflicted?.(conflict.kind);
     const { stream, expected, kind } = conflict;

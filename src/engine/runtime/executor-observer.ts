@@ -1,12 +1,12 @@
-// What the command executor tells whoever measures it.
+// Hooks through which the command executor reports metrics.
 import type { ConflictKind } from '#event-log';
 
 export type ExecutionOutcome =
   | 'accepted'
-  /** Answered from the log: a resend. */
+  /** The command was a resend, and was answered from the log. */
   | 'answered-again'
   | 'refused'
-  /** A bug, or a log that failed in a way without a name. */
+  /** A bug, or an unexpected failure of the log. */
   | 'failed';
 
 export interface ExecutorObserver {
@@ -14,8 +14,8 @@ export interface ExecutorObserver {
   executed?(command: string, outcome: ExecutionOutcome, ms: number): void;
   /** An append was durable after `ms`. */
   appended?(ms: number): void;
-  /** The stream or a guard had moved: the command is decided again. */
+  /** The command's stream or a guarded stream changed, so the command is decided again. */
   conflicted?(kind: ConflictKind): void;
-  /** An append got its number but was void: the command is decided again. */
+  /** An append reached the log but was void, so the command is decided again. */
   voided?(): void;
 }

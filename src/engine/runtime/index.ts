@@ -1,4 +1,4 @@
-// The runtime: from a command to a rebuilt view.
+// The runtime's exports: command execution, processes, views, secrets and storage.
 export * from './acknowledgement.ts';
 export * from './blobs-directory.ts';
 export * from './blobs.ts';

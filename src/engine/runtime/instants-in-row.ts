@@ -1,7 +1,7 @@
-// Instants as text, made once for as long as the time is the same.
+// Formats timestamps, and caches the last result.
 import { instantOf, type Instant } from '#kernel';
 
-/** Many commands come in one millisecond: it is written down once. */
+/** Many commands arrive in the same millisecond, so the cache saves formatting it again. */
 export function instantsInRow(): (ms: number) => Instant {
   let last = NaN;
   let text = '';

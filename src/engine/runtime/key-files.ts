@@ -1,4 +1,4 @@
-// Key files: one 256-bit key each, published whole and only once, however many processes want to make it.
+// Files that hold one 256-bit key each. A file is created atomically and only once, even if several processes race.
 import { createHash, randomBytes } from 'node:crypto';
 import {
   closeSync,
@@ -20,7 +20,10 @@ const HEADER = 'biolithic key 1';
 const DESTROYED = `${HEADER}\ndestroyed\n`;
 const KEY_BYTES = 32;
 
-/** A key file that is neither a key nor a tombstone. It is never made anew: what was sealed under it would be lost for good. */
+/**
+ * The file holds neither a key nor a tombstone. It is never replaced, because texts encrypted with its key would be
+ * lost for good.
+ */
 export class KeyFileDamaged extends Error {
   readonly file: string;
 
@@ -40,7 +43,7 @@ function textOf(key: Uint8Array): string {
   return `${HEADER}\n${encoded}\n${checksum(encoded)}\n`;
 }
 
-/** The key; 'destroyed' for a tombstone; undefined where there is no file. @throws KeyFileDamaged */
+/** Returns the key, 'destroyed' for a tombstone, or undefined if the file is missing. @throws KeyFileDamaged */
 export function readKeyFile(file: string): Uint8Array | 'destroyed' | undefined {
   let text: string;
   try {
@@ -58,20 +61,20 @@ export function readKeyFile(file: string): Uint8Array | 'destroyed' | undefined 
   return key;
 }
 
-/** Puts a file under a name that nobody has. Durable when it returns. */
+/** Writes a file atomically and durably. The name must not be in use. */
 export function publishFile(file: string, content: Uint8Array): void {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   renameSync(writeDraft(file, content), file);
   syncDirectory(dirname(file));
 }
 
-/** Makes a random key, unless another process was first: then that one's. Durable when it returns. */
+/** Creates a random key and stores it durably. If another process got there first, returns that process's key. */
 export function makeKeyFile(file: string): Uint8Array | 'destroyed' {
   const key = randomBytes(KEY_BYTES);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   const draft = writeDraft(file, textOf(key));
   try {
-    // Unlike rename, link fails where the name is taken; the file appears with all its content.
+    // Unlike rename, link fails if the name is taken. The file still appears with all its content at once.
     linkSync(draft, file);
     syncDirectory(dirname(file));
     return key;
@@ -87,7 +90,7 @@ export function makeKeyFile(file: string): Uint8Array | 'destroyed' {
 
 export const isTombstone = (file: string): boolean => existsSync(file) && readFileSync(file, 'latin1') === DESTROYED;
 
-/** Puts a tombstone in the key's place, then overwrites the key's own bytes. */
+/** Replaces the key file with a tombstone, then overwrites the old key's bytes on disk. */
 export function destroyKeyFile(file: string): void {
   if (isTombstone(file)) return;
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -109,7 +112,7 @@ export function destroyKeyFile(file: string): void {
   }
 }
 
-/** Names of drafts begin so; one that was left behind by a crash is no key of anybody. */
+/** The prefix of temporary files. One that a crash left behind was never used as a key. */
 export const DRAFT = '.draft-';
 
 function writeDraft(file: string, content: string | Uint8Array): string {

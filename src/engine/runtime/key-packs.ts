@@ -1,4 +1,5 @@
-// Key packs: the keys of many persons in one file, made durable at once, so that a whole register can be taken in. Each is destroyed by itself.
+// A key pack holds many people's keys in one file, so importing a whole register needs only one sync. Each key can be
+// destroyed separately.
 import { hash, randomBytes } from 'node:crypto';
 import {
   closeSync,
@@ -22,17 +23,17 @@ const DESTROYED = Buffer.alloc(KEY_BYTES);
 const NAME = /^[0-9a-f]{32}$/;
 const ENDING = '.pack';
 
-/** Records name their persons by this, not by id. */
+/** A record identifies its person by this hash, not by their id. */
 const whoseOf = (person: string): Buffer => hash('sha256', person, 'buffer').subarray(0, WHOSE_BYTES);
 
 export interface KeyPack {
   /** 32 hexadecimal digits. */
   readonly name: string;
-  /** In the order of the persons. */
+  /** In the same order as the people passed in. */
   readonly keys: readonly Uint8Array[];
 }
 
-/** Makes a random key for each person. Durable when it returns. */
+/** Creates a random key for each person, and stores the pack durably. */
 export function makeKeyPack(directory: string, persons: readonly string[]): KeyPack {
   const name = randomBytes(16).toString('hex');
   const keys = persons.map(() => randomBytes(KEY_BYTES));
@@ -45,7 +46,10 @@ export function makeKeyPack(directory: string, persons: readonly string[]): KeyP
 
 const isHere = (error: unknown): boolean => (error as NodeJS.ErrnoException).code !== 'ENOENT';
 
-/** The key at a place of a pack; 'destroyed' where it was; undefined where there is no such pack, or another person's key. */
+/**
+ * Returns the key at an index of a pack, or 'destroyed'. Returns undefined if the pack is missing or the key is someone
+ * else's.
+ */
 export function keyInPack(
   directory: string,
   { name, at, person }: { readonly name: string; readonly at: number; readonly person: string },
@@ -69,7 +73,7 @@ export function keyInPack(
   return key.equals(DESTROYED) ? 'destroyed' : key;
 }
 
-/** Overwrites a person's keys, in whatever packs they are. */
+/** Overwrites a person's keys in every pack. */
 export function destroyInPacks(directory: string, person: string): void {
   if (!existsSync(directory)) return;
   const whose = whoseOf(person);

@@ -1,28 +1,28 @@
-// Mail by nodemailer: over SMTP, or as .eml files in a directory, which is the default.
+// Sends mail with nodemailer, either over SMTP or, by default, as .eml files in a directory.
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail } from './mail.ts';
 
-/** Connections to a server at a time. */
+/** The most simultaneous connections to the server. */
 const CONNECTIONS = 5;
-/** Nothing waits longer than this for a server, ms. */
+/** Timeouts for connecting to the server and for a silent connection, in ms. */
 const CONNECTING = 10_000;
 const SILENCE = 30_000;
 
 const DEFAULT_FROM = 'biolithic@localhost';
 
-/** Loaded with the first letter: it takes a third of the time in which a thread comes up, and most of them send none. */
+/** Loaded on first use, because it takes a third of a thread's startup time and most threads send no mail. */
 const nodemailer = () => import('nodemailer');
 
-/** The message as nodemailer takes it: nothing in it is ever read from a file or fetched. */
+/** Converts a letter to nodemailer's format. File and URL access are turned off. */
 const messageOf = ({ id, to, subject, text, language, unsubscribe }: Letter, from: string) => ({
   from,
   to: { name: '', address: to },
   subject,
   text,
   messageId: `<${id}@${from.slice(from.lastIndexOf('@') + 1).replace(/>$/, '')}>`,
-  // Told by a machine, so that no machine answers (RFC 3834).
+  // Marks the mail as automatic, so that auto-responders do not reply (RFC 3834).
   headers: {
     'Auto-Submitted': 'auto-generated',
     'Content-Language': language,
@@ -52,7 +52,7 @@ export const unknownMailOptions = (url: URL): string[] =>
     (name) => name !== 'from' && !(name === 'certificate' && allowsSelfSigned(url)),
   );
 
-/** Each letter is a file of its id, which a mail program opens; sent again, it is the same file. */
+/** Writes each letter to a file named after its id, which a mail program can open. Resending overwrites that file. */
 class MailDirectory implements Mail {
   readonly kind = 'file';
   private readonly directory: string;
@@ -79,7 +79,7 @@ class MailDirectory implements Mail {
     return { outcome: 'sent' };
   }
 
-  /** What stands against one file stands against all. */
+  /** If one file could not be written, none can, so every failure counts as an outage. */
   works(): Promise<boolean> {
     return Promise.resolve(false);
   }
@@ -89,16 +89,16 @@ class MailDirectory implements Mail {
 
 interface SmtpFailure {
   readonly message: string;
-  /** nodemailer's own: EENVELOPE, ECONNECTION, … */
+  /** nodemailer's error code, such as EENVELOPE or ECONNECTION. */
   readonly code?: string;
-  /** The server's: 550, … */
+  /** The server's status code, such as 550. */
   readonly responseCode?: number | false;
   readonly response?: string;
-  /** The step at which it was said. */
+  /** The SMTP command that failed. */
   readonly command?: string;
 }
 
-/** Steps that are about this letter, and not about who sends it. */
+/** SMTP commands whose failure concerns one letter, not the sender or the connection. */
 const OF_THE_LETTER = new Set(['RCPT TO', 'DATA']);
 
 class SmtpMail implements Mail {
@@ -151,7 +151,7 @@ class SmtpMail implements Mail {
     });
   }
 
-  /** Letters that leave together share one question. */
+  /** Letters that are sent at the same time share one check. */
   private offersUtf8(): Promise<boolean> {
     return (this.askingForUtf8 ??= extensionsOf(this.url)
       .then((extensions) => /^250[ -]SMTPUTF8\b/im.test(extensions))
@@ -180,7 +180,10 @@ function connectionTo(url: URL) {
 const needsUtf8 = (address: string): boolean =>
   /\P{ASCII}/u.test(address.slice(address.lastIndexOf('<') + 1, address.lastIndexOf('@')));
 
-/** The server's answer to EHLO. nodemailer's pool keeps it to itself, and would send any address to any server. */
+/**
+ * Fetches the server's reply to EHLO. nodemailer's pool does not expose it, and would send a UTF-8 address to any
+ * server.
+ */
 async function extensionsOf(url: URL): Promise<string> {
   const { default: Connection } = await import('nodemailer/lib/smtp-connection');
   const connection = new Connection(connectionTo(url));
@@ -194,10 +197,10 @@ async function extensionsOf(url: URL): Promise<string> {
   });
 }
 
-/** nodemailer's own, of what it does not even offer to a server. */
+/** nodemailer's error codes for a letter that it rejects without contacting the server. */
 const UNFIT = new Set(['EENVELOPE', 'EMESSAGE']);
 
-/** Why a connection failed. The server's own words are left out: they may repeat an address. */
+/** Describes why a connection failed. Leaves out the server's message, which may contain an address. */
 function outageOf({ code, message, response, command }: SmtpFailure, status: string): string {
   if (code === 'EAUTH') return `the server refused the user name or password (${status})`;
   if (response)
@@ -209,14 +212,14 @@ function outageOf({ code, message, response, command }: SmtpFailure, status: str
   return message;
 }
 
-/** @throws MailUnavailable where it was not about the letter */
+/** @throws MailUnavailable if the failure does not concern this particular letter */
 function deliveryOf(failure: SmtpFailure): Delivery {
   const { code = '', responseCode, response = '', command = '' } = failure;
   if (!responseCode && UNFIT.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
   if (!responseCode || !OF_THE_LETTER.has(command)) throw new MailUnavailable(outageOf(failure, cause));
-  // After DATA it is the letter that is refused, by a spam filter perhaps, whatever code comes with it.
+  // A failure at DATA concerns the content (a spam filter, perhaps), so it never proves that the mailbox is gone.
   const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced);
   return { outcome: isGone ? 'refused' : 'deferred', cause };
 }

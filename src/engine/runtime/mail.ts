@@ -1,7 +1,8 @@
-// Mail (port): letters of plain text to one recipient each, handed to a transport at least once.
+// The interface for sending mail. Each letter is plain text, has one recipient, and is handed to a transport at least
+// once.
 
 export interface Letter {
-  /** The same for the same letter sent again, so that a mailbox can tell: letters, digits, `.` and `-`. */
+  /** Stays the same on a resend, so that a mailbox can spot duplicates. May contain letters, digits, `.` and `-`. */
   readonly id: string;
   /** One mail address. */
   readonly to: string;
@@ -9,30 +10,33 @@ export interface Letter {
   readonly text: string;
   /** BCP 47 */
   readonly language: string;
-  /** URL that ends such letters when something is posted there (RFC 8058); absent: one cannot do without them. */
+  /** The one-click unsubscribe URL (RFC 8058). Omitted for letters that people cannot opt out of. */
   readonly unsubscribe?: string;
 }
 
-/** `cause`: the server's status, like `550 5.1.1`, without its words: those may repeat the address. */
+/**
+ * `cause` is the server's status, such as `550 5.1.1`. The server's message is left out because it may contain the
+ * address.
+ */
 export type Delivery =
-  /** The transport has taken it over. */
+  /** The transport accepted the letter. */
   | { readonly outcome: 'sent' }
-  /** There is no such mailbox: there is no use in trying again. */
+  /** The mailbox does not exist, so retrying is pointless. */
   | { readonly outcome: 'refused'; readonly cause: string }
-  /** Not now: the mailbox is full, or the server asks to come again, or takes nothing like this. */
+  /** Retry later: the mailbox is full, or the server is busy or rejects this kind of letter. */
   | { readonly outcome: 'deferred'; readonly cause: string };
 
 export interface Mail {
-  /** What records call it by. */
+  /** The transport's name, as recorded in events. */
   readonly kind: 'smtp' | 'file';
   /** @throws MailUnavailable when nothing can be sent to anybody now */
   send(letter: Letter): Promise<Delivery>;
-  /** Whether letters can be sent at all: tells an outage from a letter that makes trouble. */
+  /** Whether any mail can be sent. Distinguishes an outage from a problem with one letter. */
   works(): Promise<boolean>;
   close(): void;
 }
 
-/** The transport cannot be used: no connection, no access, no disk. Says no mail address and no secret. */
+/** The transport is down: no connection, no access or no disk. The message never contains an address or a secret. */
 export class MailUnavailable extends Error {
   constructor(cause: string) {
     super(`no mail can be sent: ${cause}`);
@@ -40,5 +44,8 @@ export class MailUnavailable extends Error {
   }
 }
 
-/** Whether an enhanced status code (RFC 3463) proves that a mailbox is gone. 5.1.7 and 5.1.8 are about the sender's. */
+/**
+ * Whether an enhanced status code (RFC 3463) proves that a mailbox is gone. 5.1.7 and 5.1.8 concern the sender's
+ * mailbox.
+ */
 export const provesNoMailbox = (status: string): boolean => /^5\.(1\.(?![78]$)\d+|2\.1)$/.test(status);

@@ -1,4 +1,5 @@
-// What one decision rests on: the streams it was folded from, each with its revision, which the append is guarded on.
+// Tracks the streams that one decision has read, and their revisions, so that the append fails if any of them has
+// changed.
 import { brokenGuard, type Guard, type LogReader } from '#event-log';
 import { msOf, type Event, type Fold, type Instant } from '#kernel';
 import type { Load } from './command-binding.ts';
@@ -7,7 +8,7 @@ import type { KeyPurpose, Secrets } from './secrets.ts';
 import type { Folded, StreamCache } from './stream-cache.ts';
 import type { Views } from './view.ts';
 
-/** Two looks at one stream differ: decide again. */
+/** A stream changed between two reads within one decision, so the command must be decided again. */
 export class StreamMoved extends Error {}
 
 interface Means {
@@ -24,7 +25,7 @@ const guardOn = (stream: string, { inEffect: revision, touchedAt }: Marks): Guar
   touchedAt === 0 ? { stream, revision } : { stream, revision, touchedAt };
 
 export class Moment {
-  /** The other streams that were loaded, by name. */
+  /** A guard for each other stream that was loaded, by stream name. */
   private readonly loaded = new Map<string, Guard>();
   readonly load: Load;
   private readonly cache: StreamCache;
@@ -32,7 +33,7 @@ export class Moment {
   private readonly fresh: boolean;
   private own: Marks = { revision: 'none', inEffect: 'none', touchedAt: 0 };
 
-  /** `fresh`: read the log even for streams that are cached. */
+  /** With `fresh`, even cached streams are checked against the log for new events. */
   constructor({ log, cache, views, secrets, inquire }: Means, stream: string, fresh: boolean) {
     this.cache = cache;
     this.stream = stream;
@@ -47,14 +48,14 @@ export class Moment {
     });
   }
 
-  /** The stream that the command is decided on. */
+  /** Loads the command's own stream. */
   target<E extends Event, S>(fold: Fold<E, S>): Folded<S> {
     const folded = this.cache.load(fold, this.stream, this.fresh);
     this.own = folded;
     return folded;
   }
 
-  /** Revision that the append expects of the command's stream. */
+  /** The revision that the command's stream must still have when the events are appended. */
   get expected(): number | 'none' {
     return this.own.revision;
   }
@@ -63,21 +64,23 @@ export class Moment {
     return this.own.touchedAt === 0 ? [...this.loaded.values()] : this.guardsOfRecord;
   }
 
-  /** What a record on another stream rests on: the command's own stream, too. */
+  /**
+   * Guards for recording a refusal. The record goes to another stream, so the command's own stream needs a guard too.
+   */
   get guardsOfRecord(): readonly Guard[] {
     return [...this.loaded.values(), guardOn(this.stream, this.own)];
   }
 
-  /** Nothing of what was loaded has changed in the log. */
+  /** Whether every stream that was loaded is still unchanged in the log. */
   stands(log: Pick<LogReader, 'streamHead' | 'touchedAt'>): boolean {
     if ((log.streamHead(this.stream)?.revision ?? 'none') !== this.own.revision) return false;
     return brokenGuard(log, { stream: this.stream, guards: this.guards }) === undefined;
   }
 
   private context<E extends Event, S>(fold: Fold<E, S>, stream: string): S {
-    // Nothing is on it for another fold either: so it is with each first ballot.
+    // An empty stream is empty for every fold, so skip the read. This happens with each voter's first ballot.
     if (stream === this.stream && this.own.revision === 'none' && this.own.touchedAt === 0) return fold.initial;
-    // That a member is not also a party, say, is asked again and again.
+    // Cache empty streams too: checks such as "this member is not also a party" are repeated often.
     const folded = this.cache.load(fold, stream, this.fresh, 'keep');
     if (stream === this.stream) {
       if (folded.revision !== this.own.revision || folded.touchedAt !== this.own.touchedAt)

@@ -1,4 +1,4 @@
-// The obligations' runner: carries out what is owed when it is due, in due order, once.
+// Runs obligations (commands that a process has scheduled) when they fall due, earliest first, once each.
 import { followSurely, type EventLog, type Following, type StoredEvent } from '#event-log';
 import {
   instantOf,
@@ -18,28 +18,28 @@ import { recordedOf } from './recorded.ts';
 import { Settlement } from './settlement.ts';
 import { ToDoList, type OpenObligation, type ToDo } from './to-do-list.ts';
 
-/** Reads what is owed from the to-do list view, as of a position not before `atLeast`. */
+/** Reads the open obligations from their view, as of position `atLeast` or later. */
 export type ReadOwed = (
   atLeast: number,
 ) => Promise<{ readonly position: number; readonly owed: Iterable<OpenObligation> }>;
 
 export interface ObligationsObserver {
-  /** Carried out and discharged, so many ms after it was due. */
+  /** An obligation was completed, `lateMs` after it fell due. */
   discharged?(process: string, lateMs: number): void;
-  /** Refused by a rule, or failed by a bug: it stays owed and is tried again later. */
+  /** An obligation's command was refused or hit a bug. The obligation stays open and is retried later. */
   refused?(obligation: OpenObligation, error: Error): void;
-  /** The log or the clock cannot be relied on now: nothing is run for a moment. */
+  /** The runner has paused briefly, because the log or the clock is unreliable. */
   paused?(error: Error): void;
 }
 
 export interface ObligationsStatus {
   readonly ready: boolean;
-  /** Position up to which the log has been followed. */
+  /** The last log position that the runner has processed. */
   readonly followed: number;
   readonly open: number;
-  /** Due and not discharged, by process. */
+  /** The number of overdue obligations, by process. */
   readonly overdue: Readonly<Record<string, number>>;
-  /** Those that were refused, and those acknowledged but not discharged, with the reason. At most 100. */
+  /** Up to 100 stuck obligations: their command was refused, or it succeeded without discharging them. */
   readonly aside: readonly (OpenObligation & {
     readonly why: 'refused' | 'acknowledged';
     readonly refusals: number;
@@ -52,7 +52,7 @@ export interface ObligationsParts {
   readonly catalogue: EventCatalogue;
   readonly processes: readonly Process[];
   readonly owed: ReadOwed;
-  /** Carries out what processes run: the command executor, or who does something before a command can be given. */
+  /** The command executor, or a wrapper that does some work first, such as sending a letter. */
   readonly executor: Pick<CommandExecutor, 'commandNamed'> & {
     execute(submission: Submission): Promise<Pick<Acknowledgement, 'position'>>;
   };
@@ -61,29 +61,32 @@ export interface ObligationsParts {
   readonly observer?: ObligationsObserver;
 }
 
-/** A refused obligation is tried again after a second, then after twice as long each time, up to five minutes. */
+/** Retry delays for a refused obligation, in ms. They start at a second and double up to five minutes. */
 const FIRST_RETRY = 1_000;
 const LAST_RETRY = 300_000;
-/** While log or clock fail: pauses from a tenth of a second up to ten. */
+/** Pauses while the log or the clock is failing, in ms. They start at 0.1 seconds and double up to ten. */
 const FIRST_PAUSE = 100;
 const LAST_PAUSE = 10_000;
-/** So often is an obligation that alone cannot be carried out now tried before the next one's turn comes. */
+/** How often to try an obligation that gets a 503 before moving on to the next one. */
 const PATIENT_TRIES = 5;
-/** The clock is looked at this often, ms, even when nothing is owed: recovery from a jump starts when the jump is noticed. */
+/**
+ * How often to check the clock, in ms, even when nothing is due. Recovery from a clock jump starts only once it is
+ * noticed.
+ */
 const GLANCE = 10_000;
 const GLANCE_UNTRUSTED = 1_000;
 const SETTLE_WITHIN = 5_000;
 const ASIDE_SHOWN = 100;
-/** Refusals that say nothing of the obligation, but that nothing can be done now. */
+/** Rejections that mean a general outage, not a problem with one obligation. */
 const OUTAGES: readonly string[] = ['LogUnavailable', 'OutcomeUnknown', 'ClockUntrusted'];
 
 /**
- * Follows the log with its own to-do list, which starts as the view's. Obligations are run one after the other: what one of
- * them opens is known before the next is chosen. Any number of runners may share a log: an obligation's command id is the same
- * for all of them.
+ * Loads the open obligations from their view, then keeps its own list up to date by following the log. Obligations run
+ * one at a time, so any that one of them opens are known before the next is chosen. Several runners can share a log,
+ * because they all derive the same command id for an obligation.
  */
 export class ObligationsRunner {
-  /** Settles when what was overdue at start has been carried out, or refused by a rule. */
+  /** Resolves once every obligation that was overdue at startup has been run or refused. */
   readonly ready: Promise<void>;
   private readonly parts: ObligationsParts;
   private readonly byWire = new Map<string, Process[]>();
@@ -106,7 +109,7 @@ export class ObligationsRunner {
   private paused = false;
   private working: Promise<void> | undefined;
 
-  /** @throws Error for two processes of one name, or an event type that no module describes */
+  /** @throws Error if two processes share a name, or one uses an event type that is not in the catalogue */
   constructor(parts: ObligationsParts) {
     this.parts = parts;
     this.processes = new Map(parts.processes.map((process) => [process.name, process]));
@@ -122,7 +125,10 @@ export class ObligationsRunner {
     this.becomeReady = resolve;
   }
 
-  /** Reads what is owed once the view has reached the log's head, and goes to work. Settles when at work; see `ready`. */
+  /**
+   * Waits for the view to catch up, loads the open obligations and starts running them. To wait for the backlog, use
+   * `ready`.
+   */
   async start(): Promise<void> {
     const { log, owed } = this.parts;
     const list = await owed(log.head().position);
@@ -141,8 +147,9 @@ export class ObligationsRunner {
   }
 
   /**
-   * Waits until the obligations opened at or before a position that are due now have been discharged, and those that this
-   * opened. Gives those that are not: refused ones, at once, and the rest when `within` ms have passed.
+   * Waits for the due obligations opened at or before `position`, and for any that they open in turn. Does not wait for
+   * refused ones, and gives up after `within` ms.
+   * @returns the obligations that are still open
    */
   async settled(position: number, within = SETTLE_WITHIN): Promise<readonly OpenObligation[]> {
     const settlement = new Settlement(position);
@@ -161,7 +168,10 @@ export class ObligationsRunner {
       .map(plain);
   }
 
-  /** For a clock that moves only when told: runs what has become due, and tries refused ones again. Settles when that is done. */
+  /**
+   * Call this after moving a simulated clock. Runs the obligations that are now due, retries refused ones, and waits
+   * for them.
+   */
   async clockMoved(): Promise<void> {
     for (const todo of this.list.all()) if (todo.aside === 'refused') this.list.takeUp(todo);
     const { log, clock, clockWatch } = this.parts;
@@ -173,7 +183,7 @@ export class ObligationsRunner {
     } while (!this.stopped && !this.paused && (this.followed < log.head().position || isDue()));
   }
 
-  /** When the next obligation is due that is not put aside. */
+  /** The due time of the next obligation, ignoring those that are put aside. */
   nextDue(): Instant | undefined {
     return this.list.next()?.due;
   }
@@ -190,7 +200,7 @@ export class ObligationsRunner {
     return { ready: this.isReady, followed: this.followed, open: this.list.size, overdue, aside };
   }
 
-  /** Finishes the one that is running. */
+  /** Stops the runner once the current obligation has finished. */
   async stop(): Promise<void> {
     this.stopped = true;
     this.following?.close();
@@ -203,7 +213,7 @@ export class ObligationsRunner {
   private take(events: readonly StoredEvent[]): void {
     const open = this.opened;
     for (const stored of events) {
-      // A batch may come again after a failure in the middle of it.
+      // A batch may be delivered again if processing failed partway through.
       if (stored.position <= this.followed) continue;
       const interested = this.byWire.get(stored.type);
       const event = interested && recordedOf(this.parts.catalogue, stored);
@@ -227,7 +237,7 @@ export class ObligationsRunner {
     }
     for (const { key, due = instantOf(event.time), data } of opened) {
       this.opened += 1;
-      // What is owed at once is due now, also where the log's time is a little ahead of this machine's.
+      // An immediate obligation is due now, even if the log's clock is slightly ahead of this machine's.
       const at = msOf(due);
       const dueMs = at <= event.time ? Math.min(at, this.parts.clock.now()) : at;
       const todo = this.list.open(
@@ -252,7 +262,7 @@ export class ObligationsRunner {
     });
   }
 
-  /** Starts working off what is due, unless that is going on. */
+  /** Starts running the due obligations, unless they are already being run. */
   private work(): void {
     if (!this.started || this.stopped || this.paused || this.working) return;
     this.working = this.workOff()
@@ -291,7 +301,8 @@ export class ObligationsRunner {
       await this.reach(position);
       if (todo.open) this.list.putAside(todo, 'acknowledged');
     } catch (error) {
-      // Refused, perhaps, because it has been done in another way that is in the log already.
+      // The command may have been refused because the work was already done, so catch up with the log before counting a
+      // failure.
       await this.reach(log.head().position);
       if (todo.open && !this.stopped) this.refused(todo, error as Error);
     }
@@ -320,7 +331,7 @@ export class ObligationsRunner {
     if (retry) this.retries.set(todo, retry);
   }
 
-  /** Nothing is run for so long: the log, say, cannot be read. */
+  /** Pauses the runner, for example while the log cannot be read. */
   private pauseFor(ms: number, error: Error): void {
     this.paused = true;
     this.parts.observer?.paused?.(error);
@@ -345,7 +356,10 @@ export class ObligationsRunner {
     if (timer) this.timers.delete(timer);
   }
 
-  /** Sets the alarm for the next deadline. A clock that stands has none: it says when it has moved. */
+  /**
+   * Sets a timer for the next deadline. A stopped simulated clock needs no timer, because `clockMoved` is called
+   * instead.
+   */
   private sleep(): void {
     clearTimeout(this.glance);
     const { clock, clockWatch } = this.parts;

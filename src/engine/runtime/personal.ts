@@ -1,10 +1,11 @@
-// Personal fields of commands: sealed before the command is decided, so that no event, view or backup holds them in the clear.
+// Marks a command's personal fields. They are encrypted before the decision, so no event, view or backup holds them as
+// plain text.
 const marked = new WeakMap<object, string[]>();
 const subjects = new WeakMap<object, string>();
 
 /**
- * Marks a text property of a command class as personal: what deciders and events get is the `Sealed` text.
- * A command's texts are sealed under its sender's key, unless `about` names the property with another person's id.
+ * Marks a text property of a command as personal, so that deciders and events only get the `Encrypted` text. The
+ * sender's key is used, unless `about` names a property that holds another person's id.
  */
 export function Personal({ about }: { readonly about?: string } = {}): PropertyDecorator {
   return (prototype, property) => {
@@ -14,7 +15,7 @@ export function Personal({ about }: { readonly about?: string } = {}): PropertyD
   };
 }
 
-/** The person under whose key a command's personal texts are sealed. */
+/** The person whose key encrypts a command's personal texts. */
 export function keyHolderOf(command: object, actor: string): string {
   const about = subjects.get(Object.getPrototypeOf(command) as object);
   return about === undefined ? actor : String(Reflect.get(command, about));
@@ -30,8 +31,8 @@ export function personalFieldsOf(commandClass: { readonly prototype: object }): 
 }
 
 /**
- * The command with another text in the place of each personal one; the command itself when it has none.
- * @throws TypeError for a personal field that is no text: a bug, as bodies are validated before.
+ * Copies the command with each personal text replaced. Returns the command itself if it has none.
+ * @throws TypeError if a personal field is not a string. That is a bug, because bodies are validated first.
  */
 export function withPersonalFields<C extends object>(
   command: C,

@@ -1,20 +1,21 @@
-// Process managers: what is owed, to whom, by when, and what settles it. The to-do list is a view like any other.
+// Process managers. Events open obligations (commands that the service must run by a due time), and later events
+// discharge them.
 import type { Event, Instant, OwedCommand, Recorded } from '#kernel';
 
 export { owes, type OwedCommand } from '#kernel';
 
 export interface Owed {
-  /** Unique within the process while open. */
+  /** Unique among the process's open obligations. */
   readonly key: string;
-  /** Absent = at once. */
+  /** If omitted, the obligation is due immediately. */
   readonly due?: Instant;
-  /** What `run` needs besides the key: plain JSON. */
+  /** Plain JSON that `run` needs in addition to the key. */
   readonly data?: unknown;
 }
 
 export interface Obligation {
   readonly key: string;
-  /** Position of the event that opened it. */
+  /** Position of the event that opened the obligation. */
   readonly openedAt: number;
   readonly due: Instant;
   readonly data: unknown;
@@ -23,10 +24,10 @@ export interface Obligation {
 export interface Process {
   /** Unique in the service; part of the ids of the commands it runs. */
   readonly name: string;
-  /** Raise it with every change of what opens or discharges: the to-do list is then built anew. */
+  /** Increase this whenever `opens` or `discharges` changes, so that the to-do list is rebuilt. */
   readonly version: number;
   readonly opens: Readonly<Record<string, (event: never) => Owed | readonly Owed[] | undefined>>;
-  /** Keys settled by an event; keys that are not open are ignored. */
+  /** The keys of the obligations that an event completes. Keys that are not open are ignored. */
   readonly discharges: Readonly<Record<string, (event: never) => string | readonly string[]>>;
   readonly run: (owed: Obligation) => OwedCommand;
 }
@@ -35,7 +36,7 @@ type OnEvents<E extends Event, R> = {
   readonly [Type in E['type']]?: (event: Recorded<Extract<E, { type: Type }>>) => R;
 };
 
-/** `process<ProposalEvent>()({ name, version, opens, discharges, run })`. */
+/** Defines a process: `process<ProposalEvent>()({ name, version, opens, discharges, run })`. */
 export function process<E extends Event>() {
   return (definition: {
     readonly name: string;
@@ -47,15 +48,15 @@ export function process<E extends Event>() {
 }
 
 export interface OwedChanges {
-  /** Keys that are owed no more; those that are not open are ignored. */
+  /** The keys of completed obligations. Keys that are not open are ignored. */
   readonly discharged: readonly string[];
-  /** What is owed from now on; a key that is open already is owed anew, in place of the old one. */
+  /** New obligations. Each replaces any open obligation with the same key. */
   readonly opened: readonly Owed[];
 }
 
 const NOTHING: readonly never[] = [];
 
-/** What one event changes about what a process owes: first it discharges, then it opens. */
+/** The obligations that one event discharges and opens. Apply the discharges first. */
 export function owedChanges(of: Process, event: Recorded): OwedChanges {
   const discharges = of.discharges[event.type]?.(event as never);
   const opens = of.opens[event.type]?.(event as never);

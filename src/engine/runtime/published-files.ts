@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { INCOMING, syncDirectory } from './blobs-directory.ts';
 
-/** Their folder lies in the evidence directory, which all replicas share. */
+/** A subfolder of the evidence directory, which all replicas share. */
 export const PUBLISHED = 'published';
 
 export const removalMarkOf = (file: string): string => `${file}.withdrawn`;

@@ -1,13 +1,13 @@
-// A map bounded by bytes that forgets what was not used for longest, roughly: by generations.
+// A cache with a size limit in bytes. It evicts roughly the least recently used entries, a generation at a time.
 
 export interface Sized {
-  /** Estimated, as of when it was put or said to have grown. */
+  /** The estimated size when the entry was added or last resized. */
   bytes: number;
 }
 
 /**
- * Entries are young when used; when the young ones take half of the limit they become the old generation, and the old one
- * before it is forgotten. A use costs one lookup, where keeping the exact order would rewrite the map each time.
+ * A used entry joins the young generation. When that fills half the limit, it becomes the old generation and the
+ * previous old one is dropped. A hit costs one lookup, whereas an exact LRU order would rewrite the map every time.
  */
 export class RecentlyUsed<E extends Sized> {
   private readonly half: number;
@@ -42,9 +42,9 @@ export class RecentlyUsed<E extends Sized> {
     this.turn();
   }
 
-  /** Says that an entry just got or put takes other bytes now. */
+  /** Updates the size of an entry that was just read or added. */
   resize(key: string, entry: E, bytes: number): void {
-    // A turn may have come between: then it counts where it is, or not at all.
+    // The generations may have rotated since, so the entry may now be old or evicted.
     if (this.young.get(key) === entry) this.youngBytes += bytes - entry.bytes;
     else if (this.old.get(key) === entry) this.oldBytes += bytes - entry.bytes;
     entry.bytes = bytes;
@@ -58,7 +58,7 @@ export class RecentlyUsed<E extends Sized> {
       this.young = new Map();
       this.youngBytes = 0;
     }
-    // One entry alone may take more than all are allowed.
+    // A single entry can exceed the whole limit.
     if (this.bytes > 2 * this.half) {
       this.old = new Map();
       this.oldBytes = 0;

@@ -1,8 +1,8 @@
-// From the log's form of an event to the one that folds, processes and views see.
+// Converts a stored event to the form that folds, processes and views use.
 import type { StoredEvent } from '#event-log';
 import type { EventCatalogue, Event, Recorded } from '#kernel';
 
-/** undefined for void events and for wire names that this version does not know. */
+/** Returns undefined for void events and for event types that this version does not know. */
 export function recordedOf(catalogue: EventCatalogue, stored: StoredEvent): Recorded<Event> | undefined {
   if (stored.void) return undefined;
   const event = catalogue.decode(stored.type, stored.data);

@@ -1,4 +1,4 @@
-// What one capability adds to the service's registry. Nothing behind it may be decorated.
+// A feature's entry in the registry. Workers load it, so nothing that it imports may use decorators.
 import type { Inquiry } from './inquiries/index.ts';
 import type { Process } from './process.ts';
 import type { View } from './view.ts';

@@ -1,13 +1,13 @@
-// A rehearsal: what a command would come to if it were sent now.
+// The result of a dry run: what a command would do if it were sent now.
 import type { Audience, Event, Rejection } from '#kernel';
 
 export interface Rehearsal {
-  /** Position of the log that it was decided on. */
+  /** The log position at which the command was decided. */
   readonly position: number;
-  /** Why it would be refused; absent: it would be accepted. */
+  /** Set only if the command would be refused. */
   readonly rejection?: Rejection;
-  /** What would be appended, the record of a refusal included, with whom each would be shown to. */
+  /** The events that would be appended, each with its audience. Includes the record of a refusal. */
   readonly events: readonly (Event & { readonly audience: readonly Audience[] })[];
-  /** Position at which this very command was done already, under the same id: nothing would be added to that. */
+  /** Set if a command with this id is already in the log, at this position. Sending it again would add nothing. */
   readonly doneAt?: number;
 }

@@ -1,4 +1,4 @@
-// Refusals that the runtime itself gives, whatever the command is. `details.retryAfter` is in seconds.
+// Rejections that the runtime can give for any command. `details.retryAfter` is in seconds.
 import { defineRejections } from '#kernel';
 
 export const runtimeRejections = defineRejections({

@@ -24,13 +24,13 @@ const PREFIX = 'sealed.1.';
 const PACKED = 'sealed.2.';
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
-/** Keys of persons held in memory. */
+/** How many personal keys are cached in memory. */
 const CACHED_KEYS = 10_000;
-/** A held key is looked up again after this long, in ms: another replica may have destroyed it. */
+/** How long a key stays cached, in ms. Kept short because another replica may destroy the key. */
 const RECHECK = 1_000;
 const STALE_DRAFT = 3_600_000;
 
-/** The directory holds no secrets, and making new ones was not allowed: they would differ from those that the log rests on. */
+/** The directory holds no secrets, and new ones must not be created because the log depends on the original keys. */
 export class SecretsMissing extends Error {
   constructor(directory: string) {
     super(`${directory} holds no secrets of this log; name the directory that does, or restore it from a backup`);
@@ -38,7 +38,7 @@ export class SecretsMissing extends Error {
   }
 }
 
-/** A person's key is neither there nor destroyed by this program. */
+/** A person's key is missing, although the service never destroyed it. */
 export class KeyMissing extends Error {
   constructor(file: string) {
     super(`${file}: the key is missing; restore it from a backup of the secrets`);
@@ -46,7 +46,7 @@ export class KeyMissing extends Error {
   }
 }
 
-/** A text that is no sealed text, or was altered, or was sealed for another person. */
+/** The text is not in the encrypted format, was altered, or was encrypted for another person. */
 export class SealBroken extends Error {
   constructor(reason: string) {
     super(reason);
@@ -55,13 +55,13 @@ export class SealBroken extends Error {
 }
 
 export interface SecretsDirectoryOptions {
-  /** Make a new store where there is none. Off where replicas on several machines must share one. */
+  /** Whether to create the store if it is missing. Must be false if replicas on several machines share one store. */
   readonly create: boolean;
-  /** By which held keys grow old. */
+  /** The clock that expires cached keys. */
   readonly clock?: Pick<Clock, 'monotonic'>;
 }
 
-/** @throws SecretsMissing, and Error for a directory that holds something else */
+/** @throws SecretsMissing, or Error if the directory holds unrelated files */
 export function openSecretsDirectory(
   directory: string,
   { create, clock = systemClock }: SecretsDirectoryOptions,
@@ -101,7 +101,7 @@ class SecretsDirectory implements Secrets {
     this.clock = clock;
   }
 
-  /** @throws Rejection KeyDestroyed: nothing more can be kept for that person. */
+  /** @throws Rejection KeyDestroyed if the person was erased */
   seal(person: string, text: string): Sealed {
     return sealedUnder(this.madeKeyOf(person), PREFIX + person, text);
   }
@@ -138,7 +138,7 @@ class SecretsDirectory implements Secrets {
     const key = place === undefined ? this.keyOf(person) : this.packedKeyOf(person, place);
     if (key === 'destroyed') return undefined;
     if (key === undefined) throw new KeyMissing(place === undefined ? this.fileOf(person) : join(this.packs, place));
-    // Node takes several times as long with a key that is bare bytes, and a list opens a name for each row.
+    // Node is several times slower with a raw key than with a key object, and lists decrypt a name for every row.
     const decipher = createDecipheriv('aes-256-gcm', createSecretKey(key), bytes.subarray(0, NONCE_BYTES)).setAAD(
       Buffer.from(header),
     );
@@ -154,7 +154,7 @@ class SecretsDirectory implements Secrets {
     destroyKeyFile(this.fileOf(person));
     this.hold(person, 'destroyed');
     destroyInPacks(this.packs, person);
-    // Last, so that work which a crash has cut short is done again.
+    // Write the marker last, so that an erasure interrupted by a crash is run again.
     publishFile(join(erasedIn(this.directory), person), new Uint8Array());
   }
 
@@ -173,7 +173,7 @@ class SecretsDirectory implements Secrets {
     return key;
   }
 
-  /** A directory that was lost while the service runs must not be filled with other keys. @throws SecretsMissing */
+  /** If the directory is lost while the service runs, it must not be refilled with new keys. @throws SecretsMissing */
   private assertThere(): void {
     if (!existsSync(join(this.directory, MARKER))) throw new SecretsMissing(this.directory);
   }
@@ -182,7 +182,7 @@ class SecretsDirectory implements Secrets {
     return join(this.directory, 'person', 'packs');
   }
 
-  /** `place`: name of the pack, hyphen, place in it. */
+  /** `place` has the form `<pack name>-<index>`. */
   private packedKeyOf(person: string, place: string): Uint8Array | 'destroyed' | undefined {
     const [name = '', at = ''] = place.split('-');
     return /^\d{1,9}$/.test(at) ? keyInPack(this.packs, { name, at: Number(at), person }) : undefined;
@@ -220,7 +220,7 @@ class SecretsDirectory implements Secrets {
   }
 }
 
-/** `header` is the beginning of the sealed text, and held against it when that is opened. */
+/** `header` becomes the prefix of the result, and is authenticated on decryption. */
 function sealedUnder(key: Uint8Array, header: string, text: string): Sealed {
   const nonce = randomBytes(NONCE_BYTES);
   const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(header));

@@ -1,8 +1,11 @@
-// Secrets (port): keys kept apart from the log. Destroying a person's key erases what was sealed under it; no proof breaks.
+// The interface for keys, which are stored apart from the log. Destroying a person's key erases their encrypted texts
+// without breaking any proof.
 
 /**
- * Ciphertext of a personal text under its person's key: `sealed.1.<personId>.<base64url(nonce ‖ ciphertext ‖ tag)>`. Where the key is one of a pack:
- * `sealed.2.<personId>.<pack>-<place in it>.<…>`.
+ * A personal text, encrypted with that person's key:
+ * `sealed.1.<personId>.<base64url(nonce ‖ ciphertext ‖ tag)>`
+ * or, if the key is in a pack:
+ * `sealed.2.<personId>.<pack>-<index>.<…>`
  */
 export type Sealed = string;
 
@@ -11,7 +14,10 @@ export interface PersonalText {
   readonly text: string;
 }
 
-/** All of them are made at startup, so that the first backup has every one. They name files, and must not change. */
+/**
+ * All these keys are created at startup, so that the first backup has them. The names are file names and must not
+ * change.
+ */
 export const KEY_PURPOSES = [
   'ballots',
   'body-hash',
@@ -30,22 +36,24 @@ export const KEY_PURPOSES = [
 export type KeyPurpose = (typeof KEY_PURPOSES)[number];
 
 export interface Secrets {
-  /** Seals a text under the person's key (made on first use), with a random nonce. AES-256-GCM. */
+  /** Encrypts a text with the person's key, which is created on first use. Uses AES-256-GCM and a random nonce. */
   seal(person: string, text: string): Sealed;
   /**
-   * Seals texts of many persons at once, each under a new key of the person's, which `destroy` destroys like every other. undefined for whom the
-   * key was destroyed: nothing more is kept of that person.
+   * Encrypts many people's texts at once, each with a new key that `destroy` also destroys. The result is undefined for
+   * a person who was erased.
    */
   sealAll(texts: readonly PersonalText[]): (Sealed | undefined)[];
   /**
-   * Keyed hash of a text under the person's key: tells equal texts from others as long as the key exists, and nothing to anybody
-   * once it is destroyed. 43 base64url characters.
+   * Hashes a text with the person's key, giving 43 base64url characters. The hash identifies equal texts, and reveals
+   * nothing once the key is destroyed.
    */
   mark(person: string, text: string): string;
-  /** undefined when the key was destroyed. @throws Error for a text that is no sealed text or was altered. */
+  /**
+   * Decrypts a text. Returns undefined if the key was destroyed. @throws Error if the text is malformed or was altered
+   */
   open(sealed: Sealed): string | undefined;
   /** Destroys the person's key, for good. */
   destroy(person: string): void;
-  /** A service-wide key, the same for all replicas. It is made if it is missing. */
+  /** A service-wide key, shared by all replicas. It is created if it is missing. */
   key(purpose: KeyPurpose): Uint8Array;
 }

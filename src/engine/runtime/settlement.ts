@@ -1,14 +1,14 @@
-// Waiting for obligations: whether all that a position gave rise to and that is due has been carried out, chains included.
+// Lets a caller wait until the due obligations up to a log position have run, including any that they open in turn.
 import type { ToDo } from './to-do-list.ts';
 
-/** One wait: for obligations opened at or before a position, and for those that carrying them out opens. */
+/** One caller's wait for the obligations opened at or before a position, and for their follow-ups. */
 export class Settlement {
   readonly done: Promise<void>;
   private readonly resolve: () => void;
   private readonly position: number;
-  /** Commands whose obligations are waited for. */
+  /** The wait also covers obligations opened by these commands. */
   private readonly commands = new Set<string>();
-  /** The log has to be followed as far as this before anything can be said. */
+  /** The wait cannot end until the log has been followed to this position. */
   private followTo: number;
 
   constructor(position: number) {
@@ -27,14 +27,16 @@ export class Settlement {
     if (this.concerns(todo)) this.commands.add(todo.commandId);
   }
 
-  /** `lastPosition`: of the command that discharged it, whose later events may open more. */
+  /**
+   * `lastPosition` gives the last event of the discharging command, because its later events may open more obligations.
+   */
   discharged(todo: ToDo, by: string, lastPosition: () => number): void {
     if (!this.concerns(todo)) return;
     this.commands.add(by);
     this.followTo = Math.max(this.followTo, lastPosition());
   }
 
-  /** Ends the wait when the log was followed far enough and nothing that concerns it can be run. */
+  /** Ends the wait once the log has been followed far enough and none of the awaited obligations can run. */
   check(followed: number, runnable: Iterable<ToDo>): void {
     if (followed < this.followTo) return;
     for (const todo of runnable) if (this.concerns(todo)) return;

@@ -1,10 +1,10 @@
-// Time in stories and tests: a simulated clock that moves from deadline to deadline, so that each is met on its day.
+// Advances a simulated clock from deadline to deadline, so that stories and tests meet each one on time.
 import { instantOf, msOf, type Instant, type SimulatedClock } from '#kernel';
 import type { ObligationsRunner } from './obligations.ts';
 
 /**
- * Moves the clock to an instant. Whatever becomes due on the way is carried out with the clock at its due time.
- * @throws RangeError when the instant lies in the past
+ * Moves the clock forward to `to`, stopping at each obligation's due time to run it.
+ * @throws RangeError if `to` is in the past
  */
 export async function passTime(
   clock: SimulatedClock,
@@ -16,7 +16,8 @@ export async function passTime(
   await runner.clockMoved();
   let tried: Instant | undefined;
   for (let due = runner.nextDue(); due !== undefined && msOf(due) <= end; due = runner.nextDue()) {
-    // The example's clock runs, so something may have fallen due just now. Only what stays due after a try is stuck.
+    // The example's clock keeps running, so an obligation may have just fallen due. It is stuck only if it is still due
+    // after one try.
     if (due === tried) break;
     if (msOf(due) > clock.now()) clock.advanceTo(due);
     else tried = due;

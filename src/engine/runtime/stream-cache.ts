@@ -1,4 +1,4 @@
-// Folds of streams kept in memory, bounded by bytes; brought up to date by reading only what is new.
+// Caches the folded state of streams, up to a size limit. A cached state is updated by reading only the new events.
 import { pastOf, type EventLog } from '#event-log';
 import type { Event, EventCatalogue, Fold } from '#kernel';
 import { RecentlyUsed, type Sized } from './recently-used.ts';
@@ -7,22 +7,22 @@ import { recordedOf } from './recorded.ts';
 /** A stream as folded up to a revision. */
 export interface Folded<S> {
   readonly state: S;
-  /** Of the last event, void ones included: what an append expects. */
+  /** Revision of the last event, even a void one. An append expects this revision. */
   readonly revision: number | 'none';
-  /** Of the last event in effect: what a guard compares with. */
+  /** Revision of the last event that is not void. A guard compares against this revision. */
   readonly inEffect: number | 'none';
   /** Position of the last event of another stream that touched this one; 0 when there is none. */
   readonly touchedAt: number;
-  /** Position of the last event in effect, its own or touching; 0 when there is none. */
+  /** Position of the last non-void event in this stream or touching it; 0 when there is none. */
   readonly position: number;
 }
 
 interface Held {
   readonly fold: Fold<Event, unknown>;
   folded: Folded<unknown>;
-  /** The stream may have changed since: the next load reads on. */
+  /** Whether the stream may have new events, which the next load must read. */
   stale: boolean;
-  /** Bytes of the state when it was last measured, and of the events folded since. */
+  /** The state's size when it was last measured, and the size of the events folded since, in bytes. */
   measured: number;
   since: number;
 }
@@ -31,9 +31,9 @@ interface Entry extends Sized {
   readonly held: Held[];
 }
 
-/** What an entry costs besides the states: map slots, strings, objects. */
+/** An entry's overhead in addition to its states: map slots, strings and objects. */
 const ENTRY_BYTES = 400;
-/** A state is measured again when the events since have as many bytes as it had, and at least this many. */
+/** A state is measured again once its new events exceed both its last size and this many bytes. */
 const MEASURE_AFTER = 4096;
 
 export class StreamCache {
@@ -42,7 +42,7 @@ export class StreamCache {
   private readonly limit: number;
   private entries: RecentlyUsed<Entry>;
 
-  /** `limit`: how many bytes the folds may take, by estimate. */
+  /** `limit` is the cache's estimated maximum size, in bytes. */
   constructor(log: Pick<EventLog, 'readStream' | 'onChange'>, catalogue: EventCatalogue, limit: number) {
     this.log = log;
     this.catalogue = catalogue;
@@ -52,8 +52,9 @@ export class StreamCache {
   }
 
   /**
-   * Folds a stream: as this process's appends and what it has followed left it. With `fresh` the log is asked for what is new in any case: a
-   * followed event can be read a moment before anybody is told of it. Most empty streams are about to be begun, and not worth keeping.
+   * Returns a stream's folded state, including every event that this process has appended or been notified of. `fresh`
+   * always checks the log, because an event can be readable just before its notification arrives. Empty streams are not
+   * cached by default, since most are about to get their first event.
    */
   load<E extends Event, S>(
     fold: Fold<E, S>,
@@ -74,12 +75,12 @@ export class StreamCache {
     return folded;
   }
 
-  /** Estimated bytes held. */
+  /** The cache's estimated size, in bytes. */
   get size(): number {
     return this.entries.bytes;
   }
 
-  /** Says that a stream may have new events; without a name, that any may. */
+  /** Marks a stream as stale. Without an argument, clears the whole cache. */
   changed(stream?: string): void {
     if (stream === undefined) this.entries = new RecentlyUsed(this.limit);
     else for (const held of this.entries.get(stream)?.held ?? []) held.stale = true;
@@ -107,7 +108,7 @@ export class StreamCache {
       if (isOwn) revision = stored.revision;
       if (stored.void) continue;
       const event = recordedOf(this.catalogue, stored);
-      // Deciding on half a past would be worse than not deciding.
+      // Failing is safer than deciding on an incomplete history.
       if (!event)
         throw new Error(`event type ${stored.type} at position ${stored.position} is not known to this version`);
       state = fold.evolve(state, event as never);
@@ -144,7 +145,7 @@ export class StreamCache {
   }
 }
 
-/** Bytes that plain data, maps and sets take in memory: an estimate. */
+/** Estimates the memory that plain data, maps and sets use, in bytes. */
 function bytesOf(data: unknown): number {
   if (typeof data === 'string') return 24 + data.length * 2;
   if (typeof data !== 'object' || data === null) return 16;

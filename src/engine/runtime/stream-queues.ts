@@ -1,4 +1,4 @@
-// Commands for one stream wait for each other here, so that conflicts come from other processes only.
+// Runs the commands for each stream one at a time, so that conflicts can only come from other processes.
 
 type Task<T> = () => Promise<T>;
 
@@ -7,13 +7,13 @@ export class StreamQueues {
   private running = 0;
   private idle: (() => void)[] = [];
 
-  /** How many tasks wait or run for a stream. */
+  /** The number of queued and running tasks for a stream. */
   depth(stream: string): number {
     const waiting = this.waiting.get(stream);
     return waiting ? waiting.length + 1 : 0;
   }
 
-  /** Runs a task when those that came before it for the same stream have settled. */
+  /** Runs a task once all earlier tasks for the same stream have finished. */
   async run<T>(stream: string, task: Task<T>): Promise<T> {
     this.running += 1;
     const waiting = this.waiting.get(stream);
@@ -30,7 +30,7 @@ export class StreamQueues {
     }
   }
 
-  /** Settles when nothing waits or runs. */
+  /** Resolves when no task is queued or running. */
   async whenIdle(): Promise<void> {
     if (this.running > 0) await new Promise<void>((done) => this.idle.push(done));
   }

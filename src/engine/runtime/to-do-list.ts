@@ -1,31 +1,33 @@
-// The to-do list in memory: what is owed, the earliest due first.
+// The in-memory list of open obligations, ordered by due time.
 import { commandIdOfObligation, msOf } from '#kernel';
 import type { Obligation } from './process.ts';
 
-/** An obligation of some process. */
+/** An obligation, with the name of its process. */
 export interface OpenObligation extends Obligation {
   readonly process: string;
 }
 
-/** An obligation with what its life is about. */
+/** An obligation, with the runner's state for it. */
 export interface ToDo extends OpenObligation {
   readonly dueMs: number;
-  /** Under which it is carried out, whoever does it and how often. */
+  /** The id of the obligation's command. It is the same on every replica and for every retry. */
   readonly commandId: string;
-  /** Command whose event opened it; '' when it was opened before this list was. */
+  /** The id of the command that opened the obligation, or '' if the obligation was loaded at startup. */
   readonly causedBy: string;
-  /** Not discharged. */
+  /** False once the obligation is discharged. */
   open: boolean;
-  /** In the heap of those to be run. */
+  /** Whether the obligation is in the heap. */
   queued: boolean;
-  /** Not to be run now: refused and waiting for another try, or acknowledged and waiting for its discharge. */
+  /**
+   * Why the obligation must not run now: it was refused and awaits a retry, or it succeeded and awaits its discharge.
+   */
   aside: 'refused' | 'acknowledged' | undefined;
-  /** How often it was refused in a row, and why last. */
+  /** The number of refusals in a row. `reason` describes the latest. */
   refusals: number;
   reason: string;
 }
 
-/** Discharged ones that the heap may hold whatever its size. */
+/** How many discharged entries the heap may always hold before it is compacted. */
 const SLACK = 64;
 
 const idOf = (process: string, key: string): string => `${process}\n${key}`;
@@ -39,17 +41,16 @@ const earlier = (a: ToDo, b: ToDo): boolean =>
 
 export class ToDoList {
   private readonly byId = new Map<string, ToDo>();
-  /** A binary heap by due; discharged ones leave it when they come to its top, or when they are the most of it. */
+  /**
+   * A binary heap ordered by due time. Discharged entries are dropped when they reach the top or become the majority.
+   */
   private heap: ToDo[] = [];
 
   get size(): number {
     return this.byId.size;
   }
 
-  /**
-   * An obligation of the same process and key that is still open is owed no more. `dueMs`: when to run it, where that is not
-   * simply its due time.
-   */
+  /** Adds an obligation, replacing any open one with the same process and key. `dueMs` overrides when it runs. */
   open(obligation: OpenObligation, causedBy: string, dueMs = msOf(obligation.due)): ToDo {
     const { process, key, openedAt } = obligation;
     this.discharge(process, key);
@@ -80,7 +81,7 @@ export class ToDoList {
     return todo;
   }
 
-  /** The earliest one that may be run when it is due. */
+  /** The earliest open obligation that is not put aside. It may not be due yet. */
   next(): ToDo | undefined {
     for (let top = this.heap[0]; top; top = this.heap[0]) {
       if (top.open && !top.aside) return top;
@@ -93,7 +94,7 @@ export class ToDoList {
     todo.aside = why;
   }
 
-  /** Lets one be run again that was put aside. */
+  /** Makes an obligation that was put aside runnable again. */
   takeUp(todo: ToDo): void {
     if (!todo.open || !todo.aside) return;
     todo.aside = undefined;
@@ -105,7 +106,7 @@ export class ToDoList {
     return this.byId.values();
   }
 
-  /** Those that may be run at a time, in no order. */
+  /** The obligations that can run at `now`, in no particular order. */
   *runnable(now: number, at = 0): Iterable<ToDo> {
     const todo = this.heap[at];
     if (!todo || todo.dueMs > now) return;

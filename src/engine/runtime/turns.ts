@@ -1,7 +1,7 @@
-// Long reads in steps, so that other requests get their turn in between.
+// Runs long reads in steps, so that other requests are served in between.
 import { setImmediate as turn } from 'node:timers/promises';
 
-/** Runs work to its end, and lets the event loop go round after each step. */
+/** Runs a generator to its end, yielding to the event loop after each step. */
 export async function inTurns<R>(work: Generator<unknown, R>): Promise<R> {
   for (;;) {
     const { done, value } = work.next();

@@ -1,7 +1,8 @@
-// Views: what anybody sees. A view declares temporal tables and how events change their rows; it can be thrown away and rebuilt.
+// Defines views, the read models. A view declares its tables and how events change their rows, and can be rebuilt from
+// the log.
 import type { Event, EventCatalogue, Instant, Recorded } from '#kernel';
 
-/** Column types; `?` = may be null. 'instant' is an RFC 3339 instant in rows and ms in the file; 'json' is any JSON value. */
+/** Column types. A `?` suffix allows null. An 'instant' is RFC 3339 text in rows and milliseconds in the file. */
 export type ColumnType = 'text' | 'integer' | 'boolean' | 'instant' | 'json';
 export type Column = ColumnType | `${ColumnType}?`;
 export type Columns = Readonly<Record<string, Column>>;
@@ -18,22 +19,22 @@ export type Row<C extends Columns> = {
   readonly [K in keyof C]: C[K] extends `${infer T}?` ? ValueOf<T> | null : ValueOf<C[K]>;
 };
 
-/** Rows with a key, each valid from one position to another; the past stays readable. */
+/** A table of keyed rows. Each version of a row is valid between two log positions, so past states stay readable. */
 export interface TemporalTable<C extends Columns = Columns> {
   readonly kind: 'temporal';
-  /** Names other than `key` and `since`, which come with every row. */
+  /** Must not include `key` or `since`, which every row has already. */
   readonly columns: C;
   /** Column groups by which the table may be filtered, now and in the past. */
   readonly lists: readonly (readonly (keyof C & string)[])[];
-  /** Columns of type 'instant' by which `first` finds the earliest. */
+  /** The 'instant' columns that `first` can sort by. */
   readonly ordered: readonly (keyof C & string)[];
-  /** Columns of type 'text' whose words `find` looks for; absent = none. */
+  /** The 'text' columns that `find` searches. */
   readonly text?: readonly (keyof C & string)[];
-  /** The one of them that holds a code, if `find` is also to look in the names that it is given for these codes. */
+  /** The text column that holds a code. `find` also searches the names that its caller supplies for these codes. */
   readonly code?: keyof C & string;
 }
 
-/** Rows that are only ever added, each valid from its event's position on. */
+/** An append-only table. Each row is valid from the position of the event that added it. */
 export interface FactTable<C extends Columns = Columns> {
   readonly kind: 'facts';
   readonly columns: C;
@@ -42,7 +43,10 @@ export interface FactTable<C extends Columns = Columns> {
 
 export type Tables = Readonly<Record<string, TemporalTable | FactTable>>;
 
-/** `temporal({ owner: 'text', due: 'instant?', note: 'text' }, [['owner']], { ordered: ['due'], text: ['note'] })`. */
+/**
+ * Declares a temporal table:
+ * `temporal({ owner: 'text', due: 'instant?', note: 'text' }, [['owner']], { ordered: ['due'], text: ['note'] })`
+ */
 export const temporal = <const C extends Columns>(
   columns: C,
   lists: readonly (readonly (keyof C & string)[])[] = [],
@@ -61,16 +65,16 @@ export const facts = <const C extends Columns>(
   lists: readonly (readonly (keyof C & string)[])[] = [],
 ): FactTable<C> => ({ kind: 'facts', columns, lists });
 
-/** What `project` may do to a temporal table's rows. Keys are text; a closed key may be opened again. */
+/** The operations that `project` has on a temporal table. A key that was closed may be opened again. */
 export interface TemporalRows<C extends Columns> {
-  /** @throws Error when the key is open: a bug in `project`. */
+  /** @throws Error if the key is already open, which is a bug in `project` */
   open(key: string, row: Row<C>): void;
   /** @throws Error when the key is not open. */
   change(key: string, patch: Partial<Row<C>>): void;
   /** @throws Error when the key is not open. */
   close(key: string): void;
   current(key: string): Row<C> | undefined;
-  /** One value of the current row, without the cost of reading a wide one whole. */
+  /** Reads one column of the current row, which is cheaper than reading a wide row in full. */
   cell<N extends keyof C & string>(key: string, column: N): Row<C>[N] | undefined;
 }
 
@@ -98,16 +102,16 @@ export type Projection<E extends Event, T extends Tables> = {
 };
 
 export interface View<T extends Tables = Tables> {
-  /** Unique in the service: file name, metrics label, command-line argument. */
+  /** Unique in the service. Used as a file name, a metrics label and a command-line argument. */
   readonly name: string;
-  /** Raise it with every change of tables or projection: the new version is built beside the old one. */
+  /** Increase this whenever the tables or the projection change. The new version is built alongside the old one. */
   readonly version: number;
   readonly tables: T;
-  /** Deterministic; reads no clock, no random numbers and nothing but its arguments. */
+  /** Must be deterministic: it may use only its arguments, and no clock or random numbers. */
   readonly project: Readonly<Record<string, (event: never, rows: never, catalogue: never) => void>>;
 }
 
-/** `view<LotEvent>()({ name, version, tables, project })`. */
+/** Defines a view: `view<LotEvent>()({ name, version, tables, project })`. */
 export function view<E extends Event>() {
   return <const T extends Tables>(definition: {
     readonly name: string;
@@ -118,59 +122,66 @@ export function view<E extends Event>() {
 }
 
 /**
- * A row as it was valid at the position read. `key` and `since` (position) come with every row;
- * a fact's key is `<position>.<n>`, the n-th fact (from 0) that its event added to the table.
+ * A row as of the position that was read, with its `key` and the position `since` which it has been valid. A fact's key
+ * is `<position>.<n>`, where n counts, from 0, the facts that its event added to the table.
  */
 export type Read<C extends Columns> = Row<C> & { readonly key: string; readonly since: number };
 
 export interface Page<R> {
   readonly rows: readonly R[];
-  /** Cursor of the next page; absent on the last. Opaque, stable while the view moves on. */
+  /** The opaque cursor for the next page, if there is one. It stays valid while the view is updated. */
   readonly next?: string;
 }
 
 export interface ListOptions<C extends Columns> {
-  /** Equality on one of the table's declared lists. */
+  /** Filters by equality. The columns must match one of the table's declared lists. */
   readonly where?: Partial<Row<C>>;
   readonly after?: string;
   /** 1 to 500; default 50. */
   readonly limit?: number;
-  /** Order in which keys first appeared. Default 'oldest'. */
+  /** Rows are sorted by when their key first appeared. Defaults to 'oldest'. */
   readonly order?: 'oldest' | 'newest';
 }
 
 export interface FindOptions<C extends Columns> extends Omit<ListOptions<C>, 'where'> {
   /**
-   * What people look for, matched as `kernel/search` says. Without any word, it finds nothing. Absent = all rows.
-   * Only for tables with columns declared as text.
+   * The search text, for tables that declare text columns. If omitted, all rows match. A text without any word matches
+   * none.
    */
   readonly text?: string;
-  /** Names by the value of the table's `code` column. They count as text of the rows, and can change without a row being rewritten. */
+  /**
+   * Maps values of the table's `code` column to names. The names are searched too, and can change without rewriting any
+   * row.
+   */
   readonly names?: ReadonlyMap<string, string>;
-  /** Equality on any columns. Those of a declared list are looked up, the others looked at row by row. */
+  /** Filters by equality on any columns. Columns of a declared list use an index; others are checked row by row. */
   readonly where?: Partial<Row<C>>;
 }
 
 export interface TableReader<C extends Columns> {
   get(key: string): Read<C> | undefined;
-  /** @throws Rejection `InvalidCursor` (400) for a cursor that is not of this list. */
+  /** @throws Rejection `InvalidCursor` (400) if the cursor comes from another list */
   list(options?: ListOptions<C>): Page<Read<C>>;
   /**
-   * Rows by words and by any columns. A page is full or the last one, and its cursor that of its last row: nothing tells of rows that
-   * the filter leaves out. @throws Rejection `InvalidCursor` (400) for a cursor that is not of this search.
+   * Searches by text and column values. Only the last page can be short, and a cursor points at the last row returned,
+   * so paging reveals nothing about rows that were filtered out.
+   * @throws Rejection `InvalidCursor` (400) if the cursor comes from another search
    */
   find(options: FindOptions<C>): Page<Read<C>>;
   count(where?: Partial<Row<C>>): number;
-  /** All rows in pages, bounded memory; no statement stays open between pages. `after`: only those that follow the row of this key. */
+  /**
+   * Iterates over all rows a page at a time, with no statement left open in between. `after` is the key of the row to
+   * start after.
+   */
   scan(where?: Partial<Row<C>>, after?: string): Iterable<Read<C>>;
   /**
-   * The rows with the earliest instants in a column declared as ordered, earliest first, then by first appearance; rows without
-   * one are left out. `upTo` bounds the instant, inclusive; at most `limit` rows (default 50).
+   * Returns up to `limit` rows (default 50) sorted by an `ordered` column, earliest first. Ties go to the older row,
+   * and rows with a null are left out. `upTo` is an inclusive upper bound.
    */
   first(column: keyof C & string, upTo?: Instant, limit?: number): readonly Read<C>[];
 }
 
-/** The position of the nearest fact in a list, starting at `from`. Do not keep it across an `await`. */
+/** Finds the position of the nearest fact in a list, starting at `from`. Do not keep the function across an `await`. */
 export type Seek = (from: number) => number | undefined;
 
 export interface FactsReader<C extends Columns> extends TableReader<C> {
@@ -188,17 +199,17 @@ export type ReaderOf<T extends Tables> = {
 };
 
 export interface Snapshot<T extends Tables> {
-  /** The position that the rows are as of. */
+  /** The log position that the rows reflect. */
   readonly position: number;
   readonly tables: ReaderOf<T>;
 }
 
 export interface ReadAt {
-  /** Position to read as of; default: the view's own. */
+  /** The position to read as of. Defaults to the view's latest. */
   readonly asOf?: number;
   /** Wait until the view has applied this position. */
   readonly waitFor?: number;
-  /** Give the view this many ms to reach the log's present head. After that it is read as it is. */
+  /** Wait up to this many ms for the view to catch up with the log, then read it even if it is still behind. */
   readonly catchUpFor?: number;
 }
 
@@ -208,8 +219,8 @@ export const PRESENT: ReadAt = { catchUpFor: 2_000 };
 /** Reads views. */
 export interface Views {
   /**
-   * @throws Rejection `PositionBeyondHead` (422) when asOf or waitFor lies beyond the log's head after a bounded wait,
-   *   `ViewLagging` (503) when the view does not get there in time
+   * @throws Rejection `PositionBeyondHead` (422) if the log does not reach `asOf` or `waitFor` in time, or
+   * `ViewLagging` (503) if the view does not
    */
   read<T extends Tables>(view: View<T>, at?: ReadAt): Promise<Snapshot<T>>;
 }

@@ -1,4 +1,4 @@
-// Decorators of command classes that several modules share: they check the body, and the API's description comes from them.
+// Validation decorators shared by command classes. The API's description is generated from them too.
 import { plainToInstance, Transform, Type } from 'class-transformer';
 import {
   ArrayMaxSize,
@@ -23,24 +23,24 @@ const all =
     for (const decorator of decorators) decorator(target, property);
   };
 
-/** May be left out, but is not null. */
+/** The property may be omitted, but may not be null. */
 export const Optional = (): PropertyDecorator => ValidateIf((_, value) => value !== undefined);
 
-/** Text for people: not empty, and not of white space alone. */
+/** Free text that must not be empty or blank. */
 export const IsText = (most: number): PropertyDecorator =>
   all(IsString(), Length(1, most), Matches(/\S/, { message: '$property must not be blank' }));
 
-/** A code as it is pasted or printed: spaces, line ends and invisible characters are no part of it. */
+/** Strips whitespace and invisible characters from a pasted or typed code. */
 export const WithoutSpaces = (): PropertyDecorator =>
   Transform(({ value }: { readonly value: unknown }) =>
     typeof value === 'string' ? value.replaceAll(/[\s\p{Cf}]/gu, '') : value,
   );
 
-/** Instants are compared as texts, which sort by time from the year 0 to the year 9999 in UTC. */
+/** Instants are compared as text, which sorts correctly only for the years 0 to 9999 in UTC. */
 const inOrder = (text: unknown): boolean =>
   typeof text === 'string' && INSTANT.test(text) && /^\d{4}-/.test(instantOf(msOf(text)));
 
-/** An RFC 3339 instant with its offset from UTC, of a day that there is. */
+/** An RFC 3339 instant with a UTC offset and a real calendar date. */
 export const IsInstant = (): PropertyDecorator =>
   all(
     IsISO8601({ strict: true }),
@@ -51,18 +51,18 @@ export const IsInstant = (): PropertyDecorator =>
     }),
   );
 
-/** One object of a class. `ValidateNested` alone would take a list in its place. */
+/** One object of a class. `ValidateNested` alone would also accept a list. */
 export const Nested = (of: () => new () => object): PropertyDecorator => all(IsObject(), ValidateNested(), Type(of));
 
 type Kinds = Readonly<Record<string, new () => object>>;
 
-/** Which class a property's object is of, as `@Type` takes it; `kinds` is for who describes it. */
+/** A `@Type` callback that picks the class by `kind`. The API's description reads `kinds`. */
 export interface TypeOfKind {
   (place: { readonly object: Readonly<Record<string, unknown>>; readonly property: string }): new () => object;
   readonly kinds: Kinds;
 }
 
-/** What is of no known kind is checked as this, and refused for that. */
+/** A fallback class for objects of an unknown kind. It fails validation on `kind`. */
 function ofSomeKind(kinds: Kinds): new () => object {
   class OfSomeKind {
     readonly kind!: string;
@@ -71,13 +71,13 @@ function ofSomeKind(kinds: Kinds): new () => object {
   return OfSomeKind;
 }
 
-/** The class that an object says it is of. */
+/** The class that matches an object's `kind`. */
 function classOf(value: unknown, kinds: Kinds, none: new () => object): new () => object {
   const kind = (value as { readonly kind?: unknown } | null | undefined)?.kind;
   return typeof kind === 'string' && Object.hasOwn(kinds, kind) ? (kinds[kind] as new () => object) : none;
 }
 
-/** One object of one of several classes, told apart by what it says of its `kind`. */
+/** One object of one of several classes, chosen by its `kind`. */
 export function OneOf(kinds: Kinds): PropertyDecorator {
   const none = ofSomeKind(kinds);
   const typeOf = ({ object, property }: Parameters<TypeOfKind>[0]): new () => object =>
@@ -85,7 +85,10 @@ export function OneOf(kinds: Kinds): PropertyDecorator {
   return all(IsObject(), ValidateNested(), Type(Object.assign(typeOf, { kinds }) as never));
 }
 
-/** A list of objects of several classes. `Type` knows one class for a whole list: what it leaves plain is made what it is afterwards. */
+/**
+ * A list of objects of several classes. `Type` supports only one class per list, so a transform converts each item
+ * afterwards.
+ */
 export function ListOfKinds(kinds: Kinds, most: number): PropertyDecorator {
   const none = ofSomeKind(kinds);
   const made = ({ value }: { readonly value: unknown }): unknown =>

@@ -1,4 +1,4 @@
-// Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
+// Command classes that the pages build forms for. Kept out of the main barrel, because worker threads cannot load them.
 export { VetoProposal } from '../enactment/enactment.commands.ts';
 export { CorrectDispute, GiveOpinion, OpenDispute } from '../disputes/dispute.commands.ts';
 export { SuspendClause } from '../suspensions/suspension.commands.ts';

@@ -1,20 +1,20 @@
-// Whose vote is carried by whom, as of a close. Pure; knows no log. Whoever looks at persons in another order finds the same.
+// Follows chains of delegation to find which delegate carries each vote. Pure, and independent of the order of the
+// roll.
 
 export interface Delegating {
-  /** Persons on the roll. */
   readonly roll: ReadonlySet<string>;
   readonly hasBallot: (person: string) => boolean;
-  /** The delegate by the most specific delegation; undefined where there is none. */
+  /** The person's delegate under their most specific delegation, if they have one. */
   readonly delegateOf: (person: string) => string | undefined;
 }
 
 /**
- * How many each delegate carries: persons on the roll without a ballot whose chain of delegations comes first to the delegate's ballot. A chain
- * through somebody off the roll is broken, and one that goes round without meeting a ballot leads nowhere.
+ * Counts the votes that each delegate carries. If someone on the roll casts no ballot, their vote goes to the first
+ * delegate in their chain who did. The vote is lost if the chain loops or reaches someone who is not on the roll.
  */
 export function carriedBy({ roll, hasBallot, delegateOf }: Delegating): Map<string, number> {
   const carried = new Map<string, number>();
-  /** Where a chain from here ends; null: nowhere, also while it is being followed. */
+  /** Caches the delegate at the end of each person's chain. Null means a dead end, or a chain still being followed. */
   const ends = new Map<string, string | null>();
   for (const person of roll) {
     const path: string[] = [];
@@ -39,14 +39,14 @@ export function carriedBy({ roll, hasBallot, delegateOf }: Delegating): Map<stri
   return carried;
 }
 
-/** How a chain of one person goes, and why it ends. */
+/** One person's chain of delegates, and why it ends. */
 export interface Chain {
-  /** Delegates one after the other, at most as many as asked for. */
+  /** The delegates in order, up to the requested limit. */
   readonly delegates: readonly string[];
   readonly end: 'ballot' | 'no-delegation' | 'off-roll' | 'round' | 'further';
 }
 
-/** `most`: how far it is followed. */
+/** Follows a person's chain of delegation through at most `most` delegates. */
 export function chainOf(
   person: string,
   { roll, hasBallot, delegateOf }: Omit<Delegating, 'roll'> & { readonly roll: (person: string) => boolean },

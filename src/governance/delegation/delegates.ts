@@ -1,27 +1,29 @@
-// What each delegate carries in a proposal's present vote, from the log alone.
+// Computes from the log how many votes each delegate carries in a proposal's current vote.
 import { cursorRejections, type Inquiry, type Page } from '#runtime';
 import { ballotsOf, castOn } from '../voting/counting.ts';
 import { votesGiven } from './loads.ts';
 
 export interface Load {
   readonly person: string;
-  /** Votes beside the own one. */
+  /** The votes carried, not counting the delegate's own. */
   readonly carried: number;
-  /** Votes that it was given beyond the cap, which count for nothing; absent where there are none. */
+  /** Delegated votes above the cap, which do not count. Omitted if there are none. */
   readonly beyond?: number;
 }
 
 export interface LoadsAsked {
   readonly proposal: string;
-  /** The one delegate that is asked about. */
+  /** Limits the result to this delegate. */
   readonly delegate?: string;
-  /** Cursor of the page before: its last delegate. */
+  /** The cursor: the last delegate on the previous page. */
   readonly after?: string;
-  /** How many to a page; default 50. */
+  /** The page size. Defaults to 50. */
   readonly limit?: number;
 }
 
-/** Who carries most first. As of the close where the polls have closed, else as of the position that is asked about. */
+/**
+ * Lists delegates, most votes first, as of the close of the polls. While they are open, uses the requested position.
+ */
 export const delegates: Inquiry<LoadsAsked, Page<Load>> = {
   name: 'delegates',
   answer(log, { proposal, delegate, after, limit = 50 }) {

@@ -1,4 +1,4 @@
-// Commands on one's own delegations.
+// Commands with which members give and revoke their delegations.
 import { IsBoolean, IsUUID, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
 

@@ -1,4 +1,4 @@
-// Routes of delegations: one's own, the named ones, delegates and what they carry, and how one's own vote is carried.
+// Routes for delegation: a member's own delegations and chain, disclosed delegations, and delegates' vote counts.
 import { Controller, Delete, Get, Put } from '@nestjs/common';
 import { communityView, listing, type Somebody } from '#community';
 import {
@@ -206,7 +206,7 @@ export class CarriedController {
     const { position, tables } = await this.views.read(protocolStatus, at);
     const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const same = { asOf: position, waitFor: position };
-    // Who is on the roll is fixed by the freeze.
+    // The roll is fixed when the proposal is frozen.
     const fixed = row.frozenAt === null ? same : { asOf: row.frozenAt, waitFor: position };
     const { pollsClosedAt, closesAt } = row;
     const closed =
@@ -248,7 +248,7 @@ export class CarriedController {
     const { certificate, state, pollsClosedAt } =
       proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
     if (certificate === null) throw recountRejections.NotCertified({ phase: state });
-    // Nothing of it changes after the close: so all who ask meanwhile ask the same.
+    // The result cannot change after the close, so read as of then. Concurrent requests become identical inquiries.
     return answer(
       position,
       await this.inquiries.answer(

@@ -1,4 +1,4 @@
-// What may be read of delegations: the own ones, those that are named, and how a proposal's votes are carried.
+// Queries for delegations: a member's own, the disclosed ones, and what happens to a delegated vote on a proposal.
 import { admissionsOf, eachShown, hasSuffrage, type CommunityTables } from '#community';
 import { after, type Instant } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
@@ -36,24 +36,24 @@ const shown = ({ person, to, scope, named, givenAt }: DelegationShown): Delegati
   givenAt,
 });
 
-/** A person's own. */
+/** Lists the delegations that a person has given. */
 export function delegationsOf(tables: Tables, person: string, paging: Paging): Page<DelegationShown> {
   return eachShown(tables.delegation.list({ ...paging, where: { person } }), shown);
 }
 
-/** Those whose owners allow it: the graph of delegations, edge by edge. */
+/** Lists the delegations that their givers have chosen to disclose. */
 export function namedDelegations(tables: Tables, paging: Paging): Page<DelegationShown> {
   return eachShown(tables.delegation.list({ ...paging, where: { named: true } }), shown);
 }
 
-/** A delegation that ended with the delegate's membership, and that nothing has taken the place of. */
+/** A delegation that ended because the delegate's membership ended, and has not been replaced. */
 export interface LostDelegation {
   readonly scope: string;
   readonly to: string;
   readonly endedOn: Instant;
 }
 
-/** How long one is told of it on the own page: who wants no other delegate has no way to say so. */
+/** How long a lost delegation shows on the member's own page. It must expire, because the member cannot dismiss it. */
 const TOLD = { days: 30 };
 
 export const delegationsLost = ({ kept }: Tables, person: string, now: Instant, limit: number): LostDelegation[] =>
@@ -62,7 +62,10 @@ export const delegationsLost = ({ kept }: Tables, person: string, now: Instant, 
     .rows.filter(({ endedOn }) => now < after(endedOn, TOLD))
     .map(({ scope, to, endedOn }) => ({ scope, to, endedOn }));
 
-/** Who had delegated to somebody whose membership ended at a position, and to nobody else in the same scope since. */
+/**
+ * The people who lost this delegate when the delegate's membership ended at `endedAt`, and have not chosen another for
+ * that scope.
+ */
 export function leftWithout({ delegation, kept }: Tables, delegate: string, endedAt: number): ReadonlySet<string> {
   const before = [
     ...delegation.scan({ to: delegate }),
@@ -74,15 +77,15 @@ export function leftWithout({ delegation, kept }: Tables, delegate: string, ende
 export interface DelegateShown {
   readonly person: string;
   readonly scope: string;
-  /** So many delegated to it directly at the least: told in steps. */
+  /** The number of direct delegations, rounded down for privacy. */
   readonly direct: number;
 }
 
 const DAY = 86_400_000;
 
 /**
- * Numbers of delegations are told as of then, ms: Monday in UTC. Who leaves has delegations that end by that, at the next position; with the number before
- * and after it everybody would know to whom they were given.
+ * The start of the week (Monday, UTC) in milliseconds. Delegation counts are published as of this time. Live counts
+ * would drop just after a member leaves, revealing who their delegate was.
  */
 export const beginningOfWeek = (time: number): number => time - ((time + 3 * DAY) % (7 * DAY));
 
@@ -98,11 +101,14 @@ export function delegatesShown(
   }));
 }
 
-/** How somebody's vote on a proposal is carried. */
+/** What happens to a person's delegated vote on a proposal. */
 export interface OwnChain {
   /**
-   * `off`: no delegation holds for the vote. `own-ballot`: it overrides every delegation. `on-paper`: the delegate has voted there, and carries nothing.
-   * `over-cap`: the delegate was given more votes than it may carry, and not all of them count. The others say how the chain ends.
+   * `off`: delegation does not apply to this vote.
+   * `own-ballot`: the person voted, which overrides any delegation.
+   * `on-paper`: the delegate voted on paper and carries no votes.
+   * `over-cap`: the delegate received more votes than the cap allows, so not all count.
+   * The other values say how the chain ends.
    */
   readonly standing:
     | 'off'
@@ -114,18 +120,19 @@ export interface OwnChain {
     | 'off-roll'
     | 'round'
     | 'further';
-  /** Delegates one after the other; null where the one before does not allow the next to be known. */
+  /** The delegates in order. Entries are null from the first undisclosed delegation onwards. */
   readonly chain: readonly (string | null)[];
-  /** What the vote was used for; null where it was not, or that is not for everybody to read. */
+  /** How the vote was cast; null if it was not used or the choice is not public. */
   readonly choice: string | null;
 }
 
-/** Delegates shown at most. */
+/** The maximum number of delegates shown in a chain. */
 const LONGEST = 100;
 
 /**
- * Without a frozen vote: as the delegations stand, no matter who is on the roll. `tables`: as of the closing time, once that is over; `community`: as of the
- * freeze, where there is one. `delegate`: who carries the vote, for the service to know.
+ * Traces a person's delegated vote. Before the freeze, it follows current delegations, as there is no roll yet. Pass
+ * `tables` as of the closing time and `community` as of the freeze, once those have happened. The returned `delegate`
+ * carries the vote and is for internal use only.
  */
 export function ownChain(
   tables: Tables,
@@ -163,7 +170,7 @@ export function ownChain(
   const { delegates, end } = chainOf(person, { roll: isOnRoll, hasBallot, delegateOf }, LONGEST);
   let known = true;
   const chain = delegates.map((delegate, at) => {
-    // The first is the owner's own to know.
+    // People may always see their own delegate.
     if (at > 0) known &&= given(delegates[at - 1] as string)?.named === true;
     return known ? delegate : null;
   });

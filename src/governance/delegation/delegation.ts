@@ -1,4 +1,5 @@
-// A person's delegations: who carries the own vote where the person casts none, in everything, on a topic, or on one proposal. Resolved as of the close.
+// A person's delegations: who votes for them if they cast no ballot, on everything, a topic or one proposal.
+// Delegations are resolved when the vote closes.
 import {
   accept,
   decider,
@@ -17,7 +18,7 @@ import { proposalRejections } from '../proposals/rejections.ts';
 
 export const delegationStream = (person: string): string => `delegation-${person}`;
 
-/** What a delegation is for. The most specific one decides: proposal before topic before all. */
+/** What a delegation covers. The most specific one applies: proposal, then topic, then all. */
 export type DelegationScope = 'all' | `topic.${string}` | `proposal.${string}`;
 
 export const TOPIC_SCOPE = /^topic\.([a-z0-9][a-z0-9-]{0,63})$/;
@@ -26,22 +27,22 @@ export const PROPOSAL_SCOPE = /^proposal\.(.{36})$/;
 export const topicIn = (scope: string): string | undefined => TOPIC_SCOPE.exec(scope)?.[1];
 export const proposalIn = (scope: string): string | undefined => PROPOSAL_SCOPE.exec(scope)?.[1];
 
-/** Scopes that reach a proposal, the most specific first. */
+/** The scopes that cover a proposal, most specific first. */
 export const scopesOf = (proposal: string, topic: string | undefined): DelegationScope[] => [
   `proposal.${proposal}`,
   ...(topic === undefined ? [] : [`topic.${topic}` as const]),
   'all',
 ];
 
-/** `named`: whether others may know whose it is. */
+/** `named` says whether others may see who gave the delegation. */
 export type DelegationEvent =
   | Event<
       'DelegationGiven',
       { readonly person: string; readonly to: string; readonly scope: DelegationScope; readonly named: boolean }
     >
   /**
-   * `because`: by the service, as one of the two is no member any more. `keeps`: in votes that are frozen by then it still holds, as nobody but the owner
-   * takes the owner's vote.
+   * `because` is set if the service revoked it when either person's membership ended. `keeps` means it still applies to
+   * votes that were already frozen, since only the giver may take their own vote away.
    */
   | Event<
       'DelegationRevoked',
@@ -81,14 +82,14 @@ interface Given {
   readonly named: boolean;
 }
 
-/** By scope. */
+/** Keyed by scope. */
 export type Delegations = Readonly<Record<string, Given>>;
 
 interface Context {
   readonly charter: Charter;
   readonly membership: Membership;
   readonly delegate: Membership;
-  /** The proposal that the delegation is for, where it is for one. */
+  /** The proposal in the delegation's scope, if the scope names one. */
   readonly proposal: Proposal;
 }
 
@@ -105,7 +106,7 @@ export const delegation = decider<DelegationEvent, Delegations>()({
       { charter, membership, delegate, proposal, actor, onBehalfOf }: Context & Act,
     ): Decision<DelegationEvent> {
       const rule = allowed(charter);
-      // What holds for a vote is fixed by its freeze, whatever has become of the charter since.
+      // A vote keeps the rules it was frozen with, even if the charter has changed since.
       const isFixed =
         proposalIn(scope) !== undefined && proposal.status !== 'absent' && proposal.frozen?.delegation !== undefined;
       if (!rule && !isFixed) return refuse(delegationRejections.DelegationOff());

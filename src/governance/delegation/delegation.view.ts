@@ -1,28 +1,34 @@
-// Delegations on record, and how many each delegate was given directly.
+// The view of current delegations, with each delegate's number of direct delegations.
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { DelegationEvent } from './delegation.ts';
 
 const tables = {
-  /** By `delegationKey`. */
+  /** Keyed by `delegationKey`. */
   delegation: temporal({ person: 'text', to: 'text', scope: 'text', named: 'boolean', givenAt: 'instant' }, [
     ['person'],
     ['to'],
     ['named'],
   ]),
-  /** By `delegationKey`: ended since, and still holding in votes that were frozen before `endedAt`. */
+  /** Delegations that have ended but still apply to votes frozen before `endedAt`. Keyed by `delegationKey`. */
   kept: temporal(
     { person: 'text', to: 'text', scope: 'text', named: 'boolean', endedAt: 'integer', endedOn: 'instant' },
     [['person'], ['to']],
   ),
-  /** By `delegationKey` of the delegate: how many delegated to it directly, and whether these are enough for anybody to be told. */
+  /**
+   * Each delegate's number of direct delegations, and whether it is high enough to publish. Keyed by the delegate's
+   * `delegationKey`.
+   */
   delegate: temporal({ person: 'text', scope: 'text', direct: 'integer', isTold: 'boolean' }, [
     ['isTold'],
     ['scope', 'isTold'],
   ]),
 };
 
-/** Numbers of delegations are told in steps of so many: of fewer, one who leaves would be known by them. */
+/**
+ * Published delegation counts are rounded down to a multiple of this. Exact counts could reveal a departing member's
+ * delegate.
+ */
 export const STEP_TOLD = 5;
 
 type Rows = RowsOf<typeof tables>;

@@ -1,4 +1,4 @@
-// How an open vote stands with the votes that delegates carry, from views alone: what its certificate would count if the polls closed now.
+// The running tally of an open vote, including delegated votes: the result if the polls closed now. Uses only views.
 import { admissionsOf, type CommunityTables } from '#community';
 import { ballotKey } from '../proposals/ballots-on-record.ts';
 import { isOnItsRoll, presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
@@ -8,25 +8,28 @@ import { scopesOf } from './delegation.ts';
 import type { DelegationTables } from './delegation.queries.ts';
 import type { FrozenDelegation, PlainCounts } from '../voting/certificate.ts';
 
-/** Of more delegations only the close tells what they carry: looking at each would take too long. */
+/**
+ * With more delegations than this, an interim tally would be too slow, so delegated votes are counted only at the
+ * close.
+ */
 const MOST = 500;
 
 interface Given {
   readonly person: string;
   readonly to: string;
   readonly scope: string;
-  /** Position from which it holds only in votes that were frozen before. */
+  /** The position at which it ended. It still applies to votes frozen before then. */
   readonly endedAt?: number;
 }
 
 /** All delegations on record. */
 export interface Delegated {
   readonly given: readonly Given[];
-  /** Differs whenever one of them does. */
+  /** A fingerprint that changes whenever any delegation changes. */
   readonly mark: string;
 }
 
-/** undefined where there are too many to look at each. */
+/** Reads all delegations, or returns undefined if there are too many. */
 export function delegated({ delegation, kept }: DelegationTables): Delegated | undefined {
   const [present, ended] = [delegation.list({ limit: MOST }), kept.list({ limit: MOST })];
   if (present.next !== undefined || ended.next !== undefined) return undefined;
@@ -35,11 +38,11 @@ export function delegated({ delegation, kept }: DelegationTables): Delegated | u
 }
 
 export interface SoFar extends PlainCounts {
-  /** Of these, votes that delegates carry beside their own. */
+  /** How many of the counted votes were delegated. */
   readonly carried: number;
 }
 
-/** For each person the delegate by the most specific delegation that holds for the vote. */
+/** Maps each person to their delegate for this vote, using their most specific delegation. */
 function delegatesIn({ given }: Delegated, { key, delegation, frozenAt }: ProposalRow): ReadonlyMap<string, string> {
   const scopes: readonly string[] = scopesOf(key, (delegation as FrozenDelegation).topic);
   const held = given.filter(
@@ -51,7 +54,10 @@ function delegatesIn({ given }: Delegated, { key, delegation, frozenAt }: Propos
 
 type Members = Pick<CommunityTables, 'member'>;
 
-/** `frozen`: members as of the freeze, which fixes who is on the roll; `present`: as they are, since who leaves gives up the own vote. */
+/**
+ * Tallies an open vote. `frozen` holds the members at the freeze, which fixes the roll. `present` holds the current
+ * members, because anyone who leaves gives up their vote.
+ */
 export function soFar(
   tables: GovernanceTables,
   row: ProposalRow,

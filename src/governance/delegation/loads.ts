@@ -1,4 +1,4 @@
-// The votes that delegates carry in one vote, from the log alone: who, how many, and what a certificate says of it.
+// Computes from the log how many votes each delegate carries in a vote, and the summary for its certificate.
 import { createHash } from 'node:crypto';
 import type { MembershipEvent } from '#community';
 import { msOf } from '#kernel';
@@ -16,8 +16,8 @@ interface At {
 }
 
 /**
- * By delegate: persons on the roll without a ballot whose vote it was given, as of a position, also beyond the cap. From the closing time on nothing changes
- * any more, however late the polls were closed: by then everybody sees who has voted for what.
+ * Counts the votes delegated to each delegate as of a position, ignoring the cap. Changes after the closing time are
+ * ignored even if the polls closed late, because by then everyone can see how people voted.
  */
 export function votesGiven(
   proposal: string,
@@ -40,7 +40,8 @@ export function votesGiven(
       else if (from === 0 || !data.keeps) reach?.delete(data.person);
     }
   }
-  // Whoever leaves by an own act gives up the own vote, by that act: that a delegation ends is written down later. Who votes on paper has nobody vote on a screen.
+  // A member who resigns gives up their vote at once, although their delegation is revoked later. A member who votes on
+  // paper cannot have a delegate vote online for them.
   const without = new Set<string>();
   for (const { type, data, time } of log.facts<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberAdmitted' }>>(
     ['MemberLeft', 'MemberAdmitted'],
@@ -55,11 +56,11 @@ export function votesGiven(
     hasBallot: (person) => voted.has(person),
     delegateOf: (person) => (without.has(person) ? undefined : given.find((reach) => reach.has(person))?.get(person)),
   });
-  // What a delegate has put on paper nobody can tell: it is one vote.
+  // A paper ballot is anonymous, so a delegate who votes on paper casts only one vote.
   return new Map([...carried].filter(([delegate]) => !ballots.marks.has(delegate)));
 }
 
-/** By delegate: votes that it carries, never more than the cap. */
+/** The votes that each delegate carries, limited to the cap. */
 export const votesCarried = (
   proposal: string,
   delegation: FrozenDelegation,

@@ -1,4 +1,4 @@
-// Accepting an amendment: it becomes the next revision of the proposal's text, and credits its author.
+// Accepts an amendment, which becomes the proposal's next revision and is credited to its author.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { isMember } from '#community';
 import type { AcceptAmendment } from './amendment.commands.ts';
@@ -25,7 +25,7 @@ export const accepting = decider<ProposalEvent, Proposal>()({
       } = open;
       if (present.proposer !== context.actor) return refuse(proposalRejections.NotTheProposer());
       if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
-      // The charter may have moved since it was proposed.
+      // The charter may have changed since the amendment was proposed.
       const fault = faultInRevision(present, text, context);
       if (fault) return refuse(fault);
       return accept({

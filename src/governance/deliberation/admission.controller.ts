@@ -1,4 +1,4 @@
-// Routes of admission besides a steward's own: what is found inadmissible, and sponsors; and of what was admitted and has no proposer any more.
+// Routes for ruling a proposal inadmissible, sponsoring it, and taking it over after its proposer has left.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { listing } from '#community';
 import type { Viewer } from '#kernel';

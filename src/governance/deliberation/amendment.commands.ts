@@ -1,10 +1,10 @@
-// Commands on amendments. Why one is rejected is personal: sealed before it is decided on.
+// Commands for amendments. The reason for a rejection is personal data, encrypted before the decider sees it.
 import { IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
 import { StatedText } from '../proposals/proposal.commands.ts';
 
-/** The text as it would be. */
+/** Carries the whole text as it would read once amended. */
 export class ProposeAmendment extends StatedText {
   @IsUUID()
   readonly proposal!: string;

@@ -1,4 +1,4 @@
-// Routes of amendments to proposals.
+// Routes for amendments to proposals.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import {
   Acting,

@@ -1,5 +1,6 @@
-// One member's amendment: another text for a proposal in deliberation, against the text as it is. The proposer takes it over as a revision
-// or rejects it. It lapses by itself when the text becomes another one or the proposal leaves deliberation: both are events of the proposal's.
+// An amendment: a member's alternative text for the current revision of a proposal in deliberation. The proposer
+// accepts or rejects it. It lapses, with no event of its own, when the text changes or the proposal leaves
+// deliberation.
 import {
   accept,
   decider,
@@ -32,7 +33,7 @@ interface OfAmendment {
 export type AmendmentEvent =
   | Event<
       'AmendmentProposed',
-      OfAmendment & ProposedText & { /** Number of the text that it is against. */ readonly against: number }
+      OfAmendment & ProposedText & { /** The revision that it amends. */ readonly against: number }
     >
   | Event<'AmendmentWithdrawn', OfAmendment>
   | Event<'AmendmentRejected', OfAmendment & { readonly reason: Sealed }>;
@@ -73,10 +74,10 @@ function evolve(state: Amendment, event: Recorded<AmendmentEvent>): Amendment {
 
 export const amendment = { name: 'amendment', initial: { status: 'absent' } as Amendment, evolve };
 
-/** An amendment that can still be taken over, and the proposal whose text it would change. */
+/** An amendment that can still be accepted, and the proposal that it would change. */
 type Open = { readonly found: Exclude<Amendment, { status: 'absent' }>; readonly present: PresentProposal };
 
-/** Finds the amendment of a proposal while it is open. @returns the refusal where it is not */
+/** Returns the amendment and its proposal if the amendment is still open, or else a refusal. */
 export function openAmendment(
   state: Amendment,
   proposal: Proposal,
@@ -97,7 +98,7 @@ export function openAmendment(
 
 type Context = DeliberationContext & {
   readonly proposal: Proposal;
-  /** Its author's. */ readonly contributions?: Contributions;
+  /** The author's contributions so far. */ readonly contributions?: Contributions;
 } & Act;
 
 const of = ({ amendment: id, proposal, author }: OfAmendment): OfAmendment => ({ amendment: id, proposal, author });

@@ -1,4 +1,4 @@
-// What is asked of amendments. They are against texts that came before the public, and everybody's to read.
+// Queries for amendments. Only public texts can be amended, so anyone may read an amendment.
 import { eachShown, paging, type PageOf } from '#community';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { AmendmentState, amendmentsView } from './amendments.view.ts';
@@ -20,7 +20,7 @@ export const AMENDMENT_STATES = ['open', 'withdrawn', 'rejected', 'accepted', 'l
 export type AmendmentShown = Omit<AmendmentRow, 'state'> & { readonly state: (typeof AMENDMENT_STATES)[number] };
 export type AmendmentPage = AmendmentShown & Difference;
 
-/** Open while the text that it is against is the present one and the proposal in deliberation. */
+/** An amendment is open while the proposal is in deliberation and still has the revision that it amends. */
 const isOpen = ({ proposal }: Proposals, row: AmendmentRow): boolean => {
   const of = proposal.get(row.proposal);
   return row.state === 'open' && of?.state === 'deliberation' && of.textRevision === row.against;
@@ -37,7 +37,7 @@ interface Named {
   readonly amendment: string;
 }
 
-/** In the order in which they were proposed. */
+/** Lists a proposal's amendments, oldest first. */
 export function amendmentsOf(
   { amendment }: AmendmentTables,
   proposals: Proposals,
@@ -48,7 +48,6 @@ export function amendmentsOf(
   return eachShown(amendment.list({ where: { proposal }, ...paging(page) }), (row) => shown(proposals, secrets, row));
 }
 
-/** One, as it stands. */
 export function amendmentShown(
   { amendment }: AmendmentTables,
   proposals: Proposals,
@@ -59,7 +58,7 @@ export function amendmentShown(
   return row?.proposal === proposal ? shown(proposals, secrets, row) : undefined;
 }
 
-/** One, and what it would change in the text that it is against. */
+/** Finds an amendment and compares it with the revision that it amends. */
 export function amendmentOf(
   { amendment }: AmendmentTables,
   proposals: Proposals,
@@ -81,14 +80,14 @@ export function amendmentOf(
   };
 }
 
-/** An amendment that waits for the proposer. */
+/** An amendment that is waiting for the proposer's answer. */
 export interface AwaitedAmendment {
   readonly proposal: string;
   readonly amendment: string;
   readonly title: string;
 }
 
-/** Amendments of a person's own proposals that wait to be accepted or rejected. */
+/** The amendments that a proposer still has to accept or reject. */
 export function amendmentsAwaiting(
   { amendment }: AmendmentTables,
   proposals: Proposals,

@@ -1,23 +1,23 @@
-// Amendments, and what became of them.
+// The view of amendments and their outcomes.
 import { instantOf } from '#kernel';
 import { temporal, view } from '#runtime';
 import type { AmendmentEvent } from './amendment.ts';
 import { withoutNames } from './generated-titles.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 
-/** As rows keep it; that one has lapsed shows by the proposal. */
+/** The stored states. `lapsed` is not stored: queries derive it from the proposal. */
 export type AmendmentState = 'open' | 'withdrawn' | 'rejected' | 'accepted';
 
 export const amendmentsView = view<AmendmentEvent | ProposalEvent>()({
   name: 'amendments',
   version: 3,
   tables: {
-    /** By AmendmentId. */
+    /** Keyed by AmendmentId. */
     amendment: temporal(
       {
         proposal: 'text',
         author: 'text',
-        /** Number of the text that it is against. */
+        /** The revision that it amends. */
         against: 'integer',
         title: 'text',
         prose: 'text',
@@ -28,9 +28,9 @@ export const amendmentsView = view<AmendmentEvent | ProposalEvent>()({
         state: 'text',
         proposedAt: 'instant',
         settledAt: 'instant?',
-        /** Why it was rejected, sealed. */
+        /** Why it was rejected. Encrypted. */
         reason: 'text?',
-        /** Number of the text that it became. */
+        /** The revision that it became, if accepted. */
         into: 'integer?',
       },
       [['proposal'], ['proposal', 'state']],

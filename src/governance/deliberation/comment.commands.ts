@@ -1,4 +1,5 @@
-// Commands on comments. What people say is personal: sealed before it is decided on. What stewards give as reasons they say in office.
+// Commands for comments. Members' words are personal data, encrypted before the decider sees them. Stewards' reasons
+// are official and are not encrypted.
 import { IsBoolean, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';

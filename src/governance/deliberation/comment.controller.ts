@@ -1,4 +1,4 @@
-// Routes of comments on proposals.
+// Routes for comments on proposals.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {

@@ -1,5 +1,5 @@
-// One member's comment on a proposal: edited, withdrawn, hidden by a steward and appealed, each on record. A stream of its own, so that
-// the proposal's stays quiet.
+// A comment on a proposal. Its author can edit or withdraw it; a steward can hide it, subject to appeal. Each comment
+// has its own stream, to avoid contention on the proposal's.
 import {
   accept,
   decider,
@@ -32,17 +32,17 @@ interface OfComment {
   readonly comment: string;
   readonly proposal: string;
   readonly author: string;
-  /** Who may read it: as the proposal was when it was made. */
+  /** Who may read the comment: the proposal's audience at the time of posting. */
   readonly shown: 'community' | 'public';
 }
 
-/** A steward's act in office: the reason is on record in clear. */
+/** A steward's ruling. It is an official act, so its reason is not encrypted. */
 type Ruled = OfComment & { readonly by: string; readonly reason: string };
 
 export type CommentEvent =
   | Event<
       'CommentMade',
-      OfComment & { readonly text: Sealed; /** The comment that it answers. */ readonly replyTo?: string }
+      OfComment & { readonly text: Sealed; /** The comment that it replies to. */ readonly replyTo?: string }
     >
   | Event<'CommentEdited', OfComment & { readonly text: Sealed }>
   | Event<'CommentWithdrawn', OfComment>
@@ -86,18 +86,18 @@ export const commentRejections = defineRejections({
   ],
 });
 
-/** restored: shown, and not to be hidden again as it is · upheld: hidden for good. */
+/** After an appeal, a comment is `upheld` (hidden for good) or `restored` (cannot be hidden again unless edited). */
 export const COMMENT_STATES = ['shown', 'hidden', 'appealed', 'upheld', 'restored', 'withdrawn'] as const;
 export type CommentState = (typeof COMMENT_STATES)[number];
 
-/** States in which the text is not for everybody. */
+/** The states in which the text is hidden from ordinary readers. */
 export const HIDDEN: readonly CommentState[] = ['hidden', 'appealed', 'upheld'];
 
 export type Comment =
   | { readonly status: 'absent' }
   | (OfComment & {
       readonly status: CommentState;
-      /** Who has hidden it last. */
+      /** The steward who last hid it. */
       readonly hiddenBy?: string;
     });
 
@@ -126,11 +126,11 @@ export const comment = { name: 'comment', initial: { status: 'absent' } as Comme
 export interface CommentContext {
   readonly membership: Membership;
   readonly proposal: Proposal;
-  /** Of a ruling on it: who acts for the parties that the proposal's measure is about. */
+  /** The representatives of the parties that the measure is about. Loaded only for a steward's ruling. */
   readonly representatives: readonly string[];
-  /** The comment that a new one answers. */
+  /** The comment being replied to. */
   readonly answered: Comment;
-  /** What its author has contributed to the proposal. */
+  /** The author's earlier contributions to the proposal. */
   readonly contributions?: Contributions;
 }
 
@@ -143,7 +143,7 @@ const of = ({ comment: id, proposal, author, shown }: PresentComment): OfComment
   shown,
 });
 
-/** Decides on a comment that is there, on the proposal that the command names. */
+/** Runs `decide` if the comment exists on this proposal and has not been withdrawn; otherwise refuses. */
 function present(
   state: Comment,
   proposal: string,
@@ -154,7 +154,7 @@ function present(
   return decide(state);
 }
 
-/** Why a steward may not rule on a comment; undefined when it may. */
+/** Why the actor may not moderate this comment; undefined if they may. */
 function partiality(
   { author, hiddenBy }: PresentComment,
   { membership, proposal, representatives, actor }: Context,

@@ -1,5 +1,5 @@
-// What is asked of comments. Whether a text may be read is judged by how the comment stands now, also where it is read as of the past:
-// what was hidden since, or withdrawn, is not to be had by asking for yesterday.
+// Queries for comments. Access depends on a comment's current state, even when reading the past, so a historical query
+// cannot reveal a comment that was later hidden or withdrawn.
 import { eachShown, paging, visiblePage, type PageOf } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
@@ -11,7 +11,7 @@ export type CommentTables = ReaderOf<T>;
 export type CommentRow = Read<T['comment']['columns']>;
 type CommentTextRow = Read<T['commentText']['columns']>;
 
-/** With what may be read of it: null where it may not, or where its key was destroyed. */
+/** A comment with its texts decrypted. A text is null if the viewer may not read it or its key was destroyed. */
 export type CommentShown = Omit<CommentRow, 'text' | 'appeal'> & {
   readonly text: string | null;
   readonly appeal: string | null;
@@ -20,9 +20,9 @@ export type CommentTextShown = Omit<CommentTextRow, 'text'> & { readonly text: s
 export type CommentPage = CommentShown & { readonly history: Page<CommentTextShown> };
 
 export interface CommentsRead {
-  /** As of the position asked for … */
+  /** The tables as of the requested position. */
   readonly asked: CommentTables;
-  /** … and as of now. */
+  /** The tables as they are now. */
   readonly now: CommentTables;
   readonly viewer: Viewer;
   readonly secrets: Pick<Secrets, 'open'>;
@@ -30,7 +30,7 @@ export interface CommentsRead {
 
 const ofComment = ({ shown }: CommentRow): readonly Audience[] => [shown as 'community' | 'public'];
 
-/** Authors and stewards; auditors read everything. */
+/** The author and stewards. Auditors can read everything anyway. */
 const concerned = (row: CommentRow): readonly Audience[] => [{ role: 'steward' }, { person: row.author }];
 
 const stateNow = ({ now }: CommentsRead, row: Pick<CommentRow, 'key' | 'state'>): CommentState =>
@@ -49,7 +49,7 @@ function opened(read: CommentsRead, row: CommentRow): CommentShown {
   return { ...row, text: readable(read, row) ? (secrets.open(row.text) ?? null) : null, appeal };
 }
 
-/** In the order in which they were made. */
+/** Lists a proposal's comments, oldest first. */
 export function commentsOn(read: CommentsRead, proposal: string, page: PageOf): Page<CommentShown> {
   const visible = visiblePage(read.viewer, ofComment, (later) =>
     read.asked.comment.list({ where: { proposal }, ...paging(page, later) }),
@@ -57,7 +57,7 @@ export function commentsOn(read: CommentsRead, proposal: string, page: PageOf): 
   return eachShown(visible, (row) => opened(read, row));
 }
 
-/** One with every text that it has had; `page` pages these. */
+/** Finds a comment with its earlier versions. `page` selects among the versions. */
 export function commentOn(
   read: CommentsRead,
   proposal: string,
@@ -75,7 +75,7 @@ export function commentOn(
   };
 }
 
-/** Whose words are shown that not everybody may read who sees the comment. */
+/** The authors whose restricted text appears in these rows: an appeal, or a hidden or withdrawn comment. */
 export const authorsInConfidence = (read: CommentsRead, rows: readonly CommentShown[]): string[] =>
   rows
     .filter(
@@ -89,7 +89,7 @@ export interface AwaitedAppeal {
   readonly comment: string;
 }
 
-/** Appeals that a steward can decide: not against the own hiding, of the own words, or on a proposal that the steward has a part in. */
+/** The appeals that a steward may decide. Skips comments that they wrote or hid, and proposals that involve them. */
 export function appealsAwaiting(
   { comment }: CommentTables,
   steward: string,

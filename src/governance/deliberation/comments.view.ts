@@ -1,10 +1,10 @@
-// Comments on proposals, with every text that they have had. Texts are sealed here as in the log.
+// The view of comments on proposals, with every version. Texts stay encrypted, as in the log.
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { CommentEvent, CommentState } from './comment.ts';
 
 const tables = {
-  /** By CommentId. */
+  /** Keyed by CommentId. */
   comment: temporal(
     {
       proposal: 'text',
@@ -13,9 +13,9 @@ const tables = {
       /** Who may read it: 'community' or 'public'. */
       shown: 'text',
       state: 'text',
-      /** The present one. */
+      /** The current version. */
       text: 'text',
-      /** How many texts it has had. */
+      /** The number of versions. */
       texts: 'integer',
       madeAt: 'instant',
       editedAt: 'instant?',
@@ -23,7 +23,7 @@ const tables = {
       hiddenAt: 'instant?',
       /** Why it was hidden. */
       reason: 'text?',
-      /** What its author says against that. */
+      /** The author's appeal against the hiding. */
       appeal: 'text?',
       decidedBy: 'text?',
       decidedAt: 'instant?',
@@ -31,7 +31,7 @@ const tables = {
     },
     [['proposal'], ['state']],
   ),
-  /** Every text, by `<CommentId>.<n>`, from 1. */
+  /** Every version, keyed by `<CommentId>.<n>` and counted from 1. */
   commentText: temporal({ comment: 'text', text: 'text', writtenAt: 'instant' }, [['comment']]),
 };
 

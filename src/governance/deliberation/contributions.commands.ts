@@ -1,4 +1,5 @@
-// The command that enters a contribution in its author's account: done by the service, before the contribution is made.
+// The command that counts a comment or amendment towards its author's limit. The service sends it before posting the
+// contribution.
 import { IsIn, IsInt, IsUUID, Min } from 'class-validator';
 import { Optional } from '#validation';
 import { OnProposal } from '../proposals/proposal.commands.ts';

@@ -1,5 +1,5 @@
-// The account of what one member contributes to one proposal: comments and amendments are entered here first, so that nobody drowns the others out, however
-// many are sent at once.
+// Limits one member's comments and amendments on one proposal, so that nobody drowns out the others. Each is recorded
+// here first, so the limit holds even if many are sent at once.
 import {
   accept,
   acceptAfter,
@@ -24,9 +24,9 @@ export const CONTRIBUTIONS = ['comment', 'amendment'] as const;
 
 export interface Contribution {
   readonly kind: (typeof CONTRIBUTIONS)[number];
-  /** Its id. */
+  /** The id of the comment or amendment. */
   readonly id: string;
-  /** Of an amendment: number of the text that it is against. */
+  /** For an amendment, the revision that it amends. */
   readonly against?: number;
 }
 
@@ -55,7 +55,7 @@ export const contributionRejections = defineRejections({
 const MOST_COMMENTS = 100;
 const MOST_AMENDMENTS = 10;
 
-/** Those that count still: of amendments, those of the last text that was amended. */
+/** The contributions that count towards the limits. Amendments count only for the most recently amended revision. */
 export type Contributions = readonly Contribution[];
 
 const evolve = (state: Contributions, { data: { kind, id, against } }: Recorded<ContributionEvent>): Contributions => [
@@ -65,7 +65,7 @@ const evolve = (state: Contributions, { data: { kind, id, against } }: Recorded<
 
 export const contributions = { name: 'contributions', initial: [] as Contributions, evolve };
 
-/** Why there can be no more of this kind; undefined when there can. */
+/** Refuses a contribution if its author has reached the limit for that kind. */
 function excess(state: Contributions, { kind, against }: Contribution): Rejection | undefined {
   const number = state.filter((one) => one.kind === kind && one.against === against).length;
   if (kind === 'comment')
@@ -90,7 +90,7 @@ export const entering = decider<ContributionEvent, Contributions>()({
   },
 });
 
-/** Accepts a contribution once it is in its author's account, and enters it there first. */
+/** Accepts `event`, after first recording the contribution against its author's limit. */
 export function entered<E extends Event>(
   state: Contributions,
   one: Contribution & { readonly proposal: string; readonly person: string },

@@ -1,4 +1,4 @@
-// How what is done about a text before its freeze meets its deciders.
+// Binds the deliberation commands to their deciders and loads their context.
 import { charter, CHARTER_STREAM, isMember, membership, memberStream } from '#community';
 import type { Act } from '#kernel';
 import { handles, type CommandBinding, type Load } from '#runtime';

@@ -1,4 +1,4 @@
-// Event types and views of what is said and done about a proposal's text before its freeze.
+// The event types and views for deliberating on a proposal before it is frozen.
 import { amendmentEvents } from './amendment.ts';
 import { amendmentsView } from './amendments.view.ts';
 import { commentEvents } from './comment.ts';

@@ -1,5 +1,5 @@
-// Titles that the pages generate for proposals about a person: "Ada is no longer a steward". Proposals are public and members' names are
-// not, so views hold these titles without the name, and it is put in from the measure's id for a reader who may know it.
+// Generated titles for proposals about a person, such as "Ada is no longer a steward". Proposals are public but
+// members' names are not. So views store the title without the name, which is filled in for readers who may see it.
 import { NOTICE_LANGUAGES, type NoticeLanguage, type Office, type OrderOnPerson } from '#community';
 import { isElection, type Measure } from '../proposals/measure.ts';
 
@@ -11,7 +11,7 @@ interface Wording {
   readonly roles: Readonly<Record<Office, string>>;
 }
 
-/** Logs hold these words, some of them after a name. A title is recognised by them, so they must not change. */
+/** Never change these words: titles already in the log are recognised by them, with or without a name in front. */
 const WORDINGS: Readonly<Record<NoticeLanguage, Wording>> = {
   en: {
     unnamed: 'A member',
@@ -57,7 +57,7 @@ const WORDINGS: Readonly<Record<NoticeLanguage, Wording>> = {
   },
 };
 
-/** Without a name, this is the title to store. */
+/** Builds the title. Omit `name` to get the version that is stored. */
 export function generatedTitle(measure: OrderOnPerson, language: NoticeLanguage, name?: string): string {
   const { unnamed, grant, recall, expel, roles } = WORDINGS[language];
   if (measure.kind === 'expel-member') return `${name ?? unnamed} ${expel}`;
@@ -69,12 +69,12 @@ interface Titled {
   readonly measure: unknown;
 }
 
-/** A person's name, if the reader may know it. */
+/** Looks up a person's name, if the reader may see it. */
 export type NameOf = (person: string) => string | undefined;
 
 /**
- * A text with its generated title, or those of its options, built anew. A title that somebody wrote stays as it is.
- * @param language by default, the one that the title was generated in
+ * Regenerates a text's title, or its options' titles. Titles written by a person are left alone.
+ * @param language defaults to the language that the title was generated in
  */
 export function retitled<T extends Titled>(text: T, nameOf: NameOf, language?: NoticeLanguage): T {
   const measure = text.measure as Measure;
@@ -88,5 +88,5 @@ export function retitled<T extends Titled>(text: T, nameOf: NameOf, language?: N
   return { ...text, title: generatedTitle(measure, language ?? generatedIn, nameOf(measure.person)) };
 }
 
-/** A text as anybody may read it. */
+/** Removes names from generated titles, so that anyone may read the text. */
 export const withoutNames = <T extends Titled>(text: T): T => retitled(text, () => undefined);

@@ -1,4 +1,5 @@
-// What a proposal's row does not keep: who moved it on, when, and why it ended. Its stream carries phases only, so it is short.
+// A proposal's timeline: who moved it to each phase, when and why. Read from its stream, which is short because it
+// holds only phase changes.
 import type { LogReader } from '#event-log';
 import { instantOf, type Instant } from '#kernel';
 import { proposalEvents, type ProposalEvent } from '../proposals/proposal.events.ts';
@@ -18,7 +19,7 @@ const TYPES = new Map(
   ),
 );
 
-/** Oldest first, as of a position. */
+/** Lists a proposal's phase changes up to a position, oldest first. */
 export const movesOf = (log: Pick<LogReader, 'readStream'>, proposal: string, upTo: number): Move[] =>
   log.readStream(proposalStream(proposal), { upTo }).flatMap((event) => {
     const type = event.void ? undefined : TYPES.get(event.type);

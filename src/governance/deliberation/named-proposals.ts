@@ -1,4 +1,4 @@
-// Governance's tables for one reader. Every query that is given these finds the names in generated titles.
+// Wraps the governance tables for one reader, so that queries return generated titles with the names filled in.
 import { eachShown, type NoticeLanguage } from '#community';
 import type { GovernanceTables, ProposalRow } from '../proposals/queries.ts';
 import { retitled, type NameOf } from './generated-titles.ts';

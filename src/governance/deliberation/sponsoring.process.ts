@@ -1,4 +1,4 @@
-// What a proposal with enough sponsors is owed: its admission, once.
+// The process that admits a proposal once it has enough sponsors.
 import { owes, process } from '#runtime';
 import type { AdmitSponsored } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
@@ -9,7 +9,7 @@ export const admittingSponsored = process<SponsorEvent | ProposalEvent>()({
   name: 'admitting-sponsored',
   version: 1,
   opens: { SponsorsReached: (event) => ({ key: proposalIdOf(event) }) },
-  // Another text asks for sponsors anew.
+  // A revised text has to be sponsored again.
   discharges: { ProposalAdmitted: proposalIdOf, ProposalWithdrawn: proposalIdOf, ProposalRevised: proposalIdOf },
   run: ({ key }) => owes<AdmitSponsored>('AdmitSponsored', { proposal: key }),
 });

@@ -1,5 +1,5 @@
-// Sponsors of a proposal that waits to be admitted: the account of who supports which of its texts. A stream of its own, so that the
-// proposal's, on which others are guarded, stays quiet.
+// Tracks who sponsors which revision of a proposal awaiting admission. Sponsors have their own stream, to avoid
+// contention on the proposal's, which other commands guard.
 import {
   accept,
   decider,
@@ -25,14 +25,14 @@ export const SPONSORABLE: readonly ProposalState[] = ['submitted', 'inadmissible
 interface Sponsorship {
   readonly proposal: string;
   readonly sponsor: string;
-  /** The text that is supported: another one asks for support anew. */
+  /** The sponsored revision. A later revision has to be sponsored again. */
   readonly textRevision: number;
 }
 
 export type SponsorEvent =
   | Event<'ProposalSponsored', Sponsorship>
   | Event<'SponsorshipWithdrawn', Sponsorship>
-  /** As many as the charter asks for. */
+  /** The proposal has as many sponsors as the charter requires. */
   | Event<'SponsorsReached', { readonly proposal: string; readonly textRevision: number; readonly sponsors: number }>;
 
 export const sponsorEvents = describeEvents<SponsorEvent>({
@@ -47,10 +47,10 @@ export const sponsorRejections = defineRejections({
 });
 
 export interface Sponsors {
-  /** The text that they support: earlier ones’ sponsors count no more. */
+  /** The revision that they sponsor. Sponsors of earlier revisions no longer count. */
   readonly textRevision: number;
   readonly persons: readonly string[];
-  /** How many there were when they were enough. */
+  /** The number of sponsors when the threshold was reached. */
   readonly reached?: number;
 }
 
@@ -70,7 +70,7 @@ function evolve(state: Sponsors, event: Recorded<SponsorEvent>): Sponsors {
   }
 }
 
-/** Those of one text. */
+/** The sponsors of one revision. */
 export const sponsorsOf = (state: Sponsors, textRevision: number): Sponsors =>
   state.textRevision === textRevision ? state : { textRevision, persons: [] };
 
@@ -84,7 +84,7 @@ export interface SponsoringContext {
 
 type Context = SponsoringContext & Act;
 
-/** Decides for a member, not the proposer, on a proposal that waits for sponsors. */
+/** Runs `decide` if the proposal can be sponsored and the actor is a member other than its proposer. */
 function sponsorable(
   { proposal, membership, actor }: Context,
   decide: (present: PresentProposal) => Decision<SponsorEvent>,

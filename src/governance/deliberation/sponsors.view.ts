@@ -1,4 +1,4 @@
-// Who sponsors which text of a proposal.
+// The view of who sponsors which revision of a proposal.
 import { instantOf } from '#kernel';
 import { temporal, view } from '#runtime';
 import type { SponsorEvent } from './sponsoring.ts';
@@ -9,7 +9,7 @@ export const sponsorsView = view<SponsorEvent>()({
   name: 'sponsors',
   version: 1,
   tables: {
-    /** By `<ProposalId>/<PersonId>`. Support for an earlier text stays on record, and counts no more. */
+    /** Keyed by `<ProposalId>/<PersonId>`. Sponsorships of earlier revisions stay on record but no longer count. */
     sponsor: temporal({ proposal: 'text', sponsor: 'text', textRevision: 'integer', sponsoredAt: 'instant' }, [
       ['proposal'],
     ]),

@@ -1,4 +1,5 @@
-// Taking over: what was admitted is everybody's. Where its proposer is no member any more, another member looks after it: for a week those who sponsored it, then whoever is first.
+// Lets a member take over an admitted proposal whose proposer has left. Only its sponsors may do so in the first week;
+// after that, any member may.
 import { accept, after, decider, defineRejections, instantOf, refuse, type Act, type Decision } from '#kernel';
 import { belongs, isMember, type Membership } from '#community';
 import { concerns } from '../proposals/measure.ts';
@@ -8,7 +9,7 @@ import { proposal, TENDED, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { Sponsors } from './sponsoring.ts';
 
-/** How long sponsors come first, from the end of the proposer's membership. */
+/** How long only sponsors may take over, counted from the end of the proposer's membership. */
 const SPONSORS_FIRST = { days: 7 };
 
 export const takingOverRejections = defineRejections({
@@ -21,14 +22,14 @@ export const takingOverRejections = defineRejections({
 });
 
 interface Context {
-  /** Who acts. */
+  /** The actor's membership. */
   readonly membership: Membership;
   readonly proposer: Membership;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
-  /** Of the last text that had any. */
+  /** The sponsors of the latest revision that had any. */
   readonly sponsors: Sponsors;
-  /** Whether any of them is a member still. */
+  /** Whether any of those sponsors is still a member. */
   readonly isSponsored: boolean;
 }
 

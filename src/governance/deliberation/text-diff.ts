@@ -1,13 +1,13 @@
-// How two texts differ, line by line: the title, with topic, requirements and privacy where they are said, the prose, and what the machine does as canonical JSON with a value a line.
+// Compares two texts line by line: title, topic, requirements, privacy, prose, and the measure as canonical JSON.
 import { diffWordsWithSpace, formatPatch, structuredPatch, type StructuredPatch } from 'diff';
 import { canonicalJson } from '#kernel';
 
 export interface Comparable {
   readonly title: string;
   readonly prose: string;
-  /** A measure, or what a protocol does. */
+  /** A proposal's measure, or a protocol's clauses. */
   readonly does: unknown;
-  /** Of a proposal: what delegations it goes by, and who is to be able to read ballots. */
+  /** A proposal's topic, which determines the delegations that apply. */
   readonly topic?: string | null;
   /** Proposals that have to be enacted before it. */
   readonly requires?: readonly string[];
@@ -15,19 +15,19 @@ export interface Comparable {
 }
 
 export interface Difference {
-  /** Lines. */
+  /** The numbers of lines added and removed. */
   readonly added: number;
   readonly removed: number;
-  /** In the unified format, with three lines around each change; empty where nothing differs. */
+  /** A unified diff with three lines of context. Empty if the texts are the same. */
   readonly diff: string;
 }
 
-/** Two revisions of a text, by number. */
+/** The difference between two numbered revisions of a text. */
 export type TextDiff = Difference & { readonly from: number; readonly to: number };
 
 /**
- * Lines added and removed up to which the shortest difference is looked for (the cost grows with their square): texts that differ in
- * more are told as one taken out and one put in.
+ * The most changed lines for which a minimal diff is computed, as the cost is quadratic. Beyond that, the diff replaces
+ * the whole text.
  */
 const MOST_EDITS = 2_000;
 
@@ -49,7 +49,7 @@ function replacing(from: readonly string[], to: readonly string[], names: readon
   return { oldFileName: names[0], newFileName: names[1], oldHeader: undefined, newHeader: undefined, hunks: [hunk] };
 }
 
-/** What has to change in one text to make it the other. */
+/** Computes the line diff between two texts. */
 export function difference(from: Comparable, to: Comparable, names: readonly [string, string]): Difference {
   const [before, after] = [linesOf(from), linesOf(to)];
   const [a, b] = [before, after].map((lines) => `${lines.join('\n')}\n`) as [string, string];
@@ -70,16 +70,16 @@ export const textDiff = (
   ...difference(from, to, [`revision ${from.revision}`, `revision ${to.revision}`]),
 });
 
-/** Words in a row that a text has kept, lost or gained. */
+/** A run of words that was kept, removed or added. */
 export interface Passage {
   readonly text: string;
   readonly how: 'kept' | 'lost' | 'gained';
 }
 
-/** The same in words, which pages ask for while everybody else waits. */
+/** The limit for word diffs. It is lower because pages compute them while other requests wait. */
 const MOST_WORDS = 400;
 
-/** How a text became another one, word by word. What was replaced in one go is told in one go: first what is gone, then what is new. */
+/** Compares two texts word by word. Adjacent changes are merged into one removal followed by one addition. */
 export function passages(from: string, to: string): readonly Passage[] {
   const found: Passage[] = [];
   let [lost, gained] = ['', ''];

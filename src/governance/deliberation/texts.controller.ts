@@ -1,4 +1,4 @@
-// Routes of texts: revisions of proposals, the history of protocols, and how two texts differ.
+// Routes for proposal revisions, protocol history, and diffs of both.
 import { Controller, Get, Post } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
@@ -33,7 +33,7 @@ import { protocolDiff, protocolHistory, revisionDiff, revisionFor, revisionsFor 
 import { ENDINGS, textsView } from './texts.view.ts';
 import { Doc } from '#validation';
 
-/** Two revisions of a text. */
+/** The two revisions to compare. */
 class Compared {
   @Doc('The revision to compare from.')
   @Type(() => Number)

@@ -1,4 +1,4 @@
-// What is asked of texts: the revisions that somebody may read, the history of a protocol, and how two of either differ.
+// Queries for proposal revisions, protocol history, and diffs of both.
 import { paging, visiblePage, type PageOf } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
@@ -12,7 +12,7 @@ export type ProtocolTextRow = Read<T['protocolText']['columns']>;
 
 const ofRevision = ({ shown }: RevisionRow): readonly Audience[] => [shown as 'community' | 'public'];
 
-/** In the order in which they were written. What had gone before the admission is the community's to read. */
+/** Lists the revisions that a viewer may read, oldest first. Those replaced before admission are for members only. */
 export const revisionsFor = (
   { revision }: TextTables,
   viewer: Viewer,
@@ -55,7 +55,7 @@ export const comparable = ({
 export const revisionDiff = (from: RevisionRow, to: RevisionRow): TextDiff =>
   textDiff(comparable(from), comparable(to));
 
-/** undefined where one of the two is not there. */
+/** Compares two versions of a protocol. Returns undefined if either does not exist. */
 export function protocolDiff(
   { protocolText }: TextTables,
   protocol: string,

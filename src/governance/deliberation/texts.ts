@@ -1,4 +1,4 @@
-// Changing, hiding and restoring comments.
+// Texts for editing, hiding and restoring comments.
 const ON_RECORD = 'Everybody who can see the comment can read this.';
 
 export const moderation = {

@@ -1,4 +1,4 @@
-// Texts: every revision of every proposal, and every text that was ever in force under a protocol's code.
+// The view of every proposal revision, and every version of each protocol that has been in force.
 import { contentHash, instantOf } from '#kernel';
 import type { CharterEvent } from '#community';
 import { temporal, view, type RowsOf } from '#runtime';
@@ -11,63 +11,65 @@ export const ENDINGS = ['replaced', 'repealed', 'ended'] as const;
 export type Ending = (typeof ENDINGS)[number];
 
 const tables = {
-  /** Revisions of proposals' texts, by `textKey`. */
+  /** Proposal revisions, keyed by `textKey`. */
   revision: temporal(
     {
       proposal: 'text',
-      /** 1 is the draft. */
+      /** Revision 1 is the first draft. */
       revision: 'integer',
-      /** Who may read it: 'community', or 'public' from the admission of this very text on. */
+      /** Who may read it: 'community', or 'public' if this revision was admitted or written after admission. */
       shown: 'text',
       title: 'text',
       prose: 'text',
       measure: 'json',
       topic: 'text?',
-      /** ProposalIds of what has to be enacted before it. */
+      /** The ids of the proposals that must be enacted first. */
       requires: 'json',
       privacy: 'text?',
-      /** Content hash of the text, its topic, requirements and privacy included: what a freeze of this revision states. */
+      /**
+       * The hash of the text, including topic, requirements and privacy. Freezing this revision records the same hash.
+       */
       textHash: 'text',
-      /** `{ amendment, author }`: what it came from, where it is an amendment that was accepted. */
+      /** `{ amendment, author }`, if the revision came from an accepted amendment. */
       amendment: 'json?',
       writtenAgainst: 'integer',
       writtenAt: 'instant',
-      /** When a freeze fixed this revision last. */
+      /** When this revision was last frozen. */
       frozenAt: 'instant?',
     },
     [['proposal']],
   ),
-  /** Number of the present text, by ProposalId. */
+  /** The current revision number, keyed by ProposalId. */
   present: temporal({ revision: 'integer' }),
-  /** Texts that are or were in force, by `protocolTextKey`. */
+  /** Current and past protocol versions, keyed by `protocolTextKey`. */
   protocolText: temporal(
     {
       protocol: 'text',
-      /** Of the texts under this code, from 1. */
+      /** The version number under this protocol code, counted from 1. */
       revision: 'integer',
       title: 'text',
       prose: 'text',
       clauses: 'json',
-      /** `{ community, protocol, textHash }`: where it comes from, if another community had it before. */
+      /** `{ community, protocol, textHash }`, if the text was adopted from another community. */
       origin: 'json?',
-      /** When it was to end by itself. */
+      /** The expiry date, if it has one. */
       until: 'instant?',
-      /** Whose vote put it in force. */
+      /** The proposal that enacted it. */
       proposal: 'text',
       charterRevision: 'integer',
-      /** Position and time from which it bound … */
+      /** The log position and time at which it came into force. */
       from: 'integer',
       enactedAt: 'instant',
-      /** … and from which on it did not. */
+      /** The log position and time at which it ceased to apply. */
       endedFrom: 'integer?',
       endedAt: 'instant?',
       ending: 'text?',
-      /** Whose vote replaced or repealed it. */
+      /** The proposal that replaced or repealed it. */
       endedBy: 'text?',
     },
     [['protocol']],
   ),
-  /** How many texts there have been, by code. */
+  /** The number of versions so far, keyed by protocol code. */
   protocolTexts: temporal({ count: 'integer', inForce: 'boolean' }),
 };
 

@@ -1,27 +1,27 @@
-// What the service owes when a membership ends; no route takes these.
+// Commands that the service sends itself when a membership ends. They have no routes.
 export class ListUndertakings {
   readonly person!: string;
   /** Position at which the membership ended. */
   readonly endedAt!: number;
-  /** By the person's own act. */
+  /** True if the person left voluntarily. */
   readonly left!: boolean;
-  /** Key of the last one that was listed, a proposal's or a delegation's, where there are more. */
+  /** The cursor: the key of the last proposal or delegation in the previous batch. */
   readonly after?: string;
 }
 
 export class ListHearings {
   readonly person!: string;
-  /** Position at which an office was vacated whose holders rule on disputes. */
+  /** The position at which the person left an office that rules on disputes. */
   readonly vacatedAt!: number;
 }
 
 export class EndDelegation {
-  /** Whose vote it is. */
+  /** The person who gave the delegation. */
   readonly person!: string;
   readonly scope!: string;
-  /** To whom it was given when the membership ended. */
+  /** The delegate at the time the membership ended. */
   readonly to!: string;
-  /** Whether votes that are frozen keep it. */
+  /** Whether the delegation still applies to votes that are already frozen. */
   readonly keeps!: boolean;
 }
 

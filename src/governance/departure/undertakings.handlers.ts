@@ -1,4 +1,4 @@
-// How what is owed at the end of a membership meets its deciders.
+// Binds the commands that clean up after a membership ends to their deciders.
 import { handles, type CommandBinding } from '#runtime';
 import { disputesView, hearingsOf } from '../disputes/dispute.view.ts';
 import { delegationStream } from '../delegation/delegation.ts';

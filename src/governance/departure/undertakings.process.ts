@@ -1,4 +1,5 @@
-// What is owed when a membership ends, or the office of an arbiter: a list of what the person had begun, and the end of each of it.
+// Processes that run when a membership or an arbiter's term ends. They list the person's unfinished business, then
+// close each item.
 import type { MembershipEvent, OfficeEvent } from '#community';
 import { owes, process, type Process } from '#runtime';
 import type { ReplaceArbiter } from '../disputes/dispute.commands.ts';
@@ -35,7 +36,7 @@ export const undertakingsListing = process<MembershipEvent | UndertakingsEvent>(
 const itsScope = ({ data }: { readonly data: { readonly person: string; readonly scope: string } }): string =>
   delegationOwed(data);
 
-/** Another delegation in its place ends it, too. */
+/** Ends a former member's delegations. The task is dropped if a new delegation has replaced the old one. */
 export const delegationsEnding = process<UndertakingsEvent | DelegationEvent | UndertakingEvent>()({
   name: 'delegations-ending',
   version: 1,
@@ -44,7 +45,7 @@ export const delegationsEnding = process<UndertakingsEvent | DelegationEvent | U
   run: ({ data }) => owes<EndDelegation>('EndDelegation', data as EndDelegation),
 });
 
-/** What has got before everybody meanwhile is everybody's. */
+/** Withdraws a former member's proposals, except those that were admitted in the meantime. */
 export const abandonedWithdrawing = process<UndertakingsEvent | ProposalEvent | UndertakingEvent>()({
   name: 'abandoned-withdrawing',
   version: 1,

@@ -1,4 +1,5 @@
-// Undertakings: what somebody had begun here whose membership ends. Delegations from and to the person end, and what had not been admitted is withdrawn.
+// Closes a former member's unfinished business ("undertakings"): ends delegations from and to them, and withdraws their
+// unadmitted proposals.
 import {
   accept,
   decider,
@@ -32,7 +33,7 @@ import type { ProposalState } from '../proposals/machine.ts';
 export const undertakingsStream = (person: string): string => `undertakings-${person}`;
 
 export interface Undertakings {
-  /** Not before the public yet. */
+  /** Proposals that have not been admitted. */
   readonly proposals: readonly string[];
   readonly delegations: readonly {
     readonly person: string;
@@ -40,7 +41,7 @@ export interface Undertakings {
     readonly to: string;
     readonly keeps: boolean;
   }[];
-  /** Key of the last one that is listed, a proposal's or a delegation's, where there are more. */
+  /** The key of the last proposal or delegation listed, if another batch follows. */
   readonly next?: string;
 }
 
@@ -53,11 +54,11 @@ export type UndertakingsEvent =
       'UndertakingsListed',
       Undertakings & { readonly person: string; readonly endedAt: number; readonly left: boolean }
     >
-  /** What an arbiter had still to rule on when the office ended. */
+  /** The disputes that an arbiter still had to rule on when they left office. */
   | Event<'HearingsListed', Hearings & { readonly person: string; readonly vacatedAt: number }>;
 
 export const undertakingsEvents = describeEvents<UndertakingsEvent>({
-  // Whose votes were delegated to whom is the owners' to know.
+  // Private, because the list reveals who delegated to whom.
   UndertakingsListed: { wire: 'governance.undertakings-listed.v1', visibility: () => [] },
   HearingsListed: { wire: 'governance.hearings-listed.v1', visibility: () => [] },
 });
@@ -70,15 +71,18 @@ export const undertakingsRejections = defineRejections({
   ],
 });
 
-/** What one event lists at most of proposals, and as many of delegations. */
+/** The batch size: one event lists at most this many proposals, and this many delegations. */
 const MOST_LISTED = 2_000;
 
-/** What was admitted is everybody's, and can be taken over. */
+/** The states in which a former member's proposal is withdrawn. An admitted proposal stays, and can be taken over. */
 const ABANDONED: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible'];
 
 type Leaving = Pick<ListUndertakings, 'person' | 'left' | 'after'>;
 
-/** They come first: `after` a delegation there are none. */
+/**
+ * The next batch of a former member's unadmitted proposals. Proposals are listed first, so it is empty if `after` is a
+ * delegation's key.
+ */
 export function proposalsLeftBy(
   { proposal: table }: Pick<GovernanceTables, 'proposal'>,
   { person, after }: Omit<Leaving, 'left'>,
@@ -95,7 +99,9 @@ export function proposalsLeftBy(
 
 type DelegationTables = ReaderOf<(typeof delegationsView)['tables']>;
 
-/** The own ones, then those to the person; after a proposal all of them. */
+/**
+ * Yields the delegations from the person, then those to them. Starts at the beginning if `after` is a proposal's key.
+ */
 function* delegationsAfter({ delegation: table }: DelegationTables, { person, after }: Omit<Leaving, 'left'>) {
   const last = after === undefined ? undefined : table.get(after);
   const isOwn = last === undefined || last.person === person;
@@ -103,7 +109,10 @@ function* delegationsAfter({ delegation: table }: DelegationTables, { person, af
   yield* table.scan({ to: person }, isOwn ? undefined : last.key);
 }
 
-/** Who leaves gives up the own vote, and nobody else's: what others have delegated still holds in votes that are frozen. */
+/**
+ * The next batch of delegations to end. A member who resigns gives up only their own vote: delegations to them still
+ * apply to frozen votes.
+ */
 export function delegationsLeftBy(
   tables: DelegationTables,
   leaving: Leaving,
@@ -118,7 +127,7 @@ export function delegationsLeftBy(
   return { delegations };
 }
 
-/** The end that was listed last, and how far. */
+/** The latest departure that was listed, and how far the listing got. */
 type Listed = { readonly endedAt: number; readonly upTo?: string };
 
 const listed: Fold<UndertakingsEvent, Listed> = {
@@ -139,7 +148,7 @@ export const undertakings = decider<UndertakingsEvent, Listed>()({
       state: Listed,
       { actor, found }: { readonly found: Undertakings } & Act,
     ): Decision<UndertakingsEvent> {
-      // The membership has ended once more since, and that list has the rest of this one.
+      // The person has since rejoined and left again. The newer list covers the rest of this one.
       const isOver = endedAt < state.endedAt;
       const isNext = after === undefined ? endedAt > state.endedAt : endedAt === state.endedAt && after === state.upTo;
       if (actor !== SYSTEM_ACTOR || !(isNext || isOver))
@@ -170,7 +179,7 @@ export const delegationOwed = ({ person, scope }: Pick<EndDelegation, 'person' |
 export const endingDelegation = decider<DelegationEvent, Delegations>()({
   ...delegation,
   decide: {
-    /** What its owner has given to somebody else meanwhile stands. */
+    /** Leaves the delegation alone if its giver has chosen another delegate in the meantime. */
     EndDelegation(
       { person, scope, to, keeps }: EndDelegation,
       state: Delegations,

@@ -1,5 +1,5 @@
-// Annulment: the remedy by which a vote that was disputed with right is none any more. What was decided is proposed anew, or not at all; whether a veto
-// stands is voted on anew at once, since the veto is there still.
+// Annuls a vote after a dispute is upheld. The measure then has to be proposed again. An annulled override vote is
+// rerun at once, because the veto still applies.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { AnnulVote } from './dispute.commands.ts';
 import { overrideVote } from '../enactment/contest.ts';

@@ -1,4 +1,4 @@
-// Commands on disputes. Those without a route are owed by processes.
+// Commands for disputes. Processes send those that have no route.
 import { IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
@@ -28,7 +28,7 @@ export class OpenDispute extends Claiming {
   readonly remedy!: Remedy;
 }
 
-/** What is claimed and asked for stays: by that it is found who is heard together. */
+/** The irregularity and remedy cannot be changed, because they determine which claims are heard together. */
 export class CorrectDispute extends Claiming {
   @Doc('Id of your own dispute, even if it has joined another.')
   @IsUUID()
@@ -52,7 +52,7 @@ export class GiveOpinion extends OnDispute {
   readonly reasons!: string;
 }
 
-/** In the place of whose office ended before the ruling. */
+/** Replaces an arbiter who left office before the ruling. */
 export class ReplaceArbiter extends OnDispute {
   readonly arbiter!: string;
 }

@@ -1,4 +1,4 @@
-// Routes of disputes on votes.
+// Routes for disputes about votes.
 import { Controller, Get, Post, Put } from '@nestjs/common';
 import { listing } from '#community';
 import type { Viewer } from '#kernel';

@@ -6,7 +6,10 @@ import type { RecountedVote } from '../voting/recount.ts';
 
 export const disputesStream = (proposal: string): string => `disputes-${proposal}`;
 
-/** miscount: ballots were counted wrongly · roll: who voted was not to, or the other way round · ballot-refused · procedure · undue-influence: on who voted. */
+/**
+ * What a dispute can allege: ballots were miscounted, the roll wrongly included or left out a voter, a ballot was
+ * refused, procedure was broken, or voters were unduly influenced.
+ */
 export const IRREGULARITIES = ['miscount', 'roll', 'ballot-refused', 'procedure', 'undue-influence'] as const;
 export type Irregularity = (typeof IRREGULARITIES)[number];
 
@@ -16,23 +19,23 @@ export type Remedy = (typeof REMEDIES)[number];
 export const FINDINGS = ['upheld', 'rejected'] as const;
 export type Finding = (typeof FINDINGS)[number];
 
-/** `resumes`: when the contest ends, where no other dispute stays what passed. */
+/** `resumes` is when the contest period ends. It is set only if no other dispute still delays enactment. */
 interface Settling {
   readonly proposal: string;
   readonly dispute: string;
   readonly resumes?: Instant;
 }
 
-/** As counted from the log alone, and whether it is what the certificate says. */
+/** The result recounted from the log alone, and whether it matches the certificate. */
 export interface RecountOnRecord {
   readonly recounted: RecountedVote;
   readonly agrees: boolean;
 }
 
-/** What somebody says of a vote. */
+/** One person's complaint about a vote. */
 interface Claim {
   readonly by: string;
-  /** So many persons' ballots. */
+  /** How many voters' ballots are said to be affected. */
   readonly affected: number;
   readonly reasons: Sealed;
 }
@@ -46,19 +49,25 @@ export type DisputeEvent =
         readonly round: number;
         readonly irregularity: Irregularity;
         readonly remedy: Remedy;
-        /** How many arbiters are to be drawn, and until when they have. */
+        /** The number of arbiters to draw, and their deadline. */
         readonly arbiters: number;
         readonly until: Instant;
       }
     >
-  /** The same irregularity and the same remedy: heard together, with time for both. `claim`: its own id. */
+  /**
+   * A claim with the same irregularity and remedy joins an open dispute and extends its deadline. `claim` is the new
+   * claim's id.
+   */
   | Event<
       'DisputeJoined',
       Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string; readonly until: Instant }
     >
-  /** Who claims it has mistyped something: this takes the place of what was said. `dispute`: where it is heard. */
+  /** The claimant corrected a mistake; this replaces the earlier claim. `dispute` is the dispute that hears it. */
   | Event<'DisputeCorrected', Claim & { readonly proposal: string; readonly dispute: string; readonly claim: string }>
-  /** `secret`, `seed` and `candidates` let anybody draw them once more; earlier draws had no secret. `office`: that of the candidates, where there was no arbiter. */
+  /**
+   * Anyone can repeat the draw from `secret`, `seed` and `candidates`. Older events have no secret. `office` is set if
+   * stewards stood in for arbiters.
+   */
   | Event<
       'ArbitersDrawn',
       {
@@ -71,7 +80,7 @@ export type DisputeEvent =
         readonly office?: 'steward';
       }
     >
-  /** The office of the one `before` had ended: the next of the lot takes the place. */
+  /** The arbiter in `before` left office, and the next candidate in the draw takes over. */
   | Event<
       'ArbiterReplaced',
       { readonly proposal: string; readonly dispute: string; readonly before: string; readonly arbiter: string }
@@ -90,14 +99,14 @@ export type DisputeEvent =
       'DisputeRuled',
       Settling & { readonly finding: Finding; readonly remedy: Remedy; readonly for: number; readonly against: number }
     >
-  /** Its time was over while the service was away: the arbiters have all of it once more. */
+  /** The deadline passed during an outage, so the arbiters get the full period again. */
   | Event<
       'RulingExtended',
       { readonly proposal: string; readonly dispute: string; readonly reason: 'Outage'; readonly until: Instant }
     >
-  /** The decision stands. */
+  /** There was no ruling, so the vote's result remains valid. */
   | Event<'DisputeLapsed', Settling & { readonly reason: 'NoRuling' | 'NoArbiters' }>
-  /** `annuls`: by it, something else would have been done. */
+  /** `annuls` is true if the recount leads to a different decision. */
   | Event<'VoteRecounted', Settling & RecountOnRecord & { readonly annuls: boolean }>;
 
 export const disputeEvents = describeEvents<DisputeEvent>({
@@ -113,6 +122,6 @@ export const disputeEvents = describeEvents<DisputeEvent>({
   VoteRecounted: { wire: 'governance.vote-recounted.v1', visibility: 'public' },
 });
 
-/** Offices whose holders rule on disputes: stewards where there is no arbiter who could. */
+/** The offices that rule on disputes. Stewards stand in if no arbiter is eligible. */
 export const BENCHES = ['arbiter', 'steward'] as const satisfies readonly Office[];
 export type Bench = (typeof BENCHES)[number];

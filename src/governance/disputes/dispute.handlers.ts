@@ -31,7 +31,7 @@ import { recount } from '../voting/recount.ts';
 
 const NOBODY = { arbiter: [], steward: [] };
 
-/** Members in good standing who could be drawn when a dispute was opened. */
+/** The arbiters and stewards who were in good standing when the dispute was opened. */
 function candidatesFor(
   state: Disputes,
   id: string,
@@ -39,7 +39,7 @@ function candidatesFor(
 ): Promise<Readonly<Record<Bench, string[]>>> | Readonly<Record<Bench, string[]>> {
   const dispute = state.find((one) => one.dispute === id);
   if (!dispute) return NOBODY;
-  // By their role, as few have it: going through a whole town would hold up everybody.
+  // Look them up by role: few people hold one, and scanning a whole town would block other requests.
   return load.closedSet(communityView, dispute.opened.position, ({ role: held }) => {
     const holding = (role: Bench): string[] =>
       [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
@@ -47,7 +47,10 @@ function candidatesFor(
   });
 }
 
-/** Who has had a hand in whose votes count, and in the papers, of a disputed vote. */
+/**
+ * The people who helped to run the disputed vote: polling officers, whoever named them, and judges of claims and
+ * objections.
+ */
 function handsIn(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): readonly string[] {
   const round = state.find((one) => one.dispute === id)?.round ?? 0;
   const stations = stationsIn(load(polling, pollingStream(of)), round);
@@ -59,7 +62,7 @@ function handsIn(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, l
   ];
 }
 
-/** Ballots and roll of the disputed vote, once more, from the log alone. */
+/** Recounts the disputed vote's ballots and roll from the log alone. */
 async function recountFor(state: Disputes, command: RecountVote, load: Load): Promise<RecountOnRecord | undefined> {
   const dispute = state.find((one) => one.dispute === command.dispute);
   if (!dispute) return undefined;
@@ -68,12 +71,12 @@ async function recountFor(state: Disputes, command: RecountVote, load: Load): Pr
     { proposal: command.proposal, under: {}, key: load.key(BALLOTS_KEY) },
     dispute.opened.position,
   );
-  // It is on record for everybody, and ballots are the members' to read: of a few voters their hash would tell who has said what.
+  // Leave out the ballots' hash. The recount is public, and with few voters the hash would reveal how each one voted.
   const { ballotsHash: _, ...told } = recounted;
   return { recounted: told, agrees };
 }
 
-/** The service's secret for a dispute: by its number among those on the same vote. */
+/** The service's secret for a dispute's draw. The nth dispute about a vote gets the nth secret. */
 function secretFor(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): string {
   const round = state.find((one) => one.dispute === id)?.round ?? 0;
   return secretOf(

@@ -1,4 +1,4 @@
-// What a dispute is owed: its arbiters, an end at its deadline, and the remedy that it was upheld for.
+// Processes that draw a dispute's arbiters, enforce its deadline and apply the remedy if it is upheld.
 import type { Instant } from '#kernel';
 import { owes, process, type Process } from '#runtime';
 import type { AnnulVote, DrawArbiters, LapseDispute, RecountVote } from './dispute.commands.ts';
@@ -12,7 +12,7 @@ const untilThen = (event: OfDispute & { readonly data: { readonly until: Instant
   ...owed(event),
   due: event.data.until,
 });
-/** One annulment is enough, whichever dispute it is for. */
+/** Keyed by proposal, so that a vote is annulled only once even if several disputes are upheld. */
 const once = ({ data: { proposal, dispute } }: OfDispute) => ({ key: proposal, data: { proposal, dispute } });
 
 export const arbitersDrawing = process<DisputeEvent>()({

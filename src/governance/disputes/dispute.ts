@@ -1,5 +1,5 @@
-// Disputes on a vote: who may open one, on what, and its recount. How they are ruled on is in ruling.ts. One stream per proposal, so that the end of its contest
-// can be guarded on whether any is open.
+// Rules for opening and correcting a dispute about a vote, and for its recount. A proposal's disputes share one stream,
+// so that ending the contest period can check atomically that none is open.
 import {
   accept,
   after,
@@ -82,7 +82,7 @@ const NOBODY: Persons = emptyBuckets([]);
 const withPerson = (persons: Persons, person: string): Persons =>
   withBucket(persons, person, [...bucketOf(persons, person), person]);
 
-/** PersonIds of who claims it, by claim. */
+/** Maps each claim's id to its claimant's PersonId. */
 type Claims = PersonBuckets<Readonly<Record<string, string>>>;
 const withClaim = (claims: Claims, claim: string, by: string): Claims =>
   withBucket(claims, claim, { ...bucketOf(claims, claim), [claim]: by });
@@ -91,25 +91,25 @@ export interface Dispute {
   readonly dispute: string;
   readonly round: number;
   readonly irregularity: Irregularity;
-  /** Who opened it, and who joined. */
+  /** Everyone who opened or joined the dispute. */
   readonly by: Persons;
-  /** Its own, and those that have joined it. */
+  /** The opening claim and the claims that joined it. */
   readonly claims: Claims;
   readonly remedy: Remedy;
   readonly until: Instant;
-  /** That is the end of the second time that the arbiters have. */
+  /** True if the deadline was extended after an outage. */
   readonly again?: boolean;
-  /** How many were to be drawn; and who are to rule. */
+  /** The number of arbiters to draw. `arbiters` lists those drawn. */
   readonly panel: number;
   readonly arbiters?: readonly string[];
-  /** What they were drawn by: whoever takes the place of one comes next in it. */
+  /** The inputs of the draw, kept so that the next candidate in line can replace an arbiter. */
   readonly lot?: { readonly seed: string; readonly candidates: readonly string[]; readonly office: Bench };
-  /** `earlier`: given before the last one joined. */
+  /** `earlier` marks an opinion given before the latest claim joined. */
   readonly opinions: readonly { readonly arbiter: string; readonly finding: Finding; readonly earlier?: true }[];
-  /** upheld: its remedy is owed. */
+  /** `upheld` means that the dispute succeeded and calls for its remedy. */
   readonly status: 'open' | 'upheld' | 'settled';
   readonly recounted?: true;
-  /** Where it was opened: who is an arbiter there can be drawn. */
+  /** The log position at which the dispute was opened. Only people in office at that position can be drawn. */
   readonly opened: { readonly position: number };
 }
 
@@ -120,15 +120,15 @@ export type Disputes = readonly Dispute[];
 export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boolean =>
   bucketOf(by, person).includes(person);
 
-/** Whether arbiters can still find on a dispute: not on a vote that was annulled, or held anew since. */
+/** Whether arbiters can still rule on a dispute. They cannot once the vote has been annulled or rerun. */
 export const isHeard = ({ status, until, round }: Dispute, vote: PresentProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
-/** Who has claimed something in a dispute; undefined where that is no claim of it. */
+/** The person who made a claim; undefined if the claim is not part of this dispute. */
 export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
   bucketOf(claims, claim)[claim];
 
-/** Each arbiter's last one. */
+/** Adds an opinion, replacing any earlier one by the same arbiter. */
 export const withOpinion = (opinions: Dispute['opinions'], given: Dispute['opinions'][number]): Dispute['opinions'] => [
   ...opinions.filter(({ arbiter }) => arbiter !== given.arbiter),
   given,
@@ -194,11 +194,13 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
 
 export const disputes = { name: 'disputes', initial: [] as Disputes, evolve };
 
-/** Disputes that stay what passed in a round: without a ruling yet, or with a remedy that is owed. Those on a vote that was held anew since stay nothing. */
+/**
+ * The disputes that delay enactment in a round: those waiting for a ruling or a remedy. Earlier rounds do not count.
+ */
 export const staying = (state: Disputes, present: number): readonly Dispute[] =>
   state.filter(({ round, status }) => round === present && status !== 'settled');
 
-/** Whether a proposal's vote can be disputed at an instant. */
+/** Whether a proposal's vote can be disputed at `now`. */
 const isContestable = ({ status, contestableUntil }: PresentProposal, now: Instant): boolean =>
   ['contestable', 'failed', 'veto-upheld', 'enacted'].includes(status) &&
   contestableUntil !== undefined &&
@@ -206,15 +208,18 @@ const isContestable = ({ status, contestableUntil }: PresentProposal, now: Insta
 
 interface Context {
   readonly proposal: Proposal;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly membership: Membership;
-  /** The last provisional ballot of who acts. */
+  /** The actor's latest provisional ballot. */
   readonly provisional?: Provisional;
   readonly recount: RecountOnRecord | undefined;
 }
 
-/** When the contest goes on to its end, once a dispute is settled; nothing where another one is open, or nothing waits. */
+/**
+ * When the contest period ends once this dispute is settled. Empty if another dispute is unsettled or no enactment is
+ * waiting.
+ */
 export function resuming(
   { status, round, contestableUntil }: PresentProposal,
   state: Disputes,
@@ -226,7 +231,7 @@ export function resuming(
   return status === 'contestable' && isLast && contestableUntil !== undefined ? { resumes: contestableUntil } : {};
 }
 
-/** Why a remedy is not to be had for so few ballots; undefined where it is. */
+/** Refuses an annulment if too few ballots are affected to change the outcome. */
 const faultOf = (remedy: Remedy, affected: number, certificate: Certificate | undefined): Rejection | undefined =>
   remedy === 'annul' && certificate && !couldChange(certificate, affected)
     ? disputeRejections.CouldNotChangeOutcome({ least: leastAffected(certificate) ?? null })
@@ -269,7 +274,8 @@ export const disputing = decider<DisputeEvent, Disputes>()({
       const fault = faultOf(remedy, affected, certificate);
       if (fault) return refuse(fault);
       const until = after(now, rule.ruling);
-      // However many say so, they take nobody's place: who says something else, or comes after the ruling, is heard by arbiters of the own.
+      // Identical claims join one dispute, so they cannot use up the limit and crowd others out. A different claim, or
+      // one made after the ruling, gets its own arbiters.
       const same = onVote.find(
         (one) =>
           one.status === 'open' &&
@@ -318,7 +324,8 @@ export const disputing = decider<DisputeEvent, Disputes>()({
       if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
       if (claimantOf(dispute, claim) !== actor) return refuse(disputeRejections.NotTheDisputant());
       if (!isHeard(dispute, proposal, now)) return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
-      // Opinions from before others joined count, too: nobody changes what they were given on.
+      // Any opinion blocks a correction, even one given before this claim joined. The text an arbiter judged must not
+      // change.
       if (dispute.opinions.length > 0) return refuse(disputeRejections.HeardAlready());
       const fault = faultOf(dispute.remedy, affected, proposal.certificate);
       if (fault) return refuse(fault);

@@ -1,14 +1,14 @@
-// Disputes on votes: what is claimed, who rules on it, what they found, and what became of it.
+// The view of disputes about votes: their claims, arbiters, opinions and outcomes.
 import { eachShown } from '#community';
 import { instantOf } from '#kernel';
 import { facts, temporal, view, type Page, type Read, type ReaderOf, type Secrets, type TableReader } from '#runtime';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import type { Bench, DisputeEvent, Finding } from './dispute.events.ts';
 
-/** joined: a claim that is heard in another dispute, on the same matter. */
+/** `joined` marks a claim that is heard as part of another dispute on the same matter. */
 export const DISPUTE_STATES = ['open', 'upheld', 'rejected', 'lapsed', 'joined'] as const;
 
-/** One arbiter's, with its reasons. */
+/** One arbiter's finding and reasons. */
 export interface Opinion {
   readonly arbiter: string;
   readonly finding: Finding;
@@ -24,7 +24,7 @@ export interface Panel {
 }
 
 const tables = {
-  /** By id. The reasons are sealed. */
+  /** Keyed by dispute or claim id. The reasons are encrypted. */
   dispute: temporal(
     {
       proposal: 'text',
@@ -36,19 +36,22 @@ const tables = {
       remedy: 'text',
       reasons: 'text',
       openedAt: 'instant',
-      /** The dispute in which it is heard, where that is another one. */
+      /** The dispute that this claim joined, if any. */
       heardIn: 'text?',
-      /** As it was when this was claimed, or extended: `heard` knows of who has joined since. */
+      /** The deadline as of opening or extension. `hearingTimesOf` also accounts for claims that joined later. */
       until: 'instant',
-      /** Of the lot: `secret`, `seed`, `candidates` and, in the order drawn, `arbiters`. */
+      /** The draw: `secret`, `seed`, `candidates`, and `arbiters` in the order drawn. */
       lot: 'json?',
       opinions: 'json',
-      /** What was counted once more, and whether it agrees. */
+      /** The result of the recount, and whether it matches the certificate. */
       recount: 'json?',
     },
     [['proposal'], ['state'], ['heardIn'], ['proposal', 'by']],
   ),
-  /** By dispute, without the claims that joined one. A row never changes, so its `since` is where the dispute was opened. */
+  /**
+   * One row per dispute, not counting joined claims. Rows never change, so `since` is the position at which the dispute
+   * was opened.
+   */
   opening: temporal({ proposal: 'text' }, [['proposal']]),
   /** Disputes in the order in which they were ruled on or lapsed. */
   ending: facts({ dispute: 'text', at: 'instant' }, []),
@@ -137,11 +140,14 @@ export const disputesView = view<DisputeEvent>()({
 export type DisputeTables = ReaderOf<typeof tables>;
 export type DisputeRow = DisputeTables['dispute'] extends TableReader<infer C> ? Read<C> : never;
 
-/** Who opened a dispute, and who joined it. */
+/** Everyone who opened or joined a dispute. */
 export const claimantsOf = ({ dispute }: DisputeTables, id: string): string[] =>
   [dispute.get(id), ...dispute.scan({ heardIn: id })].flatMap((one) => one?.by ?? []);
 
-/** When the last claim joined a dispute, and until when its arbiters have: that is on the claims, as a whole town can join, and a dispute's row is long. */
+/**
+ * When the last claim joined a dispute, and the arbiters' deadline. Both are read from the claims: a whole town can
+ * join, and rewriting the dispute's large row each time would be costly.
+ */
 interface Heard {
   readonly joinedAt: string | null;
   readonly until: string;
@@ -152,7 +158,7 @@ function heard({ dispute }: DisputeTables, { key, until }: Pick<DisputeRow, 'key
   return { joinedAt: last?.openedAt ?? null, until: last && last.until > until ? last.until : until };
 }
 
-/** Its reasons in the clear; null where their key was destroyed. */
+/** A dispute with its reasons decrypted. They are null if their key was destroyed. */
 export type DisputeShown = Omit<DisputeRow, 'reasons'> & Heard & { readonly reasons: string | null };
 
 const opened = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, 'open'>): DisputeShown => ({
@@ -161,7 +167,7 @@ const opened = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, '
   reasons: secrets.open(row.reasons) ?? null,
 });
 
-/** On a proposal's votes, newest first. */
+/** Lists the disputes about a proposal's votes, newest first. */
 export function disputesOn(
   tables: DisputeTables,
   secrets: Pick<Secrets, 'open'>,
@@ -183,7 +189,7 @@ export function disputeShown(
   return row?.proposal === proposal ? opened(row, tables, secrets) : undefined;
 }
 
-/** Whether somebody is to rule on a dispute, and has not said anything yet, or not `since` an instant. */
+/** Whether the person is an arbiter of this dispute and has given no opinion yet, or none after `since`. */
 const awaits = (
   { lot, opinions }: Pick<DisputeRow, 'lot' | 'opinions'>,
   person: string,
@@ -192,7 +198,7 @@ const awaits = (
   (lot as Panel | null)?.arbiters.includes(person) === true &&
   !(opinions as readonly Opinion[]).some(({ arbiter, at }) => arbiter === person && (since === null || at >= since));
 
-/** What an arbiter has still to rule on. */
+/** The disputes that an arbiter still has to rule on. */
 export const hearingsOf = (
   { dispute }: DisputeTables,
   person: string,
@@ -209,7 +215,9 @@ export interface AwaitedDispute {
   readonly until: string;
 }
 
-/** Disputes that wait for an arbiter's opinion, or wait for it anew since more was claimed; of a vote that was annulled meanwhile none does. */
+/**
+ * The disputes that need this arbiter's opinion, or a fresh one because another claim has joined. Skips annulled votes.
+ */
 export function disputesAwaiting(
   tables: DisputeTables,
   { proposal: proposals }: Pick<GovernanceTables, 'proposal'>,

@@ -1,14 +1,16 @@
-// The lot by which arbiters are drawn: nobody controls it alone, and anybody who has its seed and the candidates draws the same.
+// The secrets and seed for drawing arbiters. No one controls a draw alone, and anyone with the seed and candidates can
+// repeat it.
 import { createHmac, hash } from 'node:crypto';
 
 const sha256 = (text: string): string => hash('sha256', text, 'hex');
 
-/** So many secrets does a vote have: one for each dispute that there can be. */
+/** The maximum number of disputes about one vote. The vote has one secret for each. */
 export const MOST_ON_A_VOTE = 100;
 
 /**
- * The service's part in the lots of a vote: a chain of secrets, each the SHA-256 of the one that is revealed after it (L. Lamport, 1981). With the
- * `n`th dispute, from 1, the `n`th secret is revealed; `0` is what they are held to, told before anybody can open one.
+ * The service's contribution to a vote's draws: a hash chain, in which each secret is the SHA-256 of the next one to be
+ * revealed (L. Lamport, 1981). The `n`th dispute reveals the `n`th secret. Secret 0 is the commitment, published before
+ * anyone can open a dispute.
  */
 export function secretOf(key: Uint8Array, vote: string, n: number): string {
   let secret = createHmac('sha256', key).update(vote).digest('hex');
@@ -24,8 +26,8 @@ export function isCommitted(commitment: string, secret: string, n: number): bool
 }
 
 /**
- * SHA-256 over three lines: the root of the vote's sealed roll, the secret that the service had committed to before the dispute was opened, and the dispute's
- * id, which comes from who opened it and did not know the secret.
+ * The SHA-256 of three lines: the root of the vote's sealed roll, the secret that the service committed to in advance,
+ * and the dispute's id. The id comes from the disputant, who did not know the secret.
  */
 export const seedOf = (rollRoot: string, secret: string, dispute: string): string =>
   sha256([rollRoot, secret, dispute].join('\n'));

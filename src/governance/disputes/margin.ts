@@ -1,13 +1,13 @@
-// The margin of a vote: whether so many persons' ballots, had they been others, could have changed whether it passed. Pure.
+// Works out a vote's margin: whether changing a given number of ballots could have changed the outcome.
 import { approvalBy, hasQuorum, outcomeOf, type Counts } from '#community';
 import { STATUS_QUO } from '../voting/choice.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { Certified, Counted, ElectionCounts } from '../voting/certificate.ts';
 
-/** A count and what it was judged by. */
+/** A vote's counts, with the roll and rule that decided its outcome. */
 export type Judgement = Pick<Certified, 'roll' | 'rule' | 'outcome' | 'delegation'> & Counted;
 
-/** The counts after the ballots of some became others: no → yes, abstain → yes, none → yes. */
+/** How many voters switch to yes: from no, from abstaining and from not voting. */
 interface Turned {
   readonly fromNo: number;
   readonly fromAbstain: number;
@@ -15,18 +15,17 @@ interface Turned {
 }
 
 /**
- * Whether any way of changing the ballots of `affected` persons on the roll, ballots taken away and added included, turns a vote that passed into one
- * that did not, or the other way round. Which way to fail it is, does not matter. Of an election: whether it cannot be shown that the same option
- * would have been elected.
+ * Whether changing, adding or removing the ballots of `affected` voters could flip the vote between passing and
+ * failing. All ways of failing count as one. For an election, returns true unless the same option provably still wins.
  */
 export function couldChange(judgement: Judgement, affected: number): boolean {
-  // Of what nobody has read it cannot be shown that it would not have.
+  // The ballots were never opened, so a different outcome cannot be ruled out.
   if ('unopened' in judgement) return true;
   const votes = votesOf(judgement, affected);
   return 'election' in judgement ? couldElectAnother(judgement, votes) : couldTurn(judgement, votes);
 }
 
-/** The most votes that so many persons' ballots can have been: theirs may be those of the delegates who carried most. */
+/** The most votes that this many voters can hold, assuming they are the delegates who carried the most. */
 const votesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>, persons: number): number =>
   delegation
     ? Math.max(persons, Math.min(roll, persons + Math.min(delegation.carried, persons * delegation.largest)))
@@ -34,7 +33,9 @@ const votesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>, p
 
 type Elected = Pick<Certified, 'roll' | 'rule' | 'outcome'> & ElectionCounts;
 
-/** The elected option stays elected where it stays eligible and, each of its comparisons turned by so many, still comes before every other. */
+/**
+ * The winner is safe only if it still qualifies, and still beats every rival, with `affected` votes moved against it.
+ */
 function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: Elected, affected: number): boolean {
   const { elected } = election;
   if (outcome !== 'passed' || elected === undefined) return true;
@@ -52,7 +53,7 @@ function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: 
   }
   const above = (a: number, b: number): number => election.pairwise[a]?.[b] ?? 0;
   const quo = election.options.indexOf(STATUS_QUO);
-  // Who beats everybody, one by one, is first in Schulze's order.
+  // An option that wins every head-to-head comparison comes first under the Schulze method.
   return (
     fails(above(first, quo), above(quo, first)) ||
     others.some((option) => above(first, option) - affected <= above(option, first) + affected)
@@ -65,7 +66,7 @@ function couldTurn(
 ): boolean {
   const passes = (counts: Omit<Counts, 'roll'>): boolean => outcomeOf(rule, { ...counts, roll }) === 'passed';
   if (outcome === 'passed') {
-    // Against it: yes that were no, yes that were none, and, for the quorum, ballots of any kind that were none.
+    // Try to make it fail: switch yes votes to no, or remove ballots (yes first) until it misses the quorum.
     const turned = Math.min(affected, yes);
     const more = affected - turned;
     const fewerNo = Math.min(more, no);
@@ -74,7 +75,8 @@ function couldTurn(
       !passes({ yes: yes - turned, no: no - fewerNo, abstain: abstain - Math.min(more - fewerNo, abstain) })
     );
   }
-  // For it: what was no counts most for the threshold, what was none for quorum and turnout. As few of the latter as these need.
+  // Try to make it pass. Switching a no helps the threshold most; adding a non-voter helps quorum and turnout. Add only
+  // as many non-voters as those two need.
   const none = roll - yes - no - abstain;
   const after = ({ fromNo, fromAbstain, fromNone }: Turned) => ({
     yes: yes + fromNo + fromAbstain + fromNone,
@@ -95,26 +97,29 @@ function couldTurn(
   );
 }
 
-/** Persons of whose votes two others have said whether they count, or how: on paper, by a show of hands, by a claim to a place on the roll, or by an objection to it. */
+/**
+ * Counts the votes that rest on two officials' word: paper ballots, shows of hands, provisional ballots and roll
+ * corrections.
+ */
 function inOthersHands(
   { paper, hands, provisional }: Pick<Certified, 'paper' | 'hands' | 'provisional'>,
   { added, struck }: RollCorrections,
 ): number {
-  // Who was not marked had the paper drawn.
+  // Include the papers that had to be drawn out at random because no voter was marked for them.
   const onPaper = paper ? paper.differences.reduce((sum, { drawn }) => sum + drawn, paper.marked) : 0;
   return onPaper + (hands?.present ?? 0) + (provisional?.claimed ?? 0) + added.length + struck.length;
 }
 
 /**
- * Whether a twentieth of the roll, or one ballot where that is more, could have turned it, together with every vote that was in others' hands: whoever
- * falsifies those must not thereby put the result beyond dispute.
+ * Whether the result could be flipped by 5% of the roll (at least one ballot) plus every vote that rests on officials'
+ * word. Including those votes stops anyone from faking a margin too wide to dispute.
  */
 export const isClose = (
   counted: Judgement & Pick<Certified, 'paper' | 'hands' | 'provisional'>,
   corrections: RollCorrections = { added: [], struck: [] },
 ): boolean => couldChange(counted, Math.max(1, Math.floor(counted.roll / 20)) + inOthersHands(counted, corrections));
 
-/** Least number of affected ballots that could change it; undefined where not even all could. */
+/** The fewest affected ballots that could change the outcome; undefined if not even all of them could. */
 export function leastAffected(counted: Judgement): number | undefined {
   let [low, high] = [1, counted.roll];
   if (!couldChange(counted, high)) return undefined;

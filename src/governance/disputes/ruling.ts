@@ -1,4 +1,5 @@
-// How a dispute is ruled on: arbiters drawn by lot, what a majority of them finds, and what holds where they find nothing in time.
+// Rules for deciding a dispute: drawing the arbiters, their majority ruling, and what happens if they miss the
+// deadline.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { holdsRole, lotOf, type Membership } from '#community';
 import { isConcerned, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
@@ -22,24 +23,26 @@ import { comesAnew } from '../voting/vote.ts';
 
 interface Context {
   readonly proposal: Proposal;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly membership: Membership;
-  /** Who held an office when the dispute was opened. */
+  /** The office holders at the time the dispute was opened. */
   readonly candidates: Readonly<Record<Bench, readonly string[]>>;
-  /** Officers of the disputed vote's polling stations; and the stewards who named them, or have decided whose votes count. */
+  /** The disputed vote's polling officers, and the stewards who named them or decided whose votes count. */
   readonly hands: readonly string[];
-  /** The service's part in the lot: of this dispute, and of no other. */
+  /** The service's secret for this dispute's draw. Each dispute has its own. */
   readonly secret: string;
   /** Whether somebody holds an office now. */
   readonly holds: (office: Bench, person: string) => boolean;
 }
 
-/** What is owed to a dispute when the office of one of its arbiters ends. */
+/** The key of the scheduled task that replaces a dispute's arbiter who has left office. */
 export const replacementOf = ({ dispute, arbiter }: Pick<ReplaceArbiter, 'dispute' | 'arbiter'>): string =>
   `${dispute} ${arbiter}`;
 
-/** Who takes the place of an arbiter whose office ended before the own opinion; undefined where nobody has to, or can. */
+/**
+ * The replacement for an arbiter who left office before giving an opinion. Undefined if none is needed or available.
+ */
 function successorOf(arbiter: string, dispute: Dispute, holds: Context['holds'], now: Instant): string | undefined {
   const { status, arbiters = [], lot, opinions, until } = dispute;
   const isArbiter = (person: string): boolean => lot !== undefined && holds(lot.office, person);
@@ -56,7 +59,7 @@ function successorOf(arbiter: string, dispute: Dispute, holds: Context['holds'],
     : undefined;
 }
 
-/** Decides on a dispute that has no ruling yet. */
+/** Runs `decide` if the dispute exists and is still open; otherwise refuses. */
 function onOpen(
   state: Disputes,
   of: Proposal,
@@ -72,7 +75,10 @@ function onOpen(
   return decide(dispute, of);
 }
 
-/** The finding that a majority of the panel has come to, or that no majority can be against any more. */
+/**
+ * Counts the opinions. The dispute is upheld by a majority of the panel, and rejected once that majority is out of
+ * reach.
+ */
 function findingOf({ arbiters = [], opinions }: Dispute): {
   readonly finding?: Finding;
   readonly for: number;
@@ -84,7 +90,10 @@ function findingOf({ arbiters = [], opinions }: Dispute): {
   return counts.against > arbiters.length - needed ? { finding: 'rejected', ...counts } : counts;
 }
 
-/** How many are drawn: where there are too few, an odd number all the same, so that to reject takes as many as to uphold. */
+/**
+ * How many arbiters to draw. With too few candidates, draws an odd number, so that upholding and rejecting need the
+ * same majority.
+ */
 export const placesFor = (panel: number, candidates: number): number =>
   candidates < panel && candidates % 2 === 0 ? Math.max(0, candidates - 1) : panel;
 
@@ -107,7 +116,8 @@ export const ruling = decider<DisputeEvent, Disputes>()({
             office,
             impartial: candidates[office].filter((one) => isImpartial(one) && !others.includes(one)).toSorted(),
           })).find((bench) => bench.impartial.length > 0);
-        // In a small community all may have had a hand in the vote: then they rule together. Else two stewards who name all others officers would be their own judges.
+        // Prefer people who did not help run the vote. If everyone helped, draw from them all. Otherwise two stewards
+        // could name everyone else as an officer and so judge their own case.
         const { office, impartial } = benchWithout(hands) ?? benchWithout([]) ?? { office: 'arbiter', impartial: [] };
         const arbiters = lotOf(seed, impartial, placesFor(dispute.panel, impartial.length));
         const drawn: DisputeEvent = {
@@ -130,7 +140,7 @@ export const ruling = decider<DisputeEvent, Disputes>()({
       });
     },
 
-    /** Where nobody can take the place it stays empty, and the ruling needs the majority that it needed before. */
+    /** If there is no replacement, the seat stays empty and the ruling needs the same majority as before. */
     ReplaceArbiter(
       { proposal: of, dispute: id, arbiter }: ReplaceArbiter,
       state,

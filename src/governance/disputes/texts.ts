@@ -1,4 +1,4 @@
-// Disputing a vote.
+// Texts for disputing a vote.
 export const disputes = {
   title: 'Disputes',
   question: 'Did something go wrong in this vote?',

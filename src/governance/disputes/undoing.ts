@@ -1,5 +1,5 @@
-// Undoing: what an emergency session has decided ends with the annulment of its vote, from that position on. What an ordinary vote has ratified since rests on that
-// vote, and stays.
+// Ends an emergency decision when its vote is annulled, from that log position on. A decision that an ordinary vote has
+// since ratified stays in force.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import {
   charter,
@@ -16,7 +16,7 @@ import type { UndoDecision } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { enactmentRejections } from '../enactment/enactment.ts';
 
-/** The end of what still holds of a decision, as if its time were over. */
+/** The events that end whatever is still in force from an emergency decision, as if it had expired. */
 function endedBy(state: CharterInForce, proposal: string, { now }: Act): CharterEvent[] {
   const charterRevision = state.revision + 1;
   const lifted = state.barriers.find((one) => one.lifted?.by === proposal && now < one.lifted.until);
@@ -49,7 +49,7 @@ export const undoing = decider<CharterEvent, Charter>()({
         ratified: { before: until },
       } = suspension;
       const suspended = { protocol, clause, charterRevision: text.charterRevision };
-      // What a guardian had suspended stays so for as long as it was.
+      // The guardian's original suspension continues until its own end time.
       if (act.now < until)
         return accept({ type: 'EmergencyAnnulled', data: { proposal, suspended: { ...suspended, until } } });
       return accept<CharterEvent>({ type: 'SuspensionEnded', data: suspended }, annulled);

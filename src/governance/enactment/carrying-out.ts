@@ -1,5 +1,5 @@
-// Carrying out: what a vote has decided about a person or a party is done on the stream of theirs, once, or cannot be done any more. The
-// proposal is guarded while it is done, and they are while it is given up: so one of the two comes first, and the other does not come.
+// Carries out a vote's order on a person or party, once, on their own stream. Carrying it out guards the proposal's
+// stream, and abandoning it guards theirs, so only one of the two can happen.
 import {
   accept,
   after,
@@ -37,17 +37,20 @@ import type { CarryOutOnParty, CarryOutOnPerson } from '../proposals/proposal.co
 import type { Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 
-/** An order with whom it concerns, as the log knows them while it is decided. */
+/** An order, with the current state of the person or party it applies to. */
 export type Concerned =
   | {
       readonly order: OrderOnPerson;
       readonly membership: Membership;
-      /** Roles of the person that too few others hold. */
+      /** The person's roles that too few other people hold. */
       readonly indispensable: readonly Office[];
     }
   | { readonly order: OrderOnParty; readonly party: Party };
 
-/** Roles that others would have to do without. Of who is suspended they do already, and what is granted takes nothing away. */
+/**
+ * The roles that an order would take out of service. None for a grant, or for a suspended person, whose roles are
+ * already inactive.
+ */
 function lostBy(order: OrderOnPerson, standing: Membership): readonly string[] {
   if (order.kind === 'grant-role' || !isMember(standing)) return [];
   return order.kind === 'recall-role' ? [order.role] : standing.roles;
@@ -59,21 +62,25 @@ export function concernedBy(order: Order, load: Load): Concerned {
   return { order, membership: standing, indispensable: indispensable(lostBy(order, standing), order.person, load) };
 }
 
-/** Whom the charter's order by a proposal concerns; undefined where there is nothing to carry out. */
+/** Loads the order that the charter recorded for a proposal, with its target. Undefined if there is no order. */
 export function concernedIn(proposal: string, load: Load): Concerned | undefined {
   const self = load(charter, CHARTER_STREAM);
   const ordered = self.status === 'absent' ? undefined : self.settled[proposal]?.ordered;
   return ordered && concernedBy(ordered, load);
 }
 
-/** Why an order makes no sense, whoever else holds the role: until then, a successor can be found for who cannot be spared now. */
+/**
+ * Why an order cannot apply to this person. Ignores the minimum number of role holders, because a successor may be
+ * found in time.
+ */
 export function faultOnPerson(order: OrderOnPerson, standing: Membership, now: Instant): Rejection | undefined {
   if (order.kind === 'expel-member') return belongs(standing) ? undefined : communityRejections.NotAMember();
   const { role } = order;
   if (order.kind === 'recall-role')
     return standing.roles.includes(role) ? undefined : communityRejections.RoleNotHeld({ role });
   const { until } = order;
-  // Who is suspended can be elected, and holds the office when that is over: no steward undoes a vote by suspending who won it.
+  // A suspended member can be elected, and takes office when the suspension ends. Otherwise a steward could undo a vote
+  // by suspending the winner.
   if (!belongs(standing)) return communityRejections.NotAMember();
   if (until !== undefined && until <= now) return proposalRejections.SunsetTooEarly({ until, earliest: now });
   return standing.roles.includes(role) && standing.terms?.[role] === until
@@ -87,7 +94,7 @@ export function faultOnParty(order: OrderOnParty, state: Party): Rejection | und
   return order.kind === 'ally-party' && state.status === 'allied' ? communityRejections.AlliedAlready() : undefined;
 }
 
-/** Who leaves while others vote on an expulsion does not escape it by that, nor comes back the next day. */
+/** A member who leaves during the vote on their expulsion is still expelled, so they cannot rejoin the next day. */
 const escapes = (order: OrderOnPerson, { status, endedAt }: Membership): boolean =>
   order.kind === 'expel-member' && endedAt !== undefined && status !== 'expelled';
 
@@ -106,14 +113,14 @@ function isCarriedOut(proposal: string, concerned: Concerned): boolean {
   return concerned.party.status !== 'absent' && concerned.party.carriedOut.includes(proposal);
 }
 
-/** What has come of an order; or why nothing can. */
+/** The status of an order, or the reason it cannot be carried out. */
 export type CameOf = 'carried-out' | 'pending' | Rejection;
 
-/** How long an order is tried again that cannot be carried out for a cause that may pass: until somebody else holds the role, say. */
+/** How long to retry an order that is blocked for a temporary reason, such as too few other holders of a role. */
 const PATIENCE = { days: 30 };
 const PASSING: readonly string[] = ['RoleMinimum'];
 
-/** `since`: when it had passed, with nothing left between it and its enactment. */
+/** `since` is when the proposal became ready for enactment. */
 export function cameOf(
   concerned: Concerned,
   proposal: string,
@@ -129,7 +136,7 @@ export interface CarryingOutContext {
   readonly proposal: Proposal;
 }
 
-/** Decides on an order that waits to be carried out. */
+/** Accepts a pending order with the event that `toEvent` builds, or refuses it. */
 function carryOut<E extends Event>(
   { concerned, proposal, now }: CarryingOutContext & Act,
   deed: (of: Concerned, proposal: string) => E | undefined,

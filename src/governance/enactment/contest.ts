@@ -1,4 +1,4 @@
-// Between a certificate and its enactment: the contest, the timelock, and the guardians' veto with the vote that may override it.
+// The steps between certification and enactment: contest period, timelock, guardians' veto and override vote.
 import {
   accept,
   after,
@@ -36,11 +36,17 @@ export const vetoRejections = defineRejections({
 
 const longer = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);
 
-/** How long a close result waits. A community that votes within hours does not wait for days. */
+/**
+ * The contest period for a close result. It applies only if voting lasts at least as long, so that a community that
+ * votes within hours does not wait for days.
+ */
 export const closeWaitIn = ({ contest, voting }: Rules): Duration | undefined =>
   msOfDuration(voting) >= msOfDuration(contest?.close ?? {}) ? contest?.close : undefined;
 
-/** What stands between a measure's certificate and its enactment: of the times that it is held to, the longest. */
+/**
+ * The waiting periods and veto rules that apply before a measure is enacted. If several periods apply, the longest
+ * wins.
+ */
 export function aftermathFor(measure: Measure, rules: Rules): Aftermath | undefined {
   const longest = (
     said: (rules: Rules, of: DecisionClass) => Duration | undefined,
@@ -50,7 +56,7 @@ export function aftermathFor(measure: Measure, rules: Rules): Aftermath | undefi
     return msOfDuration(time) > msOfDuration(least) ? time : undefined;
   };
   const [contest, timelock] = [longest((one, of) => one.contest?.[of]), longest((one, of) => one.timelock?.[of])];
-  // A close vote waits so that it can be disputed: without arbiters nobody can.
+  // A close result waits so that people can dispute it. Without arbiters they cannot, so it does not wait.
   const hasArbiters = rules.disputes !== undefined && rules.disputes.arbiters > 0;
   const close = hasArbiters ? longest(closeWaitIn, contest) : undefined;
   const veto = rules.veto && rules.veto.guardians > 0 ? { ...rules.veto, voting: rules.voting } : undefined;
@@ -66,17 +72,20 @@ export function aftermathFor(measure: Measure, rules: Rules): Aftermath | undefi
     : undefined;
 }
 
-/** When what has passed at an instant is enacted at the earliest. */
+/** The earliest time at which a proposal certified at `certified` can be enacted. */
 export const earliestEnactment = (certified: Instant, { contest, close, timelock, veto }: Aftermath = {}): Instant =>
   after(after(certified, longer(contest, close)), longer(timelock, veto?.window));
 
-/** How long a vote can be disputed with enactment waiting: longer, where so few could have turned it. */
+/** How long enactment waits for disputes. The period is longer if the result was close. */
 function contestOf({ frozen }: PresentProposal, certificate: Certificate): Duration {
   const { contest = {}, close } = frozen?.aftermath ?? {};
   return close && isClose(certificate, frozen?.corrections) ? close : contest;
 }
 
-/** The wait that begins now, if there is one: guardians have their time in it, but not after a vote that overrode them. */
+/**
+ * Builds the event that starts the timelock, if one applies. Guardians can veto during it, unless a vote has already
+ * overridden them.
+ */
 function waiting(
   { proposal: id, frozen }: PresentProposal,
   reason: TimelockReason,
@@ -93,8 +102,8 @@ function waiting(
 }
 
 /**
- * What follows a certificate in the same breath; nothing where the charter has nothing between it and enactment. `lot`: what the service commits to for the
- * lots of arbiters, where there are any.
+ * The events recorded together with a certificate; none if the charter sets no step before enactment. `lot` is the
+ * service's commitment to its secrets for drawing arbiters.
  */
 export function afterCertified(
   present: PresentProposal,
@@ -105,7 +114,7 @@ export function afterCertified(
   const { outcome } = certificate;
   const { disputes } = frozen?.aftermath ?? {};
   const contest = contestOf(present, certificate);
-  // It waits for nobody; but whoever could have voted ordinarily can have it looked at for as long as it holds by itself.
+  // An emergency decision takes effect at once. Ordinary voters can dispute it for as long as it lasts unratified.
   if (frozen?.emergency)
     return disputes
       ? [
@@ -118,7 +127,7 @@ export function afterCertified(
   const upheld: ProposalEvent[] =
     rollRound !== undefined && outcome !== 'passed' ? [{ type: 'VetoUpheld', data: { proposal: id, outcome } }] : [];
   const renewable = outcome !== 'passed' && disputes && frozen?.outage ? { renewable: true as const } : {};
-  // The vote on a veto waits for nothing but disputes.
+  // An override vote gets a contest period only if the charter allows disputes.
   if (msOfDuration(contest) > 0 && (rollRound === undefined || disputes))
     return [
       ...upheld,
@@ -138,7 +147,10 @@ export function afterCertified(
     : upheld;
 }
 
-/** A vote of the roll of the one before on whether the guardians' veto stands; `sealing`: whom its ballots are sealed for, where they are. */
+/**
+ * Opens a vote on overriding the guardians' veto, using the previous vote's roll. `sealing` is set if ballots are
+ * sealed.
+ */
 export const overrideVote = (present: PresentProposal, now: Instant, sealing: Frozen['sealing']): ProposalEvent[] => {
   const { proposal: id, round, frozen } = present;
   const { veto } = frozen?.aftermath ?? {};
@@ -159,7 +171,10 @@ export const overrideVote = (present: PresentProposal, now: Instant, sealing: Fr
     : [];
 };
 
-/** Whether a measure ends what guardians are: it takes one of them out of office, or changes the rules of the veto, and nothing that could hide behind them. */
+/**
+ * Whether a measure removes a guardian or changes only the veto rules. Bundling in other rules does not shield them
+ * from a veto.
+ */
 function isOnGuardians(measure: SingleMeasure, membershipOf: (person: string) => Membership): boolean {
   switch (measure.kind) {
     case 'recall-role':
@@ -175,14 +190,14 @@ function isOnGuardians(measure: SingleMeasure, membershipOf: (person: string) =>
 
 interface Vetoing {
   readonly membership: Membership;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly membershipOf: (person: string) => Membership;
-  /** What ballots of the next round are sealed for, where this one's were. */
+  /** Returns the sealing settings for the next round, if this round's ballots were sealed. */
   readonly sealedFor?: () => Frozen['sealing'];
 }
 
-/** What a proposal is owed at the end of its contest. */
+/** The key of the scheduled task that ends a proposal's contest period. */
 export const contestOwed = (proposal: string): string => `contest ${proposal}`;
 
 export const aftermath = decider<ProposalEvent, Proposal>()({
@@ -198,7 +213,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
         if (until === undefined || now < until) return refuse(proposalRejections.NotYetDue({ due: until ?? null }));
         if (staying(disputes, present.round).length > 0)
           return refuse(proposalRejections.NotYetDue({ due: 'the end of its disputes' }));
-        // A dispute keeps a contest from its end, too.
+        // Restart the period after an outage, unless the vote was disputed: a dispute also delays the end.
         if (disputes.every(({ round }) => round !== present.round) && comesAnew(present, until, now)) {
           const counted = certificate as Certificate;
           return accept({
@@ -211,7 +226,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
             },
           });
         }
-        // Nothing waits for the end of it where it failed.
+        // The proposal failed, so there is nothing to release. Just mark the scheduled task as done.
         if (status !== 'contestable')
           return refuse(
             proposalRejections.WrongPhase({ phase: status }),
@@ -252,7 +267,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
         const { veto } = frozen?.aftermath ?? {};
         const vetoUntil = timelock?.vetoUntil;
         if (!holdsRole(membership, 'guardian')) return refuse(proposalRejections.GuardianRequired());
-        // Guardians keep neither each other in office nor their own powers.
+        // Guardians cannot use the veto to keep each other in office or to protect their own powers.
         if (
           !veto ||
           vetoUntil === undefined ||

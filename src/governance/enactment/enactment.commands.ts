@@ -1,4 +1,4 @@
-// Commands between a certificate and its enactment. Those without a route are owed by processes.
+// Commands for the time between a vote's certification and enactment. Processes send those that have no route.
 import { IsIn } from 'class-validator';
 import { VETO_GROUNDS, type VetoGround } from '#community';
 import { Doc, IsText } from '#validation';
@@ -8,7 +8,7 @@ export class EndContest extends OnProposal {}
 
 export class EndTimelock extends OnProposal {}
 
-/** One guardian's act, on record under the guardian's name. */
+/** One guardian's veto, recorded under that guardian's name. */
 export class VetoProposal extends OnProposal {
   @Doc('The ground for the veto.')
   @IsIn(VETO_GROUNDS)

@@ -1,4 +1,4 @@
-// Route of the guardians' veto.
+// The route for a guardian's veto.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { VetoProposal } from './enactment.commands.ts';

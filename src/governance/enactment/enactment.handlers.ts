@@ -27,7 +27,7 @@ import { EndSuspension, SuspendClause } from '../suspensions/suspension.commands
 import { suspension } from '../suspensions/suspension.ts';
 import { undoing } from '../disputes/undoing.ts';
 
-/** What an order is carried out with. */
+/** Loads the context for carrying out a proposal's order on a person or party. */
 const ordered = ({ proposal: id }: { readonly proposal: string }, load: Load) => ({
   concerned: concernedIn(id, load),
   proposal: load(proposal, proposalStream(id)),

@@ -1,4 +1,4 @@
-// What a certified proposal is owed: the end of its contest, and of its timelock; and what disputes on it are.
+// Processes that end a certified proposal's contest period and timelock, plus those that handle its disputes.
 import type { Instant } from '#kernel';
 import { owes, process, type Process } from '#runtime';
 import type { EndContest, EndTimelock } from './enactment.commands.ts';
@@ -17,7 +17,7 @@ const contest = (event: AboutProposal, due: Instant) => ({
   data: { proposal: proposalIdOf(event) },
 });
 
-/** A dispute stays what passed; when none does any more, the contest goes on to its end. */
+/** A dispute delays enactment. Once the last dispute is settled, the end of the contest is scheduled again. */
 const resumed = (event: AboutProposal & { readonly data: { readonly resumes?: Instant } }) =>
   event.data.resumes === undefined ? undefined : contest(event, event.data.resumes);
 

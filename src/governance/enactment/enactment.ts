@@ -1,5 +1,5 @@
-// Enactment: a passed proposal changes the charter, or is refused there because the text it was written against has moved. The charter
-// is where exactly one of two rivals wins.
+// Enacts a passed proposal on the charter, or refuses it if the text it was written against has changed. Both happen on
+// the charter's stream, so only one of two rival proposals can win.
 import {
   accept,
   after,
@@ -56,17 +56,19 @@ export const enactmentRejections = defineRejections({
 
 const NOT_IN_TIME = 'NotEnactedInTime';
 
-/** How the charter dealt with a proposal, and what came of its order: or nothing yet. */
+/** What happened when the charter enacted a proposal and its order was carried out. Empty while still pending. */
 export interface EnactmentFound {
   readonly enacted?: { readonly charterRevision: number };
   readonly refused?: { readonly touched: Touched; readonly movedTo: number; readonly clauses?: readonly string[] };
-  /** Nothing is left of it to be done. */
+  /** Other changes have left the proposal with nothing to do. */
   readonly superseded?: { readonly touched: Touched; readonly movedTo: number; readonly by?: string };
-  /** What was ordered cannot be carried out. */
+  /** The measure or its order cannot be carried out. */
   readonly failed?: { readonly cause: string };
 }
 
-/** What the charter says of a proposal's enactment, and `cameOf` of what it ordered. */
+/**
+ * Reads a proposal's enactment result from the charter. If it produced an order, `outcomeOf` gives that order's status.
+ */
 export function foundIn(state: Charter, proposal: string, cameOf: (order: Order) => CameOf): EnactmentFound {
   const settled = state.status === 'absent' ? undefined : state.settled[proposal];
   if (!settled) return {};
@@ -99,7 +101,10 @@ function holdRepeated(id: string, proposal: string, state: CharterInForce, now: 
   return { type: 'HoldRepeated', data: { proposal, hold, incident, location, until } };
 }
 
-/** What a measure does to the charter; `effect`: how long it holds at the most without ratification, where an emergency session decided it. */
+/**
+ * Builds the charter event that enacts a measure. For an emergency decision, `effect` is the longest it lasts without
+ * ratification.
+ */
 function done(
   { title, prose, measure }: ProposedText<SingleMeasure>,
   proposal: string,
@@ -136,7 +141,7 @@ function done(
     }
     case 'lift-barrier': {
       const { barrier } = measure;
-      // What only an emergency has raised, an emergency lifts until its end.
+      // If an unratified emergency decision raised the barrier, an emergency lifts it for the rest of its term.
       const unratified = state.barriers.find((one) => one.barrier === barrier && one.ifRatified !== undefined);
       return {
         type: 'BarrierLifted',
@@ -156,7 +161,7 @@ function done(
       return emergencyRatified(measure.decision, proposal, state, now);
     case 'ratify-suspension': {
       const { kind: _, until, ...suspended } = measure;
-      // What is suspended is a clause of a text in force.
+      // A suspension applies to one revision of the protocol: the one now in force.
       const { charterRevision: textFrom } = inForceAs(state, measure.protocol) as ProtocolInForce;
       return {
         type: 'SuspensionRatified',
@@ -178,7 +183,7 @@ function done(
   }
 }
 
-/** How long what has passed waits for others, before it is given up. */
+/** How long a passed proposal waits for the proposals it requires before it expires. */
 const LONGEST_WAIT = { days: 365 };
 
 export const enactment = decider<CharterEvent, Charter>()({
@@ -223,14 +228,14 @@ export const enactment = decider<CharterEvent, Charter>()({
         });
       }
       if (endsBy(measure, now)) return givenUp('SunsetTooEarly');
-      // What an emergency had adopted ends without moving the charter: nothing else tells that it is gone.
+      // An emergency protocol expires without changing the charter's revision, so the conflict check above misses it.
       if (measure.kind === 'repeal-protocol' && !inForceAs(state, measure.protocol))
         return givenUp('ProtocolNotInForce');
       if (measure.kind === 'lift-barrier' && !isLiftable(state, measure.barrier, now))
         return givenUp('BarrierNotRaised');
       if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
         return givenUp('ClauseNotSuspended');
-      // Two sessions can have voted on the same: the charter is where one of them comes first.
+      // Two emergency sessions may have passed the same measure. The first to reach the charter wins.
       const fault = frozen.emergency && faultInEmergency(measure, state);
       if (fault) return givenUp(fault.name);
       return accept(done(decided, id, state, act, frozen.emergency?.effect));
@@ -238,7 +243,7 @@ export const enactment = decider<CharterEvent, Charter>()({
   },
 });
 
-/** The proposal learns what became of it. */
+/** Records the result of enactment on the proposal's own stream. */
 export const conclusion = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {

@@ -1,4 +1,4 @@
-// The guardians' powers.
+// Texts for the guardians' powers.
 export const guardians = {
   vetoes: 'Guardians’ veto',
   vetoedBy: (name: string, when: string) => `Vetoed by ${name}, ${when}`,

@@ -1,4 +1,4 @@
-// What a canvass is owed: an end when its time is over.
+// The process that ends a canvass (the count of paper ballots) at its deadline.
 import { owes, process } from '#runtime';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { CloseCanvass } from './polling.commands.ts';

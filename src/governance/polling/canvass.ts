@@ -1,4 +1,4 @@
-// The end of a canvass: when every mark has its paper, or when its time is over.
+// Ends a canvass (the count of paper ballots) once papers and marked voters match, or at its deadline.
 import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { holdsRole, type Membership } from '#community';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
@@ -19,14 +19,14 @@ export const canvassRejections = defineRejections({
 });
 
 interface Context {
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly polling: Polling;
-  /** Polling stations where marks and papers differ. */
+  /** The polling stations where the numbers of marked voters and papers differ. */
   readonly differences: readonly PaperDifference[];
-  /** Claims that are not decided. */
+  /** The number of undecided claims. */
   readonly undecided: number;
-  /** Who acts. */
+  /** The actor's membership. */
   readonly membership: Membership;
 }
 

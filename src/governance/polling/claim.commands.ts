@@ -1,4 +1,4 @@
-// Commands on provisional ballots, and on the claims that they rest on.
+// Commands for provisional ballots, and for the claims to a place on the roll that go with them.
 import { IsIn, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';

@@ -1,4 +1,4 @@
-// Routes of provisional ballots and of the claims that they rest on.
+// Routes for provisional ballots, and for the claims to a place on the roll that go with them.
 import { Controller, Get, Post, Put } from '@nestjs/common';
 import { communityRejections, eachShown, listing, type Somebody } from '#community';
 import {

@@ -1,4 +1,4 @@
-// Claims to a place on the roll, decided by two stewards who find the same. One stream per proposal.
+// Claims to a place on the roll. Two stewards must agree to decide one. Each proposal has one stream of claims.
 import {
   accept,
   decider,
@@ -35,7 +35,9 @@ interface OfClaim {
 
 export type ClaimEvent =
   | Event<'ClaimJudged', OfClaim & { readonly steward: string; readonly reason: Sealed }>
-  /** `choice`: of an upheld one, as a ballot of this vote has it. From here on it counts like any other. */
+  /**
+   * If the claim is upheld, `choice` holds the ballot in this vote's usual form. It then counts like any other ballot.
+   */
   | Event<'ClaimSettled', OfClaim & { readonly stewards: readonly [string, string]; readonly choice?: string }>;
 
 export const claimEvents = describeEvents<ClaimEvent>({
@@ -57,22 +59,22 @@ export const claimRejections = defineRejections({
 
 type Judged = Readonly<Record<string, ClaimFinding>>;
 
-/** Claims of the last round on which anybody has found anything. */
+/** The claims of the latest round in which a steward gave a finding. */
 export interface Claims {
   readonly round: number;
-  /** How many are decided. */
+  /** The number of decided claims. */
   readonly settled: number;
-  /** Stewards who have found anything. */
+  /** The stewards who have given a finding. */
   readonly judges: readonly string[];
-  /** Findings by steward, of each voter; what was found, when it is decided. */
+  /** For each voter: each steward's finding, or the final finding once the claim is decided. */
   readonly findings: PersonBuckets<Readonly<Record<string, Judged | ClaimFinding>>>;
 }
 
-/** undefined where nobody has found anything. */
+/** The findings on a voter's claim in a round; undefined if there are none. */
 const judgedIn = ({ round, findings }: Claims, present: number, voter: string): Judged | ClaimFinding | undefined =>
   round === present ? bucketOf(findings, voter)[voter] : undefined;
 
-/** What became of somebody's claim in a round; undefined where it is not decided. */
+/** The final finding on a voter's claim in a round; undefined while it is undecided. */
 export function findingOn(state: Claims, present: number, voter: string): ClaimFinding | undefined {
   const judged = judgedIn(state, present, voter);
   return typeof judged === 'string' ? judged : undefined;
@@ -99,23 +101,26 @@ function evolve(before: Claims, event: Recorded<ClaimEvent>): Claims {
 
 export const claims = { name: 'claims', initial: NONE, evolve };
 
-/** Stewards who have found anything on a round's claims. */
+/** The stewards who have given a finding on any claim in a round. */
 export const judgesIn = ({ round, judges }: Claims, present: number): readonly string[] =>
   round === present ? judges : [];
 
 export const settledIn = ({ round, settled }: Claims, present: number): number => (round === present ? settled : 0);
 
-/** Claims are decided in these: not in the canvass alone, when everybody knows how close the vote is. */
+/**
+ * The states in which claims can be decided. They include voting, because by the canvass everyone knows how close the
+ * result is.
+ */
 export const JUDGED_IN: readonly string[] = ['canvass', 'polls-closed', ...VOTING_STATES] satisfies ProposalState[];
 
 interface Context {
   readonly proposal: Proposal;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
-  /** Who judges. */
+  /** The membership of the steward giving the finding. */
   readonly membership: Membership;
   readonly provisional: Provisional;
-  /** What a concealed choice goes on record as, now that it counts. */
+  /** Converts the concealed choice into the form in which this vote records ballots that count. */
   readonly reveal: (choice: string) => string;
 }
 
@@ -140,7 +145,7 @@ export const judgingClaims = decider<ClaimEvent, Claims>()({
       const found: ClaimEvent = { type: 'ClaimJudged', data: { ...of, steward: actor, reason } };
       const other = otherWhoAgrees(judged ?? {}, finding, actor);
       if (other === undefined) return accept(found);
-      // Who only tries it out does not learn what the ballot says, to decide by that.
+      // A dry run must not reveal the ballot, or a steward could base the finding on it.
       const counts =
         finding === 'upheld' ? { choice: rehearsed ? provisional.choice : reveal(provisional.choice) } : {};
       return accept<ClaimEvent>(found, { type: 'ClaimSettled', data: { ...of, stewards: [other, actor], ...counts } });

@@ -1,4 +1,5 @@
-// Who has voted on paper: two officers of a polling station mark a person, on the stream of that person's ballot, so that of a mark and a ballot one comes first.
+// Records who has voted on paper. Two polling officers mark the voter on the voter's ballot stream, so a mark cannot
+// race with an online ballot.
 import {
   accept,
   decider,
@@ -22,24 +23,24 @@ interface OfMark {
   readonly proposal: string;
   readonly round: number;
   readonly voter: string;
-  /** Code of the polling station. */
+  /** The polling station's code. */
   readonly station: string;
 }
 
-/** marked: has voted on paper · struck: was marked by mistake. */
+/** `marked`: the person voted on paper. `struck`: the mark was a mistake. */
 export type MarkSays = 'marked' | 'struck';
 
 export type MarkEvent =
-  /** One officer says so: nothing has changed yet. */
+  /** The first officer's statement. It has no effect until a second officer confirms it. */
   | Event<'MarkStated', OfMark & { readonly officer: string; readonly says: MarkSays; readonly assisted?: true }>
-  /** Two officers say so: from here on the person has voted on paper, and not otherwise. */
+  /** Two officers agree that the person voted on paper. The person can no longer vote any other way. */
   | Event<
       'VoterMarked',
       OfMark & {
         readonly officers: readonly [string, string];
-        /** Somebody helped the person to fill it in. */ readonly assisted?: true;
-        /** A ballot was withdrawn by it. */ readonly withdrew?: true;
-        /** The person could vote on a screen, too, and can be told. */ readonly linked?: true;
+        /** Someone helped the voter fill in the paper. */ readonly assisted?: true;
+        /** The mark withdrew the voter's online ballot. */ readonly withdrew?: true;
+        /** The voter has an online identity, and can be notified. */ readonly linked?: true;
       }
     >
   | Event<'VoterMarkStruck', OfMark & { readonly officers: readonly [string, string] }>;
@@ -65,9 +66,9 @@ export const markRejections = defineRejections({
 });
 
 export interface Mark {
-  /** Where the person has voted on paper, and in which round. */
+  /** The station and round in which the person voted on paper. */
   readonly marked?: { readonly round: number; readonly station: string };
-  /** What one officer says, and no second one yet. */
+  /** One officer's statement, waiting for a second officer. */
   readonly stated?: {
     readonly round: number;
     readonly station: string;
@@ -77,7 +78,7 @@ export interface Mark {
   };
 }
 
-/** Ballots are on this stream, too. */
+/** Marks share their stream with the voter's ballots. */
 type OfVoter = MarkEvent | BallotEvent;
 
 function evolve(state: Mark, event: Recorded<OfVoter>): Mark {
@@ -95,27 +96,27 @@ function evolve(state: Mark, event: Recorded<OfVoter>): Mark {
   }
 }
 
-/** On the stream of the person's ballot. */
+/** Folds the marks on a voter's ballot stream. */
 export const mark: Fold<OfVoter, Mark> = { name: 'paper-mark', initial: {}, evolve };
 
-/** The polling station at which the person has voted on paper in a round. */
+/** The polling station at which the person voted on paper in a round, if any. */
 export const markedIn = ({ marked }: Mark, round: number): string | undefined =>
   marked?.round === round ? marked.station : undefined;
 
 interface Context {
   readonly proposal: Proposal;
   readonly polling: Polling;
-  /** Who acts. */
+  /** The acting officer's membership. */
   readonly officer: Membership;
-  /** The person's, which a mark takes the place of. */
+  /** The voter's online ballot, which a mark replaces. */
   readonly ballot: Ballot;
   /** Whether the person is on the roll of the vote. */
   readonly isOnRoll: boolean;
-  /** Whether the person has an identity here. */
+  /** Whether the voter has an online identity. */
   readonly isLinked: boolean;
 }
 
-/** Decides as an officer of the station, while the polls are open. */
+/** Runs `decide` if the polls are open and the actor is an officer of the station, other than the voter. */
 function asOfficer(
   { station, voter }: MarkVoter,
   { proposal, polling, officer, actor, now }: Context & Act,
@@ -130,7 +131,7 @@ function asOfficer(
   return actor === voter ? refuse(markRejections.OwnMark()) : decide(proposal);
 }
 
-/** The first of two who say the same at the same place; undefined where nobody has said it yet. */
+/** The officer who has already made the same statement at this station, if any. */
 const firstToSay = ({ stated }: Mark, says: MarkSays, round: number, station: string): string | undefined =>
   stated?.says === says && stated.round === round && stated.station === station ? stated.officer : undefined;
 
@@ -151,7 +152,7 @@ export const marking = decider<OfVoter, Mark>()({
           return accept({ type: 'MarkStated', data: { ...of, officer: actor, says: 'marked', ...helped } });
         if (first === actor) return refuse(pollingRejections.SecondOfficerNeeded());
         const withdrawal = withdrawalOf(ballot, { proposal, round, voter });
-        // Whoever of the two was there when the paper was filled in knows.
+        // One officer reporting assistance is enough, as only one may have seen it.
         const more = {
           ...(state.stated?.assisted ? { assisted: true as const } : helped),
           ...(withdrawal.length > 0 ? { withdrew: true as const } : {}),

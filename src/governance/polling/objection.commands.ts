@@ -1,4 +1,4 @@
-// Commands on a roll that lies open, and on objections to it.
+// Commands for opening a roll to inspection, and for objections to it.
 import { IsIn, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';

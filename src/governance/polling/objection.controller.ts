@@ -1,4 +1,4 @@
-// Routes of a roll that lies open before it is fixed, and of objections to it.
+// Routes for inspecting a roll before it is fixed, and for objections to it.
 import { Controller, Get, Post } from '@nestjs/common';
 import { communityShown, communityView, eachShown, listing, nameOf, type Admission } from '#community';
 import {
@@ -105,7 +105,7 @@ export class ObjectionController {
     const community = (await this.views.read(communityView, { asOf: position, waitFor: position })).tables;
     const charter = communityShown(community);
     if (!laid || !charter) throw objectionRejections.RollNotLaidOpen();
-    // As of the first moment at which it can be fixed.
+    // Show the roll as it would be at the earliest possible freeze.
     const roll = {
       at: { position: laid.since, time: msOf(laid.until) },
       membershipBeforeFreeze: charter.rules.membershipBeforeFreeze,

@@ -1,4 +1,4 @@
-// Handlers for commands on a roll that lies open.
+// Handlers for commands on a roll that is open for inspection.
 import {
   charter,
   CHARTER_STREAM,
@@ -17,7 +17,10 @@ import { representativesIn } from '../proposals/representatives.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { objecting, objectionsStream } from './objections.ts';
 
-/** Nobody is added to a roll who could not vote: on a screen, or on paper as who came with a register, struck off since or not. */
+/**
+ * Whether a person has any way to vote: online, or on paper because they were imported from the register (even if
+ * struck off since). Only such people can be added to a roll.
+ */
 async function couldVote(id: string, load: Load): Promise<boolean> {
   if (isLinked(load(person, personStream(id)))) return true;
   const { enteredAt } = load(register, REGISTER_STREAM);

@@ -1,4 +1,5 @@
-// Objections to a roll before it is fixed: it is laid open, members say who is missing or not entitled, and two stewards decide. One stream per proposal.
+// Objections to a roll before it is fixed. The roll is opened for inspection, members report who is missing or not
+// entitled, and two stewards decide. Each proposal has one stream of objections.
 import {
   accept,
   after,
@@ -25,7 +26,7 @@ import type { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.com
 
 export const objectionsStream = (proposal: string): string => `objections-${proposal}`;
 
-/** missing: the person should be on the roll · not-entitled: it should not. */
+/** `missing`: the person should be on the roll. `not-entitled`: they should not be. */
 export const OBJECTIONS = ['missing', 'not-entitled'] as const;
 export type Objects = (typeof OBJECTIONS)[number];
 
@@ -38,7 +39,10 @@ interface OfObjection {
 }
 
 export type ObjectionEvent =
-  /** `until`: so long objections are taken; `decideBy`: so long the freeze waits for a decision; `holds`: after that the roll is laid open anew. */
+  /**
+   * `until` is the deadline for objections. The freeze waits for decisions until `decideBy`. After `holds`, the roll
+   * must be opened again.
+   */
   | Event<
       'RollLaidOpen',
       {
@@ -53,7 +57,7 @@ export type ObjectionEvent =
       'ObjectionMade',
       OfObjection & { readonly by: string; readonly person: string; readonly says: Objects; readonly grounds: Sealed }
     >
-  /** `reason`: in the clear, as it was on record once. */
+  /** Older events have an unencrypted `reason` instead of `reasons`. */
   | Event<
       'ObjectionJudged',
       OfObjection & {
@@ -119,7 +123,10 @@ export const objectionRejections = defineRejections({
   ],
 });
 
-/** Together with the next, so that nobody keeps others from objecting by making so many, nor strikes off many with the help of two. */
+/**
+ * The limits in total and per member. They stop one person from using up all objections, or from striking off many
+ * voters with two stewards' help.
+ */
 const MOST = 5_000;
 const MOST_BY_ONE = 20;
 
@@ -160,7 +167,7 @@ function evolve(state: Objections, event: Recorded<ObjectionEvent>): Objections 
 
 export const objections = { name: 'objections', initial: { made: [] } as Objections, evolve };
 
-/** Why a roll cannot be fixed at an instant; undefined when it can. */
+/** Why the roll cannot be fixed at `now`; undefined if it can. */
 export function objectionsBarring({ laid, made }: Objections, now: Instant): Rejection | undefined {
   if (!laid || now >= laid.holds) return objectionRejections.RollNotLaidOpen();
   if (now < laid.until) return objectionRejections.ObjectionsOpen({ until: laid.until });
@@ -170,12 +177,15 @@ export function objectionsBarring({ laid, made }: Objections, now: Instant): Rej
     : undefined;
 }
 
-/** How long it has lain open at an instant, in whole seconds and one more: who was admitted later nobody could object to. */
+/**
+ * How long the roll has been open, rounded up, plus one second. Used to exclude members admitted since, whom nobody
+ * could object to.
+ */
 export const lainOpen = ({ laid }: Objections, now: Instant): Duration => ({
   seconds: laid ? Math.ceil((msOf(now) - laid.time) / 1_000) + 1 : 0,
 });
 
-/** What upheld objections change; undefined where they change nothing. */
+/** The people whom upheld objections add to or strike from the roll; undefined if there are none. */
 export function correctionsIn({ made }: Objections): RollCorrections | undefined {
   const upheld = (kind: Objects) =>
     made.flatMap(({ person, says, settled }) => (settled === 'upheld' && says === kind ? [person] : []));
@@ -185,11 +195,11 @@ export function correctionsIn({ made }: Objections): RollCorrections | undefined
 
 interface Context {
   readonly proposal: Proposal;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly charter: Charter;
   readonly membership: Membership;
-  /** Whether the person that an objection is about is known here. */
+  /** Whether the service knows the person whom the objection is about. */
   readonly isKnown: boolean;
 }
 
@@ -227,7 +237,7 @@ export const objecting = decider<ObjectionEvent, Objections>()({
       });
     },
 
-    /** By members; about oneself by whoever is known here. */
+    /** Members can object about anyone. Non-members known to the service can object only about themselves. */
     ObjectToRoll(
       { person, says, grounds }: ObjectToRoll,
       { laid, made },
@@ -237,7 +247,7 @@ export const objecting = decider<ObjectionEvent, Objections>()({
         if (!isMember(membership) && actor !== person) return refuse(proposalRejections.MembersOnly());
         if (!laid || now >= laid.until) return refuse(objectionRejections.RollNotLaidOpen());
         if (!isKnown) return refuse(communityRejections.PersonNotLinked());
-        // A bad one that was rejected keeps nobody else from a good one.
+        // Someone else may repeat a rejected objection, so that a badly argued one cannot block a good one.
         if (
           made.some(
             (one) => one.person === person && one.says === says && (one.settled !== 'rejected' || one.by === actor),

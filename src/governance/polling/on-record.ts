@@ -1,11 +1,11 @@
-// What is on record of a vote's polling up to its close, as decisions load it: nothing of it changes any more.
+// Loads a vote's polling figures as of the close of the polls. They cannot change after that.
 import type { Load } from '#runtime';
 import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
 import { protocolStatus } from '../proposals/protocol-status.view.ts';
 import { voteKey } from '../proposals/ballots-on-record.ts';
 import { pollingView } from './polling.view.ts';
 
-/** Persons marked at a polling station up to the close. */
+/** The number of voters marked at a polling station by the close of the polls. */
 export const markedAt = (state: Proposal, station: string, load: Load): Promise<number> | number =>
   state.status === 'absent' || state.pollsClosedAt === undefined
     ? 0
@@ -13,6 +13,6 @@ export const markedAt = (state: Proposal, station: string, load: Load): Promise<
         onPaper.count({ vote: voteKey(state.proposal, state.round), station }),
       );
 
-/** How many have cast a provisional ballot by the close: none is taken later. */
+/** The number of provisional ballots cast by the close of the polls. None are accepted later. */
 export const claimsOn = ({ proposal: id, round, pollsClosedAt }: PresentProposal, load: Load): Promise<number> =>
   load.closedSet(pollingView, pollsClosedAt as number, ({ claim }) => claim.count({ vote: voteKey(id, round) }));

@@ -1,4 +1,4 @@
-// What a vote's papers add up to, from the log alone, held against the persons who were marked as having voted on paper.
+// Adds up a vote's paper ballots from the log, and reconciles them with the voters marked as having voted on paper.
 import { contentHash } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { papersIn } from './polling.ts';
@@ -7,7 +7,7 @@ import type { PaperVotes } from '../voting/certificate.ts';
 
 export interface Papers {
   readonly votes: PaperVotes;
-  /** How many papers make which choice, batch by batch. */
+  /** The number of papers for each choice, batch by batch. */
   readonly choices: readonly (readonly [choice: string, times: number])[];
 }
 
@@ -22,14 +22,14 @@ export const differs = ({ marked, papers, drawn }: Found): boolean => marked !==
 interface Canvassed {
   readonly proposal: string;
   readonly round: number;
-  /** After its freeze, up to the end of its canvass. */
+  /** The range of log positions, from the freeze to the end of the canvass. */
   readonly from: number;
   readonly upTo: number;
-  /** Polling station by person marked. */
+  /** Maps each marked voter to their polling station. */
   readonly marks: ReadonlyMap<string, string>;
 }
 
-/** undefined where the vote had no polling station. */
+/** Counts a vote's paper ballots. Returns undefined if the vote had no polling station. */
 export function papersOf({ proposal, round, from, upTo, marks }: Canvassed, log: WholeLog): Papers | undefined {
   const stations = new Map<string, Found>();
   const add = (station: string, more: Partial<Found>): void => {
@@ -40,7 +40,7 @@ export function papersOf({ proposal, round, from, upTo, marks }: Canvassed, log:
       drawn: drawn + (more.drawn ?? 0),
     });
   };
-  /** What was found last takes the place of what it corrects, in its order. */
+  /** The latest figures for each batch. A correction keeps the original batch's place in the order. */
   const last = new Map<string, Batch & { readonly secret?: true }>();
   for (const { type, data } of log.events<PollingEvent>(
     ['StationOpened', 'BatchAgreed', 'BatchCorrected'],
@@ -64,7 +64,8 @@ export function papersOf({ proposal, round, from, upTo, marks }: Canvassed, log:
       papers: byStation.reduce((sum, [, { papers }]) => sum + papers, 0) - invalid,
       invalid,
       differences: byStation.flatMap(([station, one]) => (differs(one) ? [{ station, ...one }] : [])),
-      // Of few papers a hash would tell what they say: whoever tries the few things that it can be has found it.
+      // In a secret vote, leave the counts out of the hash. A small batch has so few possible counts that they could be
+      // guessed from it.
       hash: contentHash(
         batches.map(({ station, batch, counted, invalid: none, drawn, scan, secret }) => ({
           station,

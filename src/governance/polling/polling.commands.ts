@@ -1,4 +1,4 @@
-// Commands of those who hold a vote on paper.
+// Commands for running a vote on paper.
 import {
   ArrayMaxSize,
   ArrayMinSize,
@@ -50,7 +50,7 @@ export class MarkVoter extends OnVoter {
 
 export class StrikeMark extends OnVoter {}
 
-/** What a ballot says, in words. */
+/** Validates a choice as it is written on a ballot. */
 export function IsChoice(): PropertyDecorator {
   return (target, property) => {
     MaxLength(LONGEST_CHOICE)(target, property);
@@ -108,5 +108,5 @@ export class CorrectBatch extends EnterBatch {
   readonly reason!: string;
 }
 
-/** By an officer, when all is counted; or by the service, when the time is over. */
+/** Sent by an officer once everything is counted, or by the service at the deadline. */
 export class CloseCanvass extends OnProposal {}

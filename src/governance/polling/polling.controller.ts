@@ -1,4 +1,4 @@
-// Routes of votes held on paper: polling stations, who has voted there, and the papers counted.
+// Routes for paper votes: polling stations, the voters marked there, and the papers counted.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { listing } from '#community';
 import type { Viewer } from '#kernel';

@@ -3,25 +3,28 @@ import { describeEvents, type Event } from '#kernel';
 
 export const pollingStream = (proposal: string): string => `polling-${proposal}`;
 
-/** So many papers say so; `choice` as on a ballot. */
+/** The number of papers with one choice. `choice` is written as on a ballot. */
 export interface PapersSaying {
   readonly choice: string;
   readonly papers: number;
 }
 
-/** What two officers find in a batch of papers. */
+/** The officers' count of one batch of papers. */
 export interface Batch {
   readonly station: string;
-  /** Its code, unique at the station. */
+  /** The batch's code, unique within the station. */
   readonly batch: string;
   readonly counted: readonly PapersSaying[];
-  /** Papers that say nothing that can be counted. */
+  /** The number of spoiled papers. */
   readonly invalid: number;
-  /** Papers beyond the number of marks: drawn by lot, unread, and not counted. */
+  /** Surplus papers beyond the number of marked voters. They are removed at random, unread, and not counted. */
   readonly drawn: number;
   /** SHA-256 of the scanned papers, which are filed as evidence. */
   readonly scan: string;
-  /** Of a show of hands. `arrivals`: the log positions at which those present came, which name nobody to the public. */
+  /**
+   * Set for a show of hands. `arrivals` identifies attendees by the log position of their arrival, so that the public
+   * sees no names.
+   */
   readonly hands?: { readonly session: string; readonly arrivals: readonly number[] };
 }
 
@@ -37,17 +40,23 @@ export interface Named {
 }
 
 export type PollingEvent =
-  /** By one steward: nothing has changed yet. */
+  /** One steward's nomination. It has no effect until a second steward agrees. */
   | Event<'StationProposed', OfVote & Named & { readonly steward: string }>
-  /** By a second one, who names the same. Or its officers are others now. */
+  /** A second steward named the same officers. Also recorded when a station's officers change. */
   | Event<'StationOpened', OfVote & Named>
-  /** By one officer; for nobody else to copy. */
+  /** One officer's count. It is hidden from the others, so that they cannot copy it. */
   | Event<'BatchEntered', OfVote & Batch & { readonly officer: string }>
-  /** By a second one, with the same figures. `secret`: the vote is, and a few papers would tell who has voted what. */
+  /**
+   * A second officer entered the same figures. `secret` marks a secret vote, where a small batch could reveal how
+   * people voted.
+   */
   | Event<'BatchAgreed', OfVote & Batch & Agreement>
-  /** By one officer, of a batch that two have agreed on. */
+  /** One officer's correction to an agreed batch. */
   | Event<'CorrectionEntered', OfVote & Batch & { readonly officer: string; readonly reason: string }>
-  /** By a second one, with the same figures: they take the place of those before. `reasons`: in the order of the officers. */
+  /**
+   * A second officer entered the same correction, which replaces the earlier figures. `reasons` is in the order of
+   * `officers`.
+   */
   | Event<'BatchCorrected', OfVote & Batch & Agreement & { readonly reasons: readonly [string, string] }>;
 
 export interface Agreement {
@@ -55,7 +64,7 @@ export interface Agreement {
   readonly secret?: true;
 }
 
-/** What few papers say is for those alone who have counted them, where the vote is secret. */
+/** In a secret vote, only the two officers who counted a batch may see its figures. */
 const audienceOf = ({ officers, secret }: Agreement) =>
   secret ? officers.map((person) => ({ person })) : (['public'] as const);
 

@@ -32,7 +32,7 @@ import { pollingStream } from './polling.events.ts';
 import { claiming, provisional } from './provisional.ts';
 import type { PaperDifference } from '../voting/certificate.ts';
 
-/** Whether somebody was on the roll of a vote when it was fixed. */
+/** Whether a person was on a vote's roll when it was fixed. */
 async function wasOnItsRoll(voted: Proposal, person: string, load: Load): Promise<boolean> {
   if (voted.status === 'absent' || !voted.frozen) return false;
   const { frozen } = voted;
@@ -41,7 +41,10 @@ async function wasOnItsRoll(voted: Proposal, person: string, load: Load): Promis
   );
 }
 
-/** Whether somebody is on it, and has not given that up. Who was entered from a register has no admission on the own stream, struck off since or not: the view knows. */
+/**
+ * Whether a person is on the roll and has not given up their vote. People imported from the register (even if struck
+ * off since) have no admission on their own stream, so the view is used for them.
+ */
 export async function isOnItsRoll(voted: Proposal, person: string, load: Load): Promise<boolean> {
   const standing = load(membership, memberStream(person));
   if (!standing.admissions) return wasOnItsRoll(voted, person, load);
@@ -87,7 +90,7 @@ export const pollingBindings: readonly CommandBinding[] = [
       const context = { proposal: of, isOnRoll: await wasOnItsRoll(of, actor, load), ballot: load(ballot, stream) };
       if (of.status === 'absent') return { ...context, conceal: String };
       const finding = findingOn(load(claims, claimsStream(command.proposal)), of.round, actor);
-      // From then on it is a ballot like any other.
+      // Once the claim is upheld, the ballot is stored like any other in this vote.
       const isReadable = finding === 'upheld' && of.frozen?.privacy === undefined;
       return {
         ...context,
@@ -101,7 +104,7 @@ export const pollingBindings: readonly CommandBinding[] = [
     stream: (command) => claimsStream(command.proposal),
     context: (command, load, { actor, now }) => {
       const of = load(proposal, proposalStream(command.proposal));
-      // What is secret stays so until it is counted.
+      // In a secret vote, the ballot stays concealed until the count.
       const isReadable = of.status !== 'absent' && of.frozen?.privacy === undefined;
       return {
         proposal: of,

@@ -1,4 +1,4 @@
-// What votes on paper and open rolls wait for, of whom: findings of stewards, and counts of officers.
+// Queries for pending polling work: findings that stewards must give, and counts that officers must enter.
 import type { Somebody } from '#community';
 import { presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import { isPartyTo } from '../proposals/awaiting.queries.ts';
@@ -14,19 +14,19 @@ import {
   type StationProposal,
 } from './polling.view.ts';
 
-/** A claim to a place on the roll, to be found on. */
+/** A claim to a place on the roll that needs a steward's finding. */
 export interface AwaitedClaim {
   readonly proposal: string;
   readonly voter: string;
 }
 
-/** An objection to an open roll, to be found on. */
+/** An objection to a roll that needs a steward's finding. */
 export interface AwaitedObjection {
   readonly proposal: string;
   readonly objection: string;
 }
 
-/** A polling station as another steward would have it: who agrees names the same. */
+/** A polling station proposed by another steward. To agree, a steward submits the same name and officers. */
 export interface AwaitedStation extends Omit<StationProposal, 'steward'> {
   readonly proposal: string;
   readonly station: string;
@@ -37,17 +37,17 @@ export interface AwaitedBatch {
   readonly proposal: string;
   readonly station: string;
   readonly batch: string;
-  /** How many officers have entered it: more than one where their figures differ. */
+  /** How many officers have entered a count. More than one means that their figures differ. */
   readonly entered: number;
-  /** Two have agreed on it before, and it is being corrected. */
+  /** True if this is a correction to an agreed batch. */
   readonly corrects: boolean;
 }
 
-/** What has become of a claim to a place on the roll of a vote. */
+/** A claim's state. An open claim counts as `undecided` once it is too late to rule on it. */
 export const claimStateIn = (vote: ProposalRow, { state }: ClaimRow): ClaimState =>
   state === 'open' && !JUDGED_IN.includes(vote.state) ? 'undecided' : (state as ClaimState);
 
-/** What has become of an objection: it is decided on until the roll is fixed, or laid open anew. */
+/** An objection's state. An open one counts as `undecided` once the roll is fixed or reopened. */
 export const objectionStateIn = (
   { openRoll }: Pick<PollingTables, 'openRoll'>,
   { key, state: phase }: ProposalRow,
@@ -58,14 +58,14 @@ export const objectionStateIn = (
 const hasFound = (findings: unknown, person: string): boolean =>
   (findings as readonly FindingShown[]).some(({ steward }) => steward === person);
 
-/** What is found in each of these proposals, one after the other, up to a number. */
+/** Collects the items that `found` yields for each proposal, stopping at `limit`. */
 function upTo<T>(limit: number, rows: Iterable<ProposalRow>, found: (row: ProposalRow) => Iterable<T>): T[] {
   const all: T[] = [];
   for (const row of rows) for (const one of found(row)) if (all.push(one) === limit) return all;
   return all;
 }
 
-/** Polling stations that another steward would open, or name other officers for. */
+/** The stations, or changes of officers, that another steward has proposed and this steward can confirm. */
 export function stationsAwaiting(
   { station: opened, proposedStation }: PollingTables,
   votes: GovernanceTables,
@@ -80,7 +80,7 @@ export function stationsAwaiting(
       // Tellers are named on the session's pages.
       if (row.meeting !== null) return;
       for (const { key, station, proposals } of proposedStation.scan({ vote: presentVote(row) })) {
-        // During the canvass none is opened any more.
+        // New stations cannot be opened during the canvass.
         if (row.state === 'canvass' && !opened.get(key)) continue;
         for (const { steward, name, officers } of proposals as readonly StationProposal[])
           if (steward !== person && !officers.includes(person)) yield { proposal: row.key, station, name, officers };
@@ -89,7 +89,10 @@ export function stationsAwaiting(
   );
 }
 
-/** Whether a steward can find on a claim, and has not yet: in a vote that the steward has no part in, and not in the own case. */
+/**
+ * Whether the viewer can rule on a claim: a steward who has not yet done so, is not the claimant and is not involved in
+ * the vote.
+ */
 export const mayFindOn = (votes: GovernanceTables, row: ProposalRow, claim: ClaimRow, viewer: Somebody): boolean =>
   viewer.roles.includes('steward') &&
   viewer.person !== claim.voter &&
@@ -97,7 +100,7 @@ export const mayFindOn = (votes: GovernanceTables, row: ProposalRow, claim: Clai
   !isPartyTo(votes, row.key, viewer) &&
   !hasFound(claim.findings, viewer.person);
 
-/** Claims that a steward has not found on yet, in votes that the steward has no part in. */
+/** The claims that a steward has yet to rule on, except in votes that involve them. */
 export function claimsAwaiting(
   { claim }: PollingTables,
   votes: GovernanceTables,
@@ -115,7 +118,7 @@ export function claimsAwaiting(
   );
 }
 
-/** Objections that a steward has not found on yet, and has no part in. */
+/** The objections that a steward has yet to rule on, except those that involve them. */
 export function objectionsAwaiting(
   tables: PollingTables,
   votes: GovernanceTables,
@@ -139,7 +142,7 @@ export function objectionsAwaiting(
   });
 }
 
-/** Batches that wait for an officer of their polling station: entered by another one, or by several who differ. */
+/** The batches that an officer needs to count: those entered only by someone else, and those whose counts differ. */
 export function batchesAwaiting(
   { station: stations, counting }: PollingTables,
   votes: GovernanceTables,

@@ -1,4 +1,4 @@
-// What the registry takes of polling: events, views, processes.
+// The events, views and processes that polling adds to the registry.
 import { canvassEnding } from './canvass.process.ts';
 import { claimEvents } from './claim.ts';
 import { markEvents } from './marking.ts';

@@ -1,4 +1,4 @@
-// What polling stations refuse.
+// Rejections for commands at polling stations.
 import { defineRejections } from '#kernel';
 
 export const pollingRejections = defineRejections({

@@ -1,4 +1,5 @@
-// Polling stations of a vote, and the papers counted there: each batch is entered by two officers who come to the same figures. One stream per proposal.
+// A vote's polling stations and their paper counts. A batch counts once two officers enter the same figures. Each
+// proposal has one polling stream.
 import {
   accept,
   contentHash,
@@ -23,19 +24,21 @@ import type { ProposalState } from '../proposals/machine.ts';
 export interface Station {
   readonly name: string;
   readonly officers: readonly string[];
-  /** Stewards who have named officers for it. */
+  /** The stewards who have named its officers. */
   readonly namedBy: readonly string[];
-  /** Papers of batches that were agreed on, counted or invalid. */
+  /** The number of papers in agreed batches, including invalid ones. */
   readonly papers: number;
-  /** Papers that were drawn by lot. */
+  /** The number of surplus papers removed at random. */
   readonly drawn: number;
   readonly batches: Readonly<Record<string, BatchOnRecord>>;
 }
 
 interface BatchOnRecord {
-  /** The last that each officer has entered since two agreed, by content hash; of a correction with its reason. */
+  /**
+   * Each officer's latest entry since the last agreement: a hash of the figures, plus the reason if it is a correction.
+   */
   readonly entered: Readonly<Record<string, { readonly figures: string; readonly reason?: string }>>;
-  /** What two have agreed on. */
+  /** The figures that two officers agreed on. */
   readonly agreed?: {
     readonly figures: string;
     readonly papers: number;
@@ -44,13 +47,13 @@ interface BatchOnRecord {
   };
 }
 
-/** Polling stations of the last round that had any. */
+/** The polling stations of the latest round that had any. */
 export interface Polling {
   readonly round: number;
   readonly stations: Readonly<Record<string, Station>>;
-  /** Of batches that were agreed on. */
+  /** The scan hashes of the agreed batches. */
   readonly scans: readonly string[];
-  /** By polling station, how each steward would have it since two agreed, by content hash. */
+  /** Pending nominations: for each station, a hash of the name and officers that each steward proposed. */
   readonly proposed: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
@@ -111,7 +114,7 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
   }
   const { papers = 0, drawn = 0, scan } = before?.agreed ?? {};
   const agreed = { figures, papers: papersIn(data), drawn: data.drawn, scan: data.scan };
-  // Of a batch that turned out to be none the scan can be entered elsewhere.
+  // If a batch is corrected to zero papers, its scan can be used for another batch.
   const filed = agreed.papers + agreed.drawn > 0 ? [agreed.scan] : [];
   return {
     round,
@@ -130,18 +133,21 @@ export const polling: Fold<PollingEvent, Polling> = {
   evolve,
 };
 
-/** Codes are whatever people choose: what an object has of itself is none of them. */
+/** Looks up a user-chosen code, ignoring inherited properties such as `constructor`. */
 const own = <V>(record: Readonly<Record<string, V>>, code: string): V | undefined =>
   Object.hasOwn(record, code) ? record[code] : undefined;
 
 export const stationAt = (state: Polling, round: number, station: string): Station | undefined =>
   state.round === round ? own(state.stations, station) : undefined;
 
-/** PersonIds of a polling station's officers, in the last round that had it. */
+/** The PersonIds of a station's officers in the latest round that had stations. */
 export const officersOf = ({ stations }: Polling, station: string): readonly string[] =>
   own(stations, station)?.officers ?? [];
 
-/** Why a person may not act for a polling station; undefined when it may. Suspended, it still does: else two stewards could keep papers from being counted. */
+/**
+ * Why a person may not act for a polling station; undefined if they may. A suspended officer may still act, or two
+ * stewards could block the count by suspending the officers.
+ */
 export function officerAt(
   state: Polling,
   { round, station }: { readonly round: number; readonly station: string },
@@ -153,7 +159,6 @@ export function officerAt(
   return at.officers.includes(person) && belongs(standing) ? undefined : pollingRejections.NotAnOfficer();
 }
 
-/** Polling stations of a round. */
 export const stationsIn = ({ round, stations }: Polling, of: number): readonly Station[] =>
   round === of ? Object.values(stations) : [];
 
@@ -161,7 +166,7 @@ export const stationsIn = ({ round, stations }: Polling, of: number): readonly S
 export const isOfficer = (state: Polling, round: number, person: string, standing: Membership): boolean =>
   belongs(standing) && stationsIn(state, round).some(({ officers }) => officers.includes(person));
 
-/** Batches that two have agreed on, and one officer has found otherwise since. */
+/** The number of agreed batches with a correction that is waiting for a second officer. */
 export const pendingCorrections = (state: Polling, of: number): number =>
   stationsIn(state, of)
     .flatMap(({ batches }) => Object.values(batches))
@@ -169,26 +174,26 @@ export const pendingCorrections = (state: Polling, of: number): number =>
 
 export interface Staffing {
   readonly proposal: Proposal;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
-  /** Who acts. */
+  /** The actor's membership. */
   readonly membership: Membership;
-  /** Of those who are named as officers, and of those who were. */
+  /** The memberships of the nominated officers and the current ones. */
   readonly officers: Readonly<Record<string, Membership>>;
-  /** How many there are, where a polling station is opened. */
+  /** The number of stewards. Loaded only when officers are being named. */
   readonly stewards: number;
 }
 
 interface Context extends Staffing {
-  /** How many were marked at the station up to the close. */
+  /** The number of voters marked at the station by the close of the polls. */
   readonly marked: number;
   readonly isScanFiled: boolean;
 }
 
-/** In which polling stations are opened. */
+/** The proposal states in which a polling station can be opened. */
 export const STATIONED: readonly ProposalState[] = ['frozen', ...VOTING_STATES];
 
-/** Figures in their one form; undefined where they do not fit the vote. */
+/** Puts an officer's figures into canonical form. Returns undefined if a choice is invalid or listed twice. */
 function figuresFor(
   voted: PresentProposal,
   { papers, invalid = 0, drawn = 0, scan }: EnterBatch,
@@ -205,9 +210,9 @@ function figuresFor(
 interface Counted {
   readonly found: Omit<Batch, 'station' | 'batch'>;
   readonly before: BatchOnRecord | undefined;
-  /** Another officer who has found the same. */
+  /** Another officer who entered the same figures. */
   readonly first: { readonly officer: string; readonly reason?: string } | undefined;
-  /** What goes on record. */
+  /** The data for the event. */
   readonly of: OfVote & Batch;
 }
 
@@ -219,7 +224,7 @@ export function enteredAlike({ batches, officers }: Station, found: Batch) {
   );
 }
 
-/** Decides on figures that an officer of the station has found during the canvass. */
+/** Checks the figures that a station's officer entered during the canvass, then runs `decide`. */
 function counts(
   command: EnterBatch,
   state: Polling,
@@ -235,7 +240,8 @@ function counts(
   if (fault) return refuse(fault);
   const found = figuresFor(proposal, command);
   if (!found) return refuse(pollingRejections.InvalidFigures());
-  // Every member reads what is on file, and one of few papers would tell whose it is.
+  // A secret vote's scans are not filed: all members can read evidence, and a paper in a small batch could identify its
+  // voter.
   if (!isScanFiled && proposal.frozen?.privacy !== 'secret')
     return refuse(evidenceRejections.EvidenceNotFiled({ missing: [found.scan] }));
   const at = stationAt(state, round, station) as Station;
@@ -247,7 +253,7 @@ function counts(
     return refuse(pollingRejections.MorePapersThanMarks({ marked, papers: others }));
   const same = enteredAlike(at, { station, batch, ...found });
   if (same.some(({ officer }) => officer === actor)) return refuse(pollingRejections.SecondOfficerNeeded());
-  // Who only tries it out does not learn what the other officer has found: whoever guesses until it fits has counted nothing.
+  // A dry run must not reveal a match, or an officer could guess the other's figures instead of counting.
   return decide({
     found,
     before,
@@ -261,7 +267,10 @@ const agreement = (first: string, { proposal, actor }: Context & Act): Agreement
   ...(proposal.status !== 'absent' && proposal.frozen?.privacy === 'secret' ? { secret: true as const } : {}),
 });
 
-/** Those named who cannot serve. Officers who are `remaining` may have been suspended or become arbiters since. */
+/**
+ * The nominees who cannot serve as officers. Those in `remaining` may stay even if they have since been suspended or
+ * become arbiters.
+ */
 export function unfitOfficers(
   voted: PresentProposal,
   named: readonly string[],
@@ -278,7 +287,7 @@ export function unfitOfficers(
   );
 }
 
-/** Officers are named once two stewards have named the same ones. */
+/** Records a steward's nomination of officers. It takes effect once two stewards have named the same ones. */
 export function naming(
   state: Polling,
   of: OfVote & Named,
@@ -287,7 +296,7 @@ export function naming(
   const [before, named] = [stationAt(state, of.round, of.station), namingOf(of)];
   if (before && namingOf(before) === named) return accept();
   const proposed = state.round === of.round ? (own(state.proposed, of.station) ?? {}) : {};
-  // A last steward waits for nobody: else who votes on paper alone could not even elect another.
+  // A sole steward can act alone. Otherwise members who vote only on paper could not even elect a second steward.
   if (otherWhoAgrees(proposed, named, actor) !== undefined || stewards < 2)
     return accept({ type: 'StationOpened', data: of });
   return proposed[actor] === named
@@ -312,7 +321,8 @@ export const pollingOnPaper = decider<PollingEvent, Polling>()({
       if (!STATIONED.includes(status) && !(status === 'canvass' && before))
         return refuse(proposalRejections.WrongPhase({ phase: status, needed: STATIONED }));
       if (!proposal.frozen?.canvass) return refuse(pollingRejections.NoPaperVote());
-      // Two who were not there could agree on any figures, and end the canvass before the others have counted.
+      // Officers cannot be swapped once voting opens. Two newcomers could agree on made-up figures and end the canvass
+      // before the real count.
       const isKept = remaining.every((one) => named.includes(one)) && named.length === Math.max(remaining.length, 2);
       if (before && status !== 'frozen' && !isKept)
         return refuse(pollingRejections.OfficersStay({ officers: remaining }));
@@ -331,7 +341,7 @@ export const pollingOnPaper = decider<PollingEvent, Polling>()({
       });
     },
 
-    /** Also to no papers at all, where a batch was counted twice or belongs elsewhere. */
+    /** A batch can be corrected to zero papers, if it was counted twice or belongs elsewhere. */
     CorrectBatch(command: CorrectBatch, state, context: Context & Act): Decision<PollingEvent> {
       const { reason } = command;
       return counts(command, state, context, ({ found, before, first, of }) => {

@@ -1,4 +1,4 @@
-// Polling stations and the papers counted there, as everybody may see them.
+// The view of polling stations, paper counts, provisional ballots and objections to the roll.
 import { instantOf, type Instant } from '#kernel';
 import { temporal, view, type Read, type ReaderOf, type RowsOf, type TableReader } from '#runtime';
 import { ballotKey, voteKey } from '../proposals/ballots-on-record.ts';
@@ -10,22 +10,27 @@ import { papersIn } from './polling.ts';
 import type { PollingEvent } from './polling.events.ts';
 
 const tables = {
-  /** By `stationKey`; `vote` is the `voteKey` of its round. */
+  /** Keyed by `stationKey`. `vote` is the round's `voteKey`. */
   station: temporal(
     {
       vote: 'text',
       station: 'text',
       name: 'text',
       officers: 'json',
-      /** Papers of batches that two officers have agreed on: counted or invalid; and drawn by lot, which do not count. */
+      /**
+       * The number of papers in agreed batches, including invalid ones. `drawn` counts surplus papers removed at
+       * random.
+       */
       papers: 'integer',
       drawn: 'integer',
     },
     [['vote']],
   ),
-  /** Stations, and other officers for them, that one steward names and no second one yet, by `stationKey`: `[{ steward, name, officers }]`. */
+  /**
+   * Nominations waiting for a second steward, keyed by `stationKey`. `proposals` is `[{ steward, name, officers }]`.
+   */
   proposedStation: temporal({ vote: 'text', station: 'text', proposals: 'json' }, [['vote']]),
-  /** By `stationKey` and the batch's code. */
+  /** Agreed batches, keyed by `batchKey`. */
   batch: temporal(
     {
       vote: 'text',
@@ -41,7 +46,7 @@ const tables = {
     },
     [['vote']],
   ),
-  /** Batches, and corrections of batches, that have been entered and not agreed on, with who has entered them: keys as of batches. */
+  /** Counts and corrections that are not yet agreed, with the officers who entered them. Keyed by `batchKey`. */
   counting: temporal(
     { vote: 'text', station: 'text', batch: 'text', officers: 'json', corrects: 'boolean', scan: 'text' },
     [['vote']],
@@ -50,14 +55,20 @@ const tables = {
   statedMark: temporal({ vote: 'text', station: 'text', voter: 'text', officer: 'text', says: 'text' }, [
     ['vote', 'station'],
   ]),
-  /** Provisional ballots, by `ballotKey`. Grounds are sealed, and the reasons of `findings`: `[{ steward, finding, reason }]`. */
+  /**
+   * Provisional ballots, keyed by `ballotKey`. `findings` is `[{ steward, finding, reason }]`. Grounds and reasons are
+   * encrypted.
+   */
   claim: temporal(
     { vote: 'text', voter: 'text', state: 'text', grounds: 'text', castAt: 'instant', findings: 'json' },
     [['vote'], ['vote', 'state']],
   ),
-  /** Rolls that lie open, by proposal. */
+  /** Rolls opened for inspection, keyed by proposal. */
   openRoll: temporal({ laidAt: 'instant', until: 'instant', decideBy: 'instant', holds: 'instant' }),
-  /** To such rolls, by ObjectionId. The grounds are sealed; `findings` as of claims; those with a `reason` in the place of `reasons` have it in the clear. */
+  /**
+   * Objections to rolls, keyed by ObjectionId. The grounds and each finding's `reasons` are encrypted. Older findings
+   * have an unencrypted `reason` instead.
+   */
   objection: temporal(
     {
       proposal: 'text',
@@ -73,7 +84,7 @@ const tables = {
   ),
 };
 
-/** undecided: nobody has decided it in time, and nobody will. Rows say `open` for that, too. */
+/** `undecided` means that the deadline passed without a decision. It is derived: the row still says `open`. */
 export const CLAIM_STATES = ['open', ...CLAIM_FINDINGS, 'undecided'] as const;
 export type ClaimState = (typeof CLAIM_STATES)[number];
 
@@ -123,7 +134,7 @@ function closeStatedMark({ proposal, round, voter }: MarkEvent['data'], { stated
   if (statedMark.current(key)) statedMark.close(key);
 }
 
-/** What two officers have found takes the place of what was found before. */
+/** Updates the station's totals with newly agreed figures, replacing any earlier ones, and returns the batch's row. */
 function agreed({ data }: { readonly data: Of<'BatchAgreed' | 'BatchCorrected'> }, rows: Rows) {
   const key = batchKey(data);
   const { proposal, round, station, batch, officers, invalid, drawn, scan, secret } = data;

@@ -1,4 +1,5 @@
-// Provisional ballots: who is not on the roll and claims a place there votes all the same. The ballot is kept apart, unread, until the claim is decided.
+// Provisional ballots let someone who is not on the roll vote while claiming a place on it. The ballot stays unread
+// until the claim is decided.
 import {
   accept,
   decider,
@@ -19,7 +20,10 @@ import { electionIn, VOTING_STATES, type Proposal } from '../proposals/proposal.
 import type { CastProvisionalBallot } from './claim.commands.ts';
 import { claimRejections, type ClaimFinding } from './claim.ts';
 
-/** `choice`: concealed by the service; once the claim is upheld, as any ballot of this vote. `grounds`: why the person should be on the roll, in its own words. */
+/**
+ * `choice` is concealed until the claim is upheld, then stored like any ballot in this vote. `grounds` is the voter's
+ * own account of why they belong on the roll.
+ */
 export type ProvisionalEvent = Event<
   'ProvisionalBallotCast',
   {
@@ -51,7 +55,7 @@ export const provisionalRejections = defineRejections({
   ],
 });
 
-/** The last one of a person. */
+/** A person's latest provisional ballot. */
 export type Provisional = { readonly round: number; readonly choice: string } | undefined;
 
 export const provisional: Fold<ProvisionalEvent, Provisional> = {
@@ -64,10 +68,13 @@ export const provisional: Fold<ProvisionalEvent, Provisional> = {
 
 interface Context {
   readonly proposal: Proposal;
-  /** Whether who casts it was on the roll of the vote when it was fixed: whoever leaves gives up the vote, and stays in the number of the roll. */
+  /**
+   * Whether the voter was on the roll when it was fixed. Someone who has left since loses their vote, but still counts
+   * towards the roll's size.
+   */
   readonly isOnRoll: boolean;
   readonly ballot: Ballot;
-  /** What became of the claim, where it is decided. */
+  /** The outcome of the claim, if it has been decided. */
   readonly finding?: ClaimFinding | undefined;
   /** The polling station at which the person was marked as having voted on paper. */
   readonly votedAt?: string | undefined;
@@ -77,7 +84,7 @@ interface Context {
 export const claiming = decider<ProvisionalEvent, Provisional>()({
   ...provisional,
   decide: {
-    /** Replaces the one before. */
+    /** Replaces any earlier provisional ballot. */
     CastProvisionalBallot(
       command: CastProvisionalBallot,
       _,
@@ -90,7 +97,7 @@ export const claiming = decider<ProvisionalEvent, Provisional>()({
       if (now >= frozen.closesAt) return refuse(ballotRejections.VotingNotOpen({ closesAt: frozen.closesAt }));
       if (!frozen.canvass || frozen.sealing) return refuse(provisionalRejections.NoProvisionalBallots());
       if (rehearsed) return refuse(ballotRejections.BallotNotTried());
-      // Who has left since is on the roll no more, and may have voted before.
+      // Someone who has left is off the roll, but may already have voted.
       if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
       if (isOnRoll || hasBallotIn(ballot, round)) return refuse(provisionalRejections.OnRollAlready());
       if (finding === 'rejected') return refuse(claimRejections.ClaimIsSettled());

@@ -1,4 +1,4 @@
-// Paper votes, mistakes in the roll, and trustees.
+// Texts for paper votes, mistakes in the roll, and trustees.
 
 const stations = {
   title: 'Polling stations',

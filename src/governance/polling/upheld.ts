@@ -1,4 +1,4 @@
-// Provisional ballots as a count sees them, from the log alone: how many there were, and those whose claims were upheld.
+// Reads a vote's provisional ballots from the log for counting: how many there were, and which were upheld.
 import type { WholeLog } from '#runtime';
 import type { ClaimEvent } from './claim.ts';
 import type { ProvisionalEvent } from './provisional.ts';
@@ -9,7 +9,7 @@ type ClaimSettled = Extract<ClaimEvent, { type: 'ClaimSettled' }>;
 interface UpheldBallot {
   readonly voter: string;
   readonly choice: string;
-  /** Of the decision, or of the ballot that was cast after it. */
+  /** The log position of the decision, or of a later ballot that replaced this one. */
   readonly position: number;
 }
 
@@ -21,12 +21,12 @@ export interface ProvisionalBallots {
 interface Canvassed {
   readonly proposal: string;
   readonly round: number;
-  /** After its freeze, up to the end of its canvass. */
+  /** The range of log positions, from the freeze to the end of the canvass. */
   readonly from: number;
   readonly upTo: number;
 }
 
-/** undefined where there were none. */
+/** Reads a vote's provisional ballots. Returns undefined if there were none. */
 export function provisionalIn(
   { proposal, round, from, upTo }: Canvassed,
   log: WholeLog,
@@ -41,7 +41,7 @@ export function provisionalIn(
   )) {
     if (data.proposal !== proposal || data.round !== round) continue;
     const { voter, choice } = data;
-    // A case file shows the settled claim, but not the concealed ballot before it.
+    // Count both event types, because a case file includes the settled claim but not the concealed ballot before it.
     claimed.add(voter);
     if (choice === undefined) rejected += 1;
     else if (type === 'ClaimSettled' || upheld.has(voter)) upheld.set(voter, { voter, choice, position });

@@ -1,10 +1,10 @@
-// How choices go on record where not everybody may read them at once.
+// Encrypts ballot choices that must not be readable in the log.
 import type { Load } from '#runtime';
 import { electionIn, type PresentProposal } from '../proposals/proposal.ts';
 import { voteKey } from '../proposals/ballots-on-record.ts';
 import { BALLOTS_KEY, conceal, longestChoice } from './secrecy.ts';
 
-/** Conceals choices of a proposal's present vote; `once`: the id of the command. */
+/** Returns a function that encrypts choices for the proposal's current vote. `once` is the command's id. */
 export function concealedIn(voted: PresentProposal, load: Load, once: string): (choice: string) => string {
   const { proposal: id, round } = voted;
   const length = longestChoice(electionIn(voted));

@@ -1,4 +1,4 @@
-// Commands of trustees, who open sealed ballots together.
+// Commands for trustees, who open sealed ballots together.
 import { IsUUID, Matches } from 'class-validator';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 import { Doc } from '#validation';
@@ -14,7 +14,7 @@ export class BringTrusteeKey {
   readonly key!: string;
 }
 
-/** Once it is accepted, the private key is on record, for a recount to use, and told to nobody. */
+/** The private key is stored in the log for recounts, but is never shown to anyone. */
 export class ReleaseTrusteeKey {
   @IsUUID()
   readonly proposal!: string;
@@ -24,5 +24,5 @@ export class ReleaseTrusteeKey {
   readonly privateKey!: string;
 }
 
-/** Owed when the keys are there. */
+/** Sent by a process once enough keys have been released. */
 export class UnsealBallots extends OnProposal {}

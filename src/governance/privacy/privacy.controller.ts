@@ -1,4 +1,4 @@
-// Routes of sealed votes: what ballots are sealed for, and the keys that trustees bring and release.
+// Routes for sealed votes: the sealing settings, and the keys that trustees submit and release.
 import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {
@@ -25,7 +25,7 @@ import { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
 import type { Sealing, Trustee } from './sealing.ts';
 import { trusteesView } from './trustees.view.ts';
 
-/** All that a client needs to seal a ballot, and who waits for whom. */
+/** Everything a client needs to seal a ballot, plus the status of each trustee's key. */
 interface SealingShown {
   readonly vote: string;
   readonly sealing: (Sealing & { readonly release: object }) | null;

@@ -15,7 +15,10 @@ import type { Frozen } from '../voting/certificate.ts';
 export const serviceKeyFor = (id: string, round: number, load: Load): string =>
   publicKeyOf(servicePrivateKey(load.key(BALLOTS_KEY), voteKey(id, round)));
 
-/** What ballots on a veto are sealed for: trustees' keys are good for one vote, and this one begins at once. */
+/**
+ * The sealing settings for an override vote. The service seals it alone, because trustees' keys are single-use and this
+ * vote opens at once.
+ */
 export function sealedAgain(state: Proposal, load: Load): Frozen['sealing'] {
   if (state.status === 'absent' || !state.frozen?.sealing) return undefined;
   const {
@@ -34,8 +37,9 @@ export function sealedAgain(state: Proposal, load: Load): Frozen['sealing'] {
 }
 
 /**
- * Private keys on record for a vote, by the places of its trustees; the service's own where it opens ballots alone.
- * @throws Rejection BallotsKeyNeeded where the service has another one now: with that every ballot would look spoiled
+ * The released private keys for a vote, each with its trustee's index. Returns the service's key if it is the only
+ * trustee.
+ * @throws Rejection BallotsKeyNeeded if the service's key has changed, since every ballot would then look spoiled
  */
 export function keysFor(
   { proposal: id, round, frozen }: PresentProposal,
@@ -53,7 +57,7 @@ export function keysFor(
   });
 }
 
-/** Whether as many keys are there as it takes. */
+/** Whether enough keys have been released to open the ballots. */
 export const areKeysComplete = (state: PresentProposal, load: Load): boolean =>
   keysFor(state, load).length >= (state.frozen?.sealing?.threshold ?? Infinity);
 

@@ -1,4 +1,4 @@
-// What a sealed vote is owed: its ballots opened, a few at a time, once the keys for that are there.
+// The process that opens a sealed vote's ballots in batches, once enough keys are available.
 import { owes, process } from '#runtime';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { UnsealBallots } from './privacy.commands.ts';

@@ -1,4 +1,4 @@
-// What the registry takes of sealed votes: events, views, processes, inquiries.
+// The events, views, processes and inquiries that sealed votes add to the registry.
 import { ballotsUnsealing } from './privacy.process.ts';
 import { trusteeEvents } from './trustee.ts';
 import { trusteesView } from './trustees.view.ts';

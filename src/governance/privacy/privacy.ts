@@ -1,4 +1,4 @@
-// The privacy of a vote: who can read what its ballots say, and when. Fixed by the freeze.
+// A vote's privacy level: who can read its ballots, and when. It is fixed at the freeze.
 import { PRIVACIES, USUAL_PRIVACY, type Privacy, type Rules } from '#community';
 import { defineRejections, type Rejection } from '#kernel';
 import { personsConcernedBy, type ProposedText } from '../proposals/measure.ts';
@@ -21,10 +21,13 @@ export const privacyRejections = defineRejections({
   ],
 });
 
-/** Privacy of a vote whose ballots are not for everybody to read at once; a frozen vote that names none is open. */
+/** Any privacy level other than open. A frozen vote with no level recorded is open. */
 export type ClosedPrivacy = Exclude<Privacy, 'open'>;
 
-/** What the charter's rules allow a text to ask for: of a vote on persons nobody takes away that they are voted on in secret, whoever proposes it. */
+/**
+ * The default and permitted privacy levels for a text. A vote about people can never be less private than the charter's
+ * default for such votes.
+ */
 function allowedFor(
   { measure }: ProposedText,
   { privacy: { usual, persons, allowed } = USUAL_PRIVACY }: Pick<Rules, 'privacy'>,
@@ -33,7 +36,7 @@ function allowedFor(
   return { given: persons, allowed: allowed.filter((one) => PRIVACIES.indexOf(one) >= PRIVACIES.indexOf(persons)) };
 }
 
-/** What a vote on a text is as private as, under the charter's rules; undefined where they do not allow what the text asks for. */
+/** The privacy level of a vote on this text; undefined if the charter does not allow the requested level. */
 export function privacyOf(text: ProposedText, rules: Pick<Rules, 'privacy'>): Privacy | undefined {
   const { privacy: asked } = text;
   const { given, allowed } = allowedFor(text, rules);

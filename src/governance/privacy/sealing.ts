@@ -1,4 +1,5 @@
-// Sealed ballots, for whoever makes and opens them: voters' clients, trustees, and the service after the close. The format is in docs/api.md.
+// Cryptography for sealed ballots, shared by voters' clients, trustees and the service. The API documentation describes
+// the format.
 import { Aes256Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
 import {
   createCipheriv,
@@ -11,31 +12,31 @@ import {
 } from 'node:crypto';
 import { combine } from 'shamir-secret-sharing';
 
-/** What the ballots of one vote are sealed for. */
+/** The settings and keys with which one vote's ballots are sealed. */
 export interface Sealing {
-  /** Most characters that a choice can have: every choice is padded to as many. */
+  /** The length of the longest possible choice. Every choice is padded to it. */
   readonly length: number;
-  /** So many trustees open a ballot together. */
+  /** The number of trustees needed to open a ballot. */
   readonly threshold: number;
   readonly trustees: readonly Trustee[];
 }
 
 export interface Trustee {
-  /** PersonId; `service` where the service alone opens ballots. */
+  /** A PersonId, or `service` if the service opens the ballots alone. */
   readonly trustee: string;
   /** X25519 public key, base64url. */
   readonly key: string;
 }
 
-/** Whose ballot it is: it is good for nobody else and in no other vote. */
+/** Binds a sealed ballot to one voter and one vote, so that it cannot be reused. */
 export interface Whose {
-  /** Key of the vote, as `GET /proposals/{proposal}/sealing` gives it. */
+  /** The vote's key, as returned by `GET /proposals/{proposal}/sealing`. */
   readonly vote: string;
   /** PersonId. */
   readonly voter: string;
 }
 
-/** What a ballot was found to say, with the key that shows it to everybody who has the ballot. */
+/** An opened ballot's choice, with the content key that lets anyone verify it. */
 export interface Opened {
   readonly contentKey: string;
   readonly choice: string;
@@ -51,7 +52,7 @@ const suite = new CipherSuite({ kem: new DhkemX25519HkdfSha256(), kdf: new HkdfS
 const bytesOf = (text: string): Buffer<ArrayBuffer> => Buffer.from(text, 'base64url');
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
 
-/** Bytes of a trustee's part of the content key: a share of Shamir's says which one it is. */
+/** The size of one trustee's share of the content key. A Shamir share has one extra byte for its index. */
 const shareBytes = ({ threshold }: Sealing): number => KEY_BYTES + (threshold === 1 ? 0 : 1);
 const partBytes = (sealing: Sealing): number => KEY_BYTES + shareBytes(sealing) + TAG_BYTES;
 const infoOf = ({ vote, voter }: Whose, place: number): Buffer<ArrayBuffer> =>
@@ -59,7 +60,10 @@ const infoOf = ({ vote, voter }: Whose, place: number): Buffer<ArrayBuffer> =>
 const commitmentTo = (contentKey: Uint8Array): Buffer =>
   hash('sha256', Buffer.concat([Buffer.from(WHAT), contentKey]), 'buffer');
 
-/** Whether a text is as long as the ballots of a vote are and written like one: all that can be known of it before the close. */
+/**
+ * Whether a text has the length and encoding of this vote's sealed ballots. Nothing more can be checked before the
+ * close.
+ */
 export function isSealedFor(sealing: Sealing, text: string): boolean {
   const bytes = COMMITMENT_BYTES + sealing.length + TAG_BYTES + sealing.trustees.length * partBytes(sealing);
   return (
@@ -69,11 +73,11 @@ export function isSealedFor(sealing: Sealing, text: string): boolean {
   );
 }
 
-/** Bytes for one purpose, made of a ballot's key. */
+/** Derives bytes for one purpose from a ballot's content key. */
 const derived = (contentKey: Uint8Array, purpose: string, bytes: number): Uint8Array<ArrayBuffer> =>
   new Uint8Array(hkdfSync('sha256', contentKey, '', `${WHAT} ${purpose}`, bytes));
 
-/** The product in GF(2⁸) with the modulus x⁸ + x⁴ + x³ + x + 1, in steps that do not depend on the factors. */
+/** Constant-time multiplication in GF(2⁸), modulo x⁸ + x⁴ + x³ + x + 1. */
 function times(a: number, b: number): number {
   let product = 0;
   for (let bit = 0, factor = a; bit < 8; bit += 1) {
@@ -84,8 +88,8 @@ function times(a: number, b: number): number {
 }
 
 /**
- * Shares of a key, of which `threshold` give it back (A. Shamir, 1979), at the places 1, 2, 3 … What is random in them comes from the key: so whoever has
- * it can tell whether everybody was given the right one.
+ * Splits a key into shares at x = 1, 2, 3…, any `threshold` of which recover it (A. Shamir, 1979). The coefficients are
+ * derived from the key, so anyone who has the key can check every trustee's share.
  */
 export function sharesOf(contentKey: Uint8Array, { threshold, trustees }: Sealing): Uint8Array[] {
   if (threshold === 1) return trustees.map(() => contentKey);
@@ -103,8 +107,9 @@ export function sharesOf(contentKey: Uint8Array, { threshold, trustees }: Sealin
 }
 
 /**
- * Seals a choice. Nothing that it gives tells what the choice is, nor how long. The same content key gives the same ballot: it is random, but for tests.
- * @throws RangeError a choice that is longer than any in this vote
+ * Seals a choice, hiding both its content and its length. The same content key gives the same ballot, so new ballots
+ * need a random key except in tests.
+ * @throws RangeError if the choice is longer than this vote allows
  */
 export async function sealBallot(
   sealing: Sealing,
@@ -120,7 +125,7 @@ export async function sealBallot(
   const parts = await Promise.all(
     trustees.map(async ({ key }, place) => {
       const recipientPublicKey = await suite.kem.deserializePublicKey(bytesOf(key));
-      // As random as the key, and used this once: what RFC 9180 asks of an ephemeral key.
+      // As random as the content key and used only once, as RFC 9180 requires of an ephemeral key.
       const ekm = derived(contentKey, `ephemeral ${place}`, KEY_BYTES);
       const { enc, ct } = await suite.seal(
         { recipientPublicKey, info: infoOf(whose, place), ekm },
@@ -132,7 +137,7 @@ export async function sealBallot(
   return PREFIX + textOf(Buffer.concat([commitmentTo(contentKey), said, ...parts]));
 }
 
-/** What a ballot says, by its content key; undefined where that is not its key, or it was sealed for another vote or voter. */
+/** Decrypts a ballot with its content key. Returns undefined if the key, vote or voter is wrong. */
 export function readSealed(
   { length }: Sealing,
   { vote, voter }: Whose,
@@ -156,12 +161,12 @@ export function readSealed(
   }
 }
 
-/** Private keys of as many trustees as it takes, by the places of their public keys. */
+/** Enough trustees' private keys to open a ballot, by trustee index. */
 export type Keys = ReadonlyMap<number, string>;
 
 /**
- * Opens a ballot; undefined where it is spoiled. Which trustees open it makes no difference, whatever a liar has put in: where others could, too, it is good only
- * if everybody was given the right share.
+ * Opens a ballot, or returns undefined if it is spoiled. A ballot is valid only if every trustee got the right share,
+ * so a dishonest voter cannot make the result depend on which trustees open it.
  */
 export async function openSealed(
   sealing: Sealing,
@@ -200,30 +205,36 @@ export async function openSealed(
 type Recipient = ReturnType<typeof suite.kem.deserializePrivateKey>;
 const recipients = new Map<string, Recipient>();
 
-/** The same few keys open every ballot of a vote. */
+/** Imports a private key and caches it, since the same few keys open every ballot of a vote. */
 function recipientOf(privateKey: string): Recipient {
   const known = recipients.get(privateKey) ?? suite.kem.deserializePrivateKey(bytesOf(privateKey));
   recipients.set(privateKey, known);
   return known;
 }
 
-/** PKCS #8 up to the 32 bytes of an X25519 private key (RFC 8410). */
+/** The PKCS #8 header that precedes the 32 bytes of an X25519 private key (RFC 8410). */
 const PKCS8 = Buffer.from('302e020100300506032b656e04220420', 'hex');
 const privateKeyOf = (privateKey: string) =>
   createPrivateKey({ key: Buffer.concat([PKCS8, bytesOf(privateKey)]), format: 'der', type: 'pkcs8' });
 
-/** The public key that belongs to a private one, both base64url. @throws Error what is no X25519 private key */
+/**
+ * Derives the public key from a private key, both in base64url.
+ * @throws Error if the input is not an X25519 private key
+ */
 export const publicKeyOf = (privateKey: string): string =>
   String(createPublicKey(privateKeyOf(privateKey)).export({ format: 'jwk' }).x);
 
-/** A trustee's new private key: for one vote, as it is made known after the close. */
+/** Generates a trustee's private key. Use it for one vote only, because it is released after the close. */
 export const newPrivateKey = (): string => textOf(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
 
 /** The service's own private key for one vote. */
 export const servicePrivateKey = (service: Uint8Array, vote: string): string =>
   textOf(new Uint8Array(hkdfSync('sha256', service, '', `sealed ballots ${vote}`, KEY_BYTES)));
 
-/** Whether ballots can be sealed for a public key: of all texts for it the usual one, and none of the points by which every secret is the same. */
+/**
+ * Whether a public key is safe for sealing: canonically encoded, and not a low-order point (which gives an all-zero
+ * shared secret).
+ */
 export function isUsableKey(key: string): boolean {
   const bytes = bytesOf(key);
   if (bytes.length !== KEY_BYTES || textOf(bytes) !== key || (bytes.at(-1) ?? 0) > 0x7f) return false;
@@ -237,9 +248,9 @@ export function isUsableKey(key: string): boolean {
   }
 }
 
-/** Who is called so opens ballots alone, and could do it early. */
+/** The trustee name used when the service opens the ballots alone. It could then, technically, open them early. */
 export const SERVICE = 'service';
 
-/** Whether ballots wait for people to open them. */
+/** Whether people, rather than the service, hold the keys to the ballots. */
 export const isForTrustees = ({ trustees }: Pick<Sealing, 'trustees'>): boolean =>
   trustees.some(({ trustee }) => trustee !== SERVICE);

@@ -1,4 +1,5 @@
-// What secret ballots say, as the log holds it: encrypted by the service under a key of the vote's own, every one as long as every other.
+// Encrypts secret ballots for the log. The service uses a separate key for each vote, and pads all choices to the same
+// length.
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync } from 'node:crypto';
 import { ABSTAIN, STATUS_QUO } from '../voting/choice.ts';
 import type { ChooseOne } from '../proposals/measure.ts';
@@ -8,10 +9,10 @@ const PREFIX = 'secret.';
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 
-/** The service's key, by purpose, under which the keys of votes are made. */
+/** The name of the service key from which each vote's key is derived. */
 export const BALLOTS_KEY = 'ballots';
 
-/** Most characters that a choice in a vote can have: a ranking of everything, or the longest word. */
+/** The length of the longest possible choice in a vote: a ranking of all options, or "abstain". */
 export function longestChoice(election: ChooseOne | undefined): number {
   const codes = election ? [...election.options.map(({ option }) => option), STATUS_QUO] : [];
   return Math.max(
@@ -20,15 +21,15 @@ export function longestChoice(election: ChooseOne | undefined): number {
   );
 }
 
-/** Whether a choice on record is one that cannot be read as it stands. */
+/** Whether a stored choice is encrypted, as a secret or sealed ballot. */
 export const isConcealed = (choice: string): boolean => choice.startsWith(PREFIX) || choice.startsWith('sealed.');
 
 const keyOf = (service: Uint8Array, vote: string): Uint8Array =>
   new Uint8Array(hkdfSync('sha256', service, '', `secret ballots ${vote}`, 32));
 
 /**
- * A choice as it goes on record, padded to `length` characters. The nonce is derived from key, choice and `once`, the id of the command: no two
- * commands give the same text, whatever they say, and a command that is decided again gives its own.
+ * Encrypts a choice, padded to `length` characters. The nonce is derived from the key, the choice and `once` (the
+ * command's id). So different commands never give the same ciphertext, but a retried command does.
  */
 export function conceal(
   service: Uint8Array,
@@ -47,7 +48,10 @@ export function conceal(
   );
 }
 
-/** Reads concealed choices of one vote. @throws Rejection BallotsKeyNeeded a text that was altered, or concealed under another key */
+/**
+ * Returns a function that decrypts one vote's concealed choices.
+ * @throws Rejection BallotsKeyNeeded if a choice was altered, or encrypted with another key
+ */
 export function revealing(service: Uint8Array, vote: string): (concealed: string) => string {
   const key = keyOf(service, vote);
   return (concealed) => {

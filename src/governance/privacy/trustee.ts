@@ -1,4 +1,5 @@
-// A trustee's key for one sealed vote: brought before the freeze, released after the close. Each key has a stream of its own, so that none serves twice.
+// A trustee's key for one sealed vote, submitted before the freeze and released after the close. Each key has its own
+// stream, which prevents reuse.
 import {
   accept,
   decider,
@@ -20,7 +21,7 @@ export const trusteeKeyStream = (key: string): string => `trusteekey-${key}`;
 
 interface OfTrustee {
   readonly proposal: string;
-  /** The vote that it is for. */
+  /** The round of voting that the key is for. */
   readonly round: number;
   /** PersonId. */
   readonly trustee: string;
@@ -30,12 +31,15 @@ interface OfTrustee {
 
 export type TrusteeEvent =
   | Event<'TrusteeKeyBrought', OfTrustee>
-  /** `complete`: with it there are as many as it takes. By the service, too, where it has opened the ballots alone. */
+  /**
+   * `complete` is true if this key reaches the threshold. The service also records this event when it opens the ballots
+   * alone.
+   */
   | Event<'TrusteeKeyReleased', OfTrustee & { readonly privateKey: string; readonly complete: boolean }>;
 
 export const trusteeEvents = describeEvents<TrusteeEvent>({
   TrusteeKeyBrought: { wire: 'governance.trustee-key-brought.v1', visibility: 'public' },
-  // With as many of them as it takes whoever reads them could open ballots that were replaced or withdrawn, too.
+  // Withhold the private key. With enough keys, a reader could also open ballots that were replaced or withdrawn.
   TrusteeKeyReleased: { wire: 'governance.trustee-key-released.v1', visibility: 'public', withheld: ['privateKey'] },
 });
 
@@ -96,14 +100,14 @@ export const trusteeKey = decider<TrusteeEvent, TrusteeKey>()({
       { proposal, released, actor }: Context & Act,
     ): Decision<TrusteeEvent> {
       if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
-      // Before that, nobody's key is put on record, not even by mistake.
+      // Never record a private key before unsealing begins, even if it is sent by mistake.
       if (proposal.status !== 'unsealing')
         return refuse(proposalRejections.WrongPhase({ phase: proposal.status, needed: 'unsealing' }));
       const { threshold = 0, trustees = [] } = proposal.frozen?.sealing ?? {};
       if (state.status === 'absent' || state.trustee !== actor || !trustees.some(({ key }) => key === state.key))
         return refuse(trusteeRejections.NotTheTrustee());
       if (state.status === 'released') return refuse(trusteeRejections.KeyReleasedAlready());
-      // Which keys opened the ballots is fixed by the log: no more are taken than it takes.
+      // Accept no keys beyond the threshold, so that the log shows exactly which keys opened the ballots.
       if (released >= threshold) return refuse(proposalRejections.WrongPhase({ phase: 'all keys released' }));
       const { round, trustee, key } = state;
       return accept({

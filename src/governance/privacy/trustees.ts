@@ -1,4 +1,5 @@
-// Whom a vote's ballots are sealed for, as its freeze fixes it: trustees who brought keys for it, or the service.
+// Chooses who can open a sealed vote's ballots: trustees who submitted keys, or the service. This is fixed at the
+// freeze.
 import { MOST_OPENING, USUAL_PRIVACY, type Rules } from '#community';
 import { defineRejections, Rejection } from '#kernel';
 import type { FreezeProposal } from '../proposals/proposal.commands.ts';
@@ -19,7 +20,7 @@ export const trusteesRejections = defineRejections({
 });
 
 export interface Sealers {
-  /** By public key, those that the freeze names, of members. */
+  /** The keys named in the freeze that belong to current members, by public key. */
   readonly brought: Readonly<Record<string, TrusteeKey>>;
   /** The service's public key for the vote that begins with this freeze. */
   readonly serviceKey: () => string;
@@ -28,7 +29,7 @@ export interface Sealers {
 type Asked = Pick<FreezeProposal, 'trusteeKeys' | 'threshold'>;
 type Fixed = Pick<PresentProposal, 'proposal' | 'round' | 'text'>;
 
-/** What is fixed of trustees by the freeze of a sealed vote; a rejection where those that are named will not do. */
+/** The sealing settings to record at the freeze, or a rejection if the named trustees are not acceptable. */
 export function sealingFor(
   { proposal, round, text }: Fixed,
   { trusteeKeys, threshold: asked }: Asked,
@@ -36,11 +37,12 @@ export function sealingFor(
   sealers: Sealers,
 ): NonNullable<Frozen['sealing']> | Rejection {
   const { trustees: ruled, release } = privacy;
-  // A charter that asks for more trustees than are to be found could never be changed.
+  // Rule changes are exempt from the minimum. Otherwise a charter that demands more trustees than can be found could
+  // never be changed.
   const least = text.measure.kind === 'change-rules' ? 0 : Math.min(ruled, MOST_OPENING);
   const length = longestChoice(isElection(text.measure) ? text.measure : undefined);
   const unfit = (fault: string): Rejection => trusteesRejections.InvalidTrustees({ fault });
-  // Whoever forgot to name the keys that were brought would have given the ballots to the service, for good.
+  // Require an explicit list. Otherwise forgetting it would irreversibly make the service the only trustee.
   if (!trusteeKeys)
     return unfit(
       `say who opens it: the keys of ${Math.max(least, 2) + 1} trustees or more${least > 0 ? '' : ', or none ([]) for the service alone'}`,
@@ -49,7 +51,8 @@ export function sealingFor(
     return { length, threshold: 1, trustees: [{ trustee: SERVICE, key: sealers.serviceKey() }], release };
   const threshold = asked ?? Math.max(least, 2, Math.floor(trusteeKeys.length / 2) + 1);
   if (threshold < least) return unfit(`the charter asks for ${least} trustees or more to open a sealed vote`);
-  // Whoever could keep it closed alone would wait and see who has voted, and then decide whether the vote is to come to anything.
+  // Require a spare trustee. Otherwise one trustee could see who voted and then block the result by withholding their
+  // key.
   if (threshold >= trusteeKeys.length)
     return unfit(
       `${threshold} trustees are to open it, and ${trusteeKeys.length} are named: it takes one more at the least, so that any one can be spared`,
@@ -66,7 +69,7 @@ export function sealingFor(
   return { length, threshold, trustees, release };
 }
 
-/** What of this is refused where the vote is not sealed. */
+/** Refuses trustee settings on a vote that is not sealed. */
 export const trusteesOf = ({ trusteeKeys, threshold }: Asked): Rejection | undefined =>
   trusteeKeys?.length || threshold !== undefined
     ? trusteesRejections.InvalidTrustees({ fault: 'only a sealed vote has trustees' })

@@ -1,4 +1,4 @@
-// Keys that trustees have brought for sealed votes, and released.
+// The view of the keys that trustees have submitted and released for sealed votes.
 import { instantOf } from '#kernel';
 import { temporal, view, type Read, type ReaderOf, type TableReader } from '#runtime';
 import { voteKey } from '../proposals/ballots-on-record.ts';
@@ -7,7 +7,7 @@ import type { Sealing } from './sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';
 
 const tables = {
-  /** By public key; `vote` is the `voteKey` of its round. */
+  /** Keyed by public key. `vote` is the round's `voteKey`. */
   trusteeKey: temporal({ vote: 'text', trustee: 'text', broughtAt: 'instant', releasedAt: 'instant?' }, [
     ['vote'],
     ['trustee'],
@@ -27,7 +27,7 @@ export const trusteesView = view<TrusteeEvent>()({
         releasedAt: null,
       }),
     TrusteeKeyReleased({ data: { key }, time }, rows) {
-      // The service's own was not brought.
+      // The service's own key was never submitted, so it has no row.
       if (rows.trusteeKey.current(key)) rows.trusteeKey.change(key, { releasedAt: instantOf(time) });
     },
   },
@@ -36,14 +36,14 @@ export const trusteesView = view<TrusteeEvent>()({
 export type TrusteeTables = ReaderOf<typeof tables>;
 export type TrusteeKeyRow = TrusteeTables['trusteeKey'] extends TableReader<infer C> ? Read<C> : never;
 
-/** A closed vote that waits for somebody's key. */
+/** A closed vote that is waiting for a trustee's key. */
 export interface AwaitedKey {
   readonly proposal: string;
   readonly title: string;
   readonly until: string;
 }
 
-/** Votes whose ballots a trustee can help to open, and has not yet. */
+/** The votes for which this trustee still has to release a key. */
 export function keysAwaited(
   { trusteeKey }: TrusteeTables,
   { proposal }: Pick<GovernanceTables, 'proposal'>,

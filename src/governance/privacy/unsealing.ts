@@ -1,4 +1,5 @@
-// Opening sealed ballots after the close: those that count, a few at a time, each with the key that shows what it says.
+// Opens sealed ballots in batches after the close. Only ballots that count are opened, and each is recorded with its
+// content key.
 import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { ballot, ballotStream, type BallotEvent } from '../voting/ballot.ts';
@@ -20,23 +21,25 @@ export const unsealingStream = (proposal: string): string => `unsealing-${propos
 
 export interface UnsealedBallot {
   readonly voter: string;
-  /** In its one form; absent where the ballot is spoiled: it cannot be opened, or does not fit the vote. */
+  /** The choice in canonical form. Omitted if the ballot is spoiled: it cannot be opened, or is not a valid choice. */
   readonly choice?: string;
-  /** With it anybody who has the ballot can read it. */
+  /** Lets anyone who has the sealed ballot verify the choice. */
   readonly contentKey?: string;
 }
 
 interface Unsealed {
   readonly ballots: readonly UnsealedBallot[];
-  /** Position up to which ballots have been opened. */
+  /** The log position up to which ballots have been opened. */
   readonly through: number;
-  /** Nothing is left to be opened. */
+  /** True for the last batch. */
   readonly complete: boolean;
 }
 
 type KeyReleased = Extract<TrusteeEvent, { type: 'TrusteeKeyReleased' }>;
 
-/** `serviceKey`: the private key, where the service opened them alone; it was with the last ones before it was released like a trustee's. */
+/**
+ * `serviceKey` is found only in older events. The service now releases its private key in the same way as a trustee.
+ */
 export type UnsealingEvent = Event<
   'BallotsUnsealed',
   Unsealed & { readonly proposal: string; readonly round: number; readonly serviceKey?: string }
@@ -46,7 +49,7 @@ export const unsealingEvents = describeEvents<UnsealingEvent>({
   BallotsUnsealed: { wire: 'governance.ballots-unsealed.v1', visibility: 'community', withheld: ['serviceKey'] },
 });
 
-/** How far the ballots of a round have been opened; `at`: where that was put on record last. */
+/** Progress in opening a round's ballots. `at` is the log position of the latest batch. */
 export interface Unsealing {
   readonly round: number;
   readonly through: number;
@@ -59,11 +62,11 @@ export const isComplete = (state: Unsealing, round: number): boolean => state.ro
 interface Context {
   readonly proposal: Proposal;
   readonly unsealed: Unsealed | undefined;
-  /** The service's own key, where it opens ballots alone: it was made for this vote. */
+  /** The service's key for this vote, if it opens the ballots alone. */
   readonly own?: Pick<KeyReleased['data'], 'trustee' | 'key' | 'privateKey'> | undefined;
 }
 
-/** Where the service opens ballots alone, its key is on this stream, too. */
+/** If the service opens the ballots alone, it releases its key on this stream too. */
 export const unsealing = decider<UnsealingEvent | KeyReleased, Unsealing>()({
   name: 'unsealing',
   initial: { round: 0, through: 0, complete: false, at: 0 },
@@ -95,16 +98,19 @@ export const unsealing = decider<UnsealingEvent | KeyReleased, Unsealing>()({
 
 export interface UnsealAsked {
   readonly proposal: string;
-  /** Ballots up to this position have been opened. */
+  /** Ballots up to this log position have already been opened. */
   readonly after: number;
-  /** Private keys by the places of the trustees. */
+  /** The private keys, each with its trustee's index. */
   readonly keys: readonly (readonly [place: number, privateKey: string])[];
 }
 
-/** Trustees' parts of ballots looked at in one go, and characters that ballots say: few enough to be put on record at once, and not to keep anything waiting. */
+/**
+ * Limits per batch, on trustee shares and on total characters of choices. They keep each event small and each batch
+ * quick.
+ */
 const [MOST_PARTS, MOST_SAID] = [750, 200_000];
 
-/** The next ballots that count, opened; as of the close. */
+/** Opens the next batch of ballots that count. Run it as of the close of the polls. */
 export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
   name: 'unseal',
   async answer(log, { proposal, after, keys }) {
@@ -117,7 +123,7 @@ export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
     const vote = voteKey(proposal, round);
     const ballots: UnsealedBallot[] = [];
     let said = 0;
-    /** By voter, the revision of the ballot that counts: replaced or withdrawn ones count no more, and nobody learns what they said. */
+    /** The revision of each voter's final ballot. Replaced and withdrawn ballots are never opened. */
     const counted = new Map<string, number | undefined>();
     const lastOf = (voter: string): number | undefined => {
       const last = log.fold(ballot, ballotStream(proposal, voter));
@@ -143,7 +149,7 @@ export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
   },
 };
 
-/** By voter, the ballots of a round that were opened. */
+/** Reads a round's opened ballots from the log, by voter. */
 export function unsealedIn(
   proposal: string,
   { round, after }: { readonly round: number; readonly after: number },
@@ -160,8 +166,8 @@ export function unsealedIn(
 type OnKeys = KeyReleased | UnsealingEvent;
 
 /**
- * What the keys on record open of ballots that were left out as spoiled, by voter: nothing, or somebody has lied. `closed`: such ballots by voter, as they
- * are on record.
+ * Tries the released keys on ballots that were recorded as spoiled, and returns any valid choices by voter. The result
+ * is empty unless the record was falsified. `spoiled` maps voters to their sealed ballots.
  */
 export async function openedAfterAll(
   closed: ReadonlyMap<string, string>,

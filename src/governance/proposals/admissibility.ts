@@ -1,4 +1,4 @@
-// Admissibility: what a steward finds of a submitted proposal, and how sponsors have the last word on it.
+// A steward can rule a submitted proposal inadmissible, but enough sponsors overrule the steward.
 import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, type Membership } from '#community';
 import type { AdmitSponsored, FindInadmissible } from './proposal.commands.ts';
@@ -10,7 +10,7 @@ import { SPONSORABLE, sponsorsOf, type Sponsors } from '../deliberation/sponsori
 
 interface Context {
   readonly membership: Membership;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export const admissibility = decider<ProposalEvent, Proposal>()({
   },
 });
 
-/** That there were enough of them stands, whatever a steward found meanwhile. */
+/** Admits a proposal that has enough sponsors, even if a steward has ruled it inadmissible. */
 export const sponsoredAdmission = decider<ProposalEvent, Proposal>()({
   ...proposal,
   decide: {

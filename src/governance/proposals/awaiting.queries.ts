@@ -1,4 +1,4 @@
-// Proposals, votes and protocols that are waiting for a person.
+// Queries for the proposals, votes and protocols that need a person's attention.
 import type { Admission, Somebody } from '#community';
 import { votesOnScreen } from '../voting/on-roll.ts';
 import { concerns, partiesConcernedBy, type Measure } from './measure.ts';
@@ -20,7 +20,7 @@ export interface EndingProtocol {
   readonly until: string;
 }
 
-/** Protocols whose end has been announced, the oldest first. */
+/** Protocols whose expiry has been announced, oldest first. */
 export function endingSoon(tables: GovernanceTables, limit: number): EndingProtocol[] {
   const ending: EndingProtocol[] = [];
   for (const { key: protocol, title, until, announcedAt } of tables.protocol.scan()) {
@@ -29,7 +29,7 @@ export function endingSoon(tables: GovernanceTables, limit: number): EndingProto
   return ending;
 }
 
-/** Somebody's proposals that wait for a new text: they passed and could not be enacted, or are deliberated on although a vote has overtaken them. */
+/** A proposer's proposals that must be rewritten because another vote changed the same part of the charter. */
 export function awaitingRebase(tables: GovernanceTables, proposer: string, limit: number): ProposalRow[] {
   const waiting: ProposalRow[] = [];
   for (const row of tables.proposal.scan({ proposer })) {
@@ -42,22 +42,25 @@ export function awaitingRebase(tables: GovernanceTables, proposer: string, limit
   return waiting;
 }
 
-/** Who asks, and the parties that it acts for. */
+/** The viewer, and the parties that they represent. */
 type Asking = Pick<Somebody, 'person' | 'parties'>;
 
-/** Whether a proposal is about who asks, or about a party that it acts for. */
+/** Whether a proposal is about the viewer, or about a party that they represent. */
 export const isAbout = ({ measure }: ProposalRow, { person, parties }: Asking): boolean =>
   concerns(measure as Measure, person, []) ||
   partiesConcernedBy(measure as Measure).some((one) => parties.includes(one));
 
-/** A proposal that waits to be frozen: `from` then on who made it may do so, too. */
+/** A proposal that is waiting to be frozen. Its proposer may freeze it from the time in `from`. */
 export interface OwnFreeze {
   readonly proposal: string;
   readonly title: string;
   readonly from: string;
 }
 
-/** Somebody's proposals that wait for a steward to freeze them, of a steward those in the own case. */
+/**
+ * The viewer's own proposals that are waiting for a steward to freeze them. If the viewer is a steward, lists only
+ * those that are about them.
+ */
 export function ownFreezes(
   tables: GovernanceTables,
   viewer: Asking & Pick<Somebody, 'roles'>,
@@ -76,10 +79,13 @@ export function ownFreezes(
   return waiting;
 }
 
-/** Of proposals without a proposer so many are looked for, in each state: among the newest, since what is in deliberation may stay there for years. */
+/**
+ * How many of the newest proposals, per state, to search for a missing proposer. Old ones can stay in deliberation for
+ * years.
+ */
 const LOOKED_THROUGH = 500;
 
-/** Admitted proposals that somebody can take over, as their proposers are no members any more. */
+/** Admitted proposals that can be taken over because their proposers are no longer members. */
 export function awaitingProposer(
   tables: GovernanceTables,
   viewer: Asking,
@@ -95,7 +101,9 @@ export function awaitingProposer(
   return waiting;
 }
 
-/** Submitted proposals, newest first: of each proposer the last few, then the rest. Who asks has no part in them. */
+/**
+ * Submitted proposals that do not involve the viewer, newest first. Each proposer's latest few come before the rest.
+ */
 export function awaitingAdmission(tables: GovernanceTables, viewer: Asking, limit: number): ProposalRow[] {
   const first = new Set(queued(tables, limit));
   const rest = tables.proposal
@@ -106,20 +114,23 @@ export function awaitingAdmission(tables: GovernanceTables, viewer: Asking, limi
     .slice(0, limit);
 }
 
-/** Whether who asks made a proposal, or it is about that person or a party that it acts for. */
+/** Whether the viewer made the proposal, or it is about them or a party that they represent. */
 export function isPartyTo(tables: GovernanceTables, proposal: string, viewer: Asking): boolean {
   const row = tables.proposal.get(proposal);
   return row !== undefined && (row.proposer === viewer.person || isAbout(row, viewer));
 }
 
-/** A vote that waits for somebody's ballot. */
+/** An open vote in which a voter has not yet cast a ballot. */
 export interface AwaitedBallot {
   readonly proposal: string;
   readonly title: string;
   readonly closesAt: string;
 }
 
-/** Proposals open for voting on whose roll the admissions put the voter, without a ballot of the voter; at most 500, oldest first, then what is to be overridden. */
+/**
+ * The open votes in which this voter can still cast a first ballot: ordinary votes, then override votes. Checks the
+ * oldest 500 of each.
+ */
 export function ballotsAwaited(
   tables: GovernanceTables,
   voter: string,
@@ -133,7 +144,7 @@ export function ballotsAwaited(
   });
 }
 
-/** Whether an open vote waits for somebody's ballot. */
+/** Whether a voter is entitled to vote online in this vote, and has not yet voted. */
 export const awaitsBallot = (
   tables: GovernanceTables,
   row: ProposalRow,

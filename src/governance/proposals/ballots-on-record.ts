@@ -1,4 +1,4 @@
-// Ballots on record and what they add up to: the part of protocol status that moves with every vote.
+// The ballot and tally tables of the protocol status projection, which change with every ballot cast.
 import { instantOf, msOf } from '#kernel';
 import { temporal, type RowsOf } from '#runtime';
 import { isConcealed } from '../privacy/secrecy.ts';
@@ -6,29 +6,32 @@ import { CHOICES, type Choice } from '../voting/choice.ts';
 import type { Tally } from '../voting/result.ts';
 
 export const ballotTables = {
-  /** Ballots on record, by `ballotKey`; `vote` is the `voteKey` of its round. What a ballot says is not here while it is sealed, nor ever where it is secret or spoiled. */
+  /**
+   * Current ballots, keyed by `ballotKey`. `vote` is the round's `voteKey`. `choice` is null for secret and spoiled
+   * ballots, and for sealed ones until they are opened.
+   */
   ballot: temporal({ vote: 'text', voter: 'text', choice: 'text?', castAt: 'instant' }, [['vote']]),
-  /** Who has voted on paper, by `ballotKey`; `station`: code of the polling station. */
+  /** The people who voted on paper, keyed by `ballotKey`. `station` is the polling station's code. */
   onPaper: temporal({ vote: 'text', voter: 'text', station: 'text', assisted: 'boolean', markedAt: 'instant' }, [
     ['vote'],
     ['vote', 'station'],
   ]),
-  /** What the ballots on record add up to, by `voteKey`. */
+  /** The running tally of each vote, keyed by `voteKey`. */
   tally: temporal({
     yes: 'integer',
     no: 'integer',
     abstain: 'integer',
-    /** Ballots that approve or rank options, and those that cannot be read. */
+    /** Ballots that approve or rank options, plus encrypted ballots. */
     marked: 'integer',
     closesAt: 'instant',
-    /** Positions of ballots that the log stamped at or after the closing time, by voter. */
+    /** The log positions of ballots timestamped at or after the closing time, by voter. */
     stampedLater: 'json',
   }),
 };
 
 type Rows = RowsOf<typeof ballotTables>;
 
-/** A vote on a proposal: each round is one of its own. */
+/** The key of one round of voting on a proposal. */
 export const voteKey = (proposal: string, round: number): string => (round === 1 ? proposal : `${proposal}.${round}`);
 
 export const ballotKey = (vote: string, voter: string): string => `${vote}/${voter}`;
@@ -41,7 +44,7 @@ interface OnRecord {
   readonly voter: string;
 }
 
-/** Puts a ballot on record in the place of the one before, or takes it off. */
+/** Stores a voter's ballot, replacing any earlier one, and updates the tally. Without `cast`, removes the ballot. */
 export function record(
   rows: Rows,
   { proposal, round, voter }: OnRecord,
@@ -64,11 +67,11 @@ export function record(
   } else if (before) rows.ballot.close(key);
 }
 
-/** No option is named like one of the three. */
+/** The tally column for a choice. No option can be named yes, no or abstain. */
 const kindOf = (choice: string | null): Choice | 'marked' =>
   (CHOICES as readonly (string | null)[]).includes(choice) ? (choice as Choice) : 'marked';
 
-/** The list of ballots stamped later, where it changes: hardly ever. */
+/** Returns the update to `stampedLater`, or an empty object if it is unchanged, as it nearly always is. */
 function stamped(
   { closesAt, stampedLater }: { readonly closesAt: string; readonly stampedLater: unknown },
   voter: string,
@@ -76,13 +79,13 @@ function stamped(
 ): { readonly stampedLater?: unknown } {
   const others = stampedLater as StampedLater;
   if (cast && cast.time >= msOf(closesAt)) return { stampedLater: { ...others, [voter]: cast.position } };
-  // Asked first, as it is what nearly every ballot finds: looking a voter up in an object makes the text a name for good.
+  // Check for the usual empty case first: using a voter's id as a property key makes V8 intern the string.
   if (Object.keys(others).length === 0 || !(voter in others)) return {};
   const { [voter]: _, ...left } = others;
   return { stampedLater: left };
 }
 
-/** The tally's row of a vote of yes and no, as certification takes it. */
+/** Converts the tally row of a yes/no vote into the form that certification needs. */
 export function tallied(
   row:
     | { readonly yes: number; readonly no: number; readonly abstain: number; readonly stampedLater: unknown }

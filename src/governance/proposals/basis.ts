@@ -1,10 +1,13 @@
-// Basis: the revision of the charter that a text was written from, by which nobody overwrites what they have not read.
+// Checks the charter revision that a text is based on, so that nobody overwrites changes they have not read.
 import { inForceAs, lastMoved, type CharterInForce, type Touched } from '#community';
 import type { Rejection } from '#kernel';
 import { movedSince, waysOf, type Measure, type ProposedText } from './measure.ts';
 import { proposalRejections } from './rejections.ts';
 
-/** Why a text cannot be written from the charter revision that it says: there is none yet, or what it would change has changed since. undefined where it can, or says none. */
+/**
+ * Refuses a text if its stated charter revision does not exist yet, or if what it would change has changed since.
+ * Passes if no revision is stated.
+ */
 export function faultInBasis(
   { measure }: ProposedText,
   writtenAgainst: number | undefined,
@@ -17,7 +20,7 @@ export function faultInBasis(
   return moved && proposalRejections.NeedsRebase({ ...moved, writtenAgainst });
 }
 
-/** Why a new text has to say which charter revision it was written from; undefined where it does, or where there is nothing to be overwritten unread. */
+/** Refuses a text that states no charter revision although it would overwrite existing rules or a protocol. */
 export function faultInSilence(
   { measure }: ProposedText,
   writtenAgainst: number | undefined,
@@ -27,7 +30,10 @@ export function faultInSilence(
   return there && proposalRejections.CharterRevisionRequired({ revision: charter.revision, ...there });
 }
 
-/** What a text would change that says something already, and where that is read. A barrier goes by an id of its own: nobody lifts another one than they have read of. */
+/**
+ * The existing part of the charter that a measure would change, and the route for reading it. Barriers are left out,
+ * because an id always refers to the same barrier.
+ */
 function standingIn(
   charter: CharterInForce,
   measure: Measure,

@@ -1,4 +1,4 @@
-// What binds a material: the protocols in force that say something about it, and the barriers that keep it in.
+// Queries for the protocols and barriers that currently apply to a material.
 import { appliesTo, keepsIn, type BarrierScope, type Clause } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
@@ -6,17 +6,17 @@ import type { mandatesView } from '../sessions/mandates.view.ts';
 import type { SuspendedClause } from './protocol-status.tables.ts';
 import type { GovernanceTables } from './queries.ts';
 
-/** A protocol in force, with those of its clauses that are about the material. */
+/** A protocol in force, with only the clauses that cover the material. */
 export interface BindingProtocol {
   readonly protocol: string;
   readonly title: string;
-  /** The proposal whose vote enacted it, and when that was. */
+  /** The proposal that enacted it. */
   readonly proposal: string;
   readonly enactedAt: Instant;
-  /** When it ends by itself. */
+  /** The expiry date, if it has one. */
   readonly until: Instant | null;
   readonly clauses: readonly Clause[];
-  /** Clauses about it that are suspended for a time. */
+  /** The clauses that cover the material but are currently suspended. */
   readonly suspended: readonly Clause[];
 }
 
@@ -43,7 +43,7 @@ export function bindingOn(
 }
 
 export interface StandingBarrier {
-  /** Id of the proposal that raised it, or of the guardian's order. */
+  /** The id of the proposal or guardian's order that raised it. */
   readonly barrier: string;
   readonly title: string;
   readonly scope: BarrierScope;

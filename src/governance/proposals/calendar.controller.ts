@@ -1,4 +1,4 @@
-// The council's calendar: when what falls due, for everybody to subscribe to.
+// The council's public calendar of deadlines, which anyone can subscribe to.
 import { Controller, Get } from '@nestjs/common';
 import { communityShown, communityView, localeOf } from '#community';
 import type { Viewer } from '#kernel';

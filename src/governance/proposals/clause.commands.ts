@@ -1,4 +1,4 @@
-// Clauses as proposals state them.
+// Validation classes for the clauses in a proposal.
 import {
   ArrayMaxSize,
   ArrayMinSize,
@@ -35,7 +35,7 @@ import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 export const CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const MOST_LISTED = 500;
 
-/** One word that means all, or a list of 1 to 500 different entries. */
+/** Accepts either the keyword in `all` or a list of 1 to 500 distinct entries. */
 export function IsAllOrListOf(
   all: string,
   each: { readonly is: (text: unknown) => boolean; readonly schema: object; readonly words: string },
@@ -71,13 +71,13 @@ export const PARTIES = { is: isUuid, schema: { type: 'string', format: 'uuid' },
 
 const ID = { message: 'id must be lower-case letters, digits and hyphens, at most 64' };
 
-/** A list of PartyIds, none twice. */
+/** Accepts a list of distinct PartyIds. */
 export const IsParties = (): PropertyDecorator => (target, property) => {
   for (const decorator of [IsArray(), ArrayMaxSize(MOST_LISTED), ArrayUnique(), IsUUID(undefined, { each: true })])
     decorator(target, property);
 };
 
-/** What clauses of every kind say. */
+/** The fields that every kind of clause has. */
 class OnMaterials {
   @Doc('An id for the clause, unique within its protocol.')
   @Matches(CODE, ID)
@@ -117,7 +117,7 @@ export class StatedMass implements Quantity {
   readonly unit!: (typeof MASSES)[number];
 }
 
-/** A length of time from a minute to 366 days. */
+/** Accepts a duration from one minute to 366 days. */
 const IsLasting = (): PropertyDecorator => {
   const isLasting = (value: unknown): boolean => {
     const ms = msOfDuration((value ?? {}) as Duration);
@@ -132,7 +132,7 @@ const IsLasting = (): PropertyDecorator => {
   };
 };
 
-/** What a party and its declared affiliates may take together. */
+/** The most that a party and its declared affiliates may take between them. */
 export class StatedQuota implements Quota {
   @Doc('Id of a registered party.')
   @IsUUID()
@@ -318,7 +318,7 @@ export class BarrierResponseClause extends Restriction implements BarrierRespons
   readonly hands?: readonly Role[];
 }
 
-/** By kind. */
+/** The validation class for each kind of clause. */
 export const CLAUSES: Readonly<Record<ClauseKind, new () => object>> = {
   allocation: AllocationClause,
   'barrier-response': BarrierResponseClause,

@@ -1,4 +1,4 @@
-// What runs out: for each matter the next moment at which something happens by itself. What is decided and done has none, however much of it there is.
+// Countdowns: the next deadline of each proposal, protocol, barrier and rally. Anything that is finished has none.
 import { maySee, type Instant, type Viewer } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../sessions/mandates.view.ts';
@@ -25,10 +25,12 @@ export type RunsOut = (typeof RUNS_OUT)[number];
 export interface Clock {
   readonly what: RunsOut;
   readonly at: Instant;
-  /** ProposalId; of a protocol its code; of a barrier or rally its own id. */
+  /** The proposal's id, the protocol's code, or the id of the barrier or rally. */
   readonly about: string;
   readonly title: string;
-  /** Decided in an emergency: it ends then unless an ordinary vote ratifies this decision. */
+  /**
+   * The emergency decision behind it, if unratified. It ends at `at` unless an ordinary vote ratifies that decision.
+   */
   readonly unratified?: string;
 }
 
@@ -41,7 +43,7 @@ type Dated =
   | 'vetoUntil'
   | 'timelockedUntil';
 
-/** States in which a proposal waits for a moment, and for which: the first that is still to come. */
+/** The deadlines that apply in each state. The first one still in the future is shown. */
 const WAITS: Readonly<Partial<Record<ProposalState, readonly (readonly [Dated, RunsOut])[]>>> = {
   frozen: [['opensAt', 'vote-opens']],
   voting: [['closesAt', 'vote-closes']],
@@ -55,10 +57,13 @@ const WAITS: Readonly<Partial<Record<ProposalState, readonly (readonly [Dated, R
   ],
 };
 
-/** So many of each kind are looked at: the newest proposals of each state, the protocols that end first. */
+/** How many rows of each kind to read: the newest proposals in each state, and the protocols that expire soonest. */
 const MOST = 50;
 
-/** Proposals between their freeze and what comes of them, as far as the viewer may see them: few, however many were decided. */
+/**
+ * The proposals between freeze and enactment that the viewer may see. The list stays short however many have been
+ * decided.
+ */
 export function underWay(tables: GovernanceTables, viewer: Viewer): readonly ProposalRow[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   return Object.keys(WAITS).flatMap(
@@ -66,14 +71,14 @@ export function underWay(tables: GovernanceTables, viewer: Viewer): readonly Pro
   );
 }
 
-/** When a proposal's next deadline is, if it has one. */
+/** A proposal's next deadline, if it has one. */
 export function clockOf(row: ProposalRow, now: Instant): Clock | undefined {
   const waits = WAITS[row.state as ProposalState] ?? [['contestableUntil', 'contest-ends'] as const];
   const next = waits.find(([column]) => (row[column] ?? '') > now);
   return next && { what: next[1], at: row[next[0]] as Instant, about: row.key, title: row.title };
 }
 
-/** When protocols, barriers and rallies end by themselves. */
+/** The upcoming expiry times of protocols, barriers and rallies. */
 export function endings(
   { protocol }: GovernanceTables,
   { barrier, rally, decision }: MandateTables,
@@ -100,7 +105,7 @@ export function endings(
   ];
 }
 
-/** The emergency decision that a proposal would ratify, if that is what it is for. */
+/** The emergency decision that a proposal would ratify, if any. */
 export function ratifiedBy({ measure }: ProposalRow): string | undefined {
   const asked = measure as Measure;
   return asked.kind === 'ratify-emergency' ? asked.decision : undefined;

@@ -1,11 +1,11 @@
-// What calendars say of deadlines, in the languages that they are written in.
+// The calendar's wording for deadlines, in each language.
 import { languageOf, type NoticeLanguage, type Outcome } from '#community';
 import type { Instant } from '#kernel';
 import { PAPER_WORDS } from '../sessions/record.words.ts';
 
 type Said = readonly [summary: string, description: string];
 
-/** What falls due; each takes what there is to say of it beside its title. */
+/** The wording for each kind of deadline. Some take one detail to show besides the title. */
 interface Due {
   readonly opens: () => Said;
   readonly closes: (outcome?: string) => Said;
@@ -25,16 +25,16 @@ interface Due {
 }
 
 export interface Deadline {
-  /** Unique in the community, and the same however often it is moved. */
+  /** Unique in the community, and unchanged when the deadline moves. */
   readonly id: string;
   readonly at: Instant;
   readonly what: keyof Due;
   readonly title: string;
   readonly fact?: string;
   readonly isCalledOff?: boolean;
-  /** Of the page that tells more of it. */
+  /** The path of the page with the details. */
   readonly path: string;
-  /** Position of the last change of what it is about. */
+  /** The log position of the last change to its subject. */
   readonly since: number;
 }
 
@@ -156,7 +156,10 @@ const DUE: Readonly<Record<NoticeLanguage, Due>> = { en: ENGLISH, de: GERMAN, pt
 
 const BEGINNINGS: readonly (keyof Due)[] = ['opens', 'session', 'emergency'];
 
-/** Deadlines as entries of a calendar, in the community's language or else in English. `site`: where people reach the service. */
+/**
+ * Turns deadlines into calendar entries, in the community's language or else in English. `site` is the service's public
+ * URL.
+ */
 export function calendarEntries(
   deadlines: readonly Deadline[],
   { community, language }: { readonly community: string; readonly language: string },

@@ -9,10 +9,13 @@ import type { Extended } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
 import { wasExtended } from '../voting/vote.ts';
 
-/** Protocols that are looked at, and proposals of each state: the newest. */
+/** How many of the newest protocols, and of the newest proposals per state, to include. */
 const MOST = 200;
 
-/** What has no deadline yet, or none any more: what lapsed is never opened. However many of these there are, they keep no vote out of a calendar. */
+/**
+ * States that have no deadlines. They are skipped, so that any number of such proposals cannot crowd votes out of the
+ * calendar.
+ */
 const UNDATED: readonly ProposalState[] = [
   'draft',
   'submitted',
@@ -24,7 +27,7 @@ const UNDATED: readonly ProposalState[] = [
 ];
 const DATED = PROPOSAL_STATES.filter((state) => !UNDATED.includes(state));
 
-/** When a swing of the outcome extends the vote at the latest; undefined where none does any more. */
+/** The closing time if a late swing extends the vote; undefined if that can no longer happen. */
 function latestClose({ closesAt, swingFrom, extended, state }: ProposalRow): Instant | undefined {
   if (
     closesAt === null ||
@@ -51,7 +54,7 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
     outcome,
     state,
   } = row;
-  // What was superseded before its vote is never opened.
+  // A proposal superseded before its vote is never put to the vote.
   if (opensAt === null || closesAt === null || (state === 'superseded' && outcome === null)) return [];
   const vote = presentVote(row);
   const deadline = (what: Deadline['what'], at: Instant | null, fact?: string | null): Deadline[] =>
@@ -70,7 +73,7 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
   ];
 }
 
-/** Deadlines that the viewer may see: of proposals, and when protocols end by themselves. */
+/** The proposal deadlines and protocol expiry dates that the viewer may see. */
 export function deadlinesFor(tables: GovernanceTables, viewer: Viewer): Deadline[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   const proposals = DATED.flatMap((state) =>
@@ -97,7 +100,7 @@ export function deadlinesFor(tables: GovernanceTables, viewer: Viewer): Deadline
   ];
 }
 
-/** Until when somebody's ballots are awaited. */
+/** The closing times of the votes in which this voter has yet to vote. */
 export function ballotDeadlines(tables: GovernanceTables, voter: string, admissions: readonly Admission[]): Deadline[] {
   return ballotsAwaited(tables, voter, admissions).flatMap(({ proposal, title, closesAt }): Deadline[] => {
     const row = tables.proposal.get(proposal);

@@ -1,4 +1,4 @@
-// From draft to freeze: who may bring a proposal in, and who admits it.
+// Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, isInForce, isMember } from '#community';
 import { faultInBasis, faultInSilence } from './basis.ts';
@@ -26,7 +26,7 @@ export interface DeliberationContext extends NamedInText, FreezeContext {}
 
 type Context = DeliberationContext & Act;
 
-/** The text as plain data. */
+/** Converts a command's text into plain, canonical data. */
 export function textOf({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
   const about = {
     ...(topic === undefined ? {} : { topic }),
@@ -44,7 +44,7 @@ export function textOf({ title, prose, measure, topic, requires = [], privacy }:
 }
 
 function singleTextOf({ title, prose, measure }: Omit<StatedOption, 'option'>): ProposedText<SingleMeasure> {
-  // What is not said is not there.
+  // The JSON round trip drops undefined fields.
   const said = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
   return {
     title,

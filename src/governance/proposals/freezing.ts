@@ -1,4 +1,4 @@
-// The freeze: who may call a vote, and the terms that it fixes.
+// Freezes a proposal: checks who may call the vote, and fixes the vote's terms.
 import {
   accept,
   after,
@@ -52,10 +52,13 @@ import { inPhase, proposalRejections } from './rejections.ts';
 import { faultInRequirements, type Required } from './requirements.ts';
 import { endsBy } from './text-faults.ts';
 
-/** How much later a vote may open than the rules ask for, and how much longer it may last: nobody buries a text by freezing it for years. */
+/**
+ * How far reading and voting may each exceed the charter's minimum. The limit stops anyone from burying a proposal by
+ * freezing it for years.
+ */
 const LEEWAY = { days: 30 };
 
-/** Any RFC 3339 instant in the form that sorts by time. */
+/** Normalises an RFC 3339 timestamp to the form that sorts chronologically. */
 export const canonical = (instant: string): Instant => instantOf(msOf(instant));
 
 export interface FreezeContext {
@@ -63,13 +66,13 @@ export interface FreezeContext {
   readonly membership: Membership;
   /** The proposals that the text requires. */
   readonly required?: Required;
-  /** For whom ballots can be sealed. */
+  /** The keys available for a sealed vote. */
   readonly sealers?: Sealers;
-  /** Whether members are being entered from a register. */
+  /** Shows whether an import of members from a register is under way. */
   readonly register?: Register;
-  /** What was objected to the roll. */
+  /** The objections to the roll. */
   readonly objections?: Objections;
-  /** Who acts for the parties that its measure is about. */
+  /** The representatives of the parties that the measure is about. */
   readonly representatives?: readonly string[];
 }
 
@@ -92,30 +95,30 @@ export interface TermsAsked {
   readonly present: PresentProposal;
   readonly rules: Rules;
   readonly privacy: Privacy;
-  /** How far the person who freezes it may go beyond the charter's times. */
+  /** How far the person freezing the proposal may exceed the charter's reading and voting times. */
   readonly leeway: Duration;
 }
 
-/** When the time begins in which a swing is late, and until when it extends the vote. */
+/** The late-swing window. If the outcome changes after `from`, the vote is extended to `until`. */
 export function lateSwingOf({ n, d }: Fraction, opens: Instant, closes: Instant): Frozen['lateSwing'] {
   const window = Math.floor(((msOf(closes) - msOf(opens)) * n) / d);
   return window === 0 ? undefined : { from: instantOf(msOf(closes) - window), until: instantOf(msOf(closes) + window) };
 }
 
-/** What of delegation holds for a vote on a text; undefined where the charter allows none. */
+/** The delegation rules for a vote on this text; undefined if the charter does not allow delegation. */
 function delegationFor({ topic }: ProposedText, { delegation }: Rules): FrozenDelegation | undefined {
   if (!delegation?.allowed) return undefined;
   const { cap } = delegation;
   return { ...(topic === undefined ? {} : { topic }), ...(cap === undefined ? {} : { cap }) };
 }
 
-/** How rankings are counted. */
+/** The tie-breaking setting for counting ranked ballots. Only elections have one. */
 export const rankingIn = (measure: Measure): Pick<Frozen, 'equalLinks'> =>
   isElection(measure) ? { equalLinks: 'less-opposed' } : {};
 
 /**
- * Outages that extend a vote, where any do: those longer than the charter bears, or than half of a short vote.
- * None is told of in so short a vote that no outage in it could be long enough to count.
+ * How long an outage must be to extend the vote: the charter's limit, or half the vote if that is shorter. Empty if the
+ * charter sets no limit, or the vote is too short for an outage to be detected.
  */
 export function outageIn({ outage }: Rules, opensAt: Instant, closesAt: Instant): Pick<Frozen, 'outage'> {
   const ruled = msOfDuration(outage ?? {});
@@ -125,7 +128,10 @@ export function outageIn({ outage }: Rules, opensAt: Instant, closesAt: Instant)
   return { outage: ruled <= half ? outage : { seconds: half / 1_000 } };
 }
 
-/** The terms of a vote by ballot, online or on paper. */
+/**
+ * Works out the terms of a vote by ballot, online or on paper. Returns a rejection if the dates or trustees are not
+ * allowed.
+ */
 export function ballotTerms(
   command: FreezeProposal,
   { present, rules, privacy, leeway }: TermsAsked,
@@ -158,11 +164,14 @@ export function ballotTerms(
   };
 }
 
-/** When the result is certain to be known. */
+/** The latest time by which the result will be known. */
 const countedBy = ({ closesAt, lateSwing, canvass = {}, sealing }: VotingTerms): Instant =>
   after(after(lateSwing?.until ?? closesAt, canvass), sealing && isForTrustees(sealing) ? sealing.release : {});
 
-/** When a measure is sure to be in force if it passes an open vote that is called now, with the charter's own times. */
+/**
+ * When a measure would be in force if an open vote were called now and passed, allowing for the charter's usual
+ * periods.
+ */
 export function inForceBy(measure: Measure, rules: Rules, now: Instant): Instant {
   const opensAt = after(now, rules.reading);
   const closesAt = after(opensAt, rules.voting);
@@ -170,7 +179,7 @@ export function inForceBy(measure: Measure, rules: Rules, now: Instant): Instant
   return earliestEnactment(countedBy({ opensAt, closesAt, ...times }), aftermathFor(measure, rules));
 }
 
-/** Freezes the text that was read, however it will be voted on. */
+/** Freezes the revision that the actor read. `termsFor` supplies the terms for the method of voting. */
 export function freeze(
   read: { readonly textRevision: number },
   state: Proposal,
@@ -193,7 +202,7 @@ export function freeze(
     const objected = isObjectedTo ? objectionsBarring(objections, now) : undefined;
     if (objected) return refuse(objected);
     const corrections = isObjectedTo ? correctionsIn(objections) : undefined;
-    // Who was admitted since the roll was laid open nobody could object to.
+    // Members admitted since the roll was opened are left off it, because nobody could object to them.
     const waits = isObjectedTo && msOfDuration(lainOpen(objections, now)) > msOfDuration(rules.membershipBeforeFreeze);
     const privacy = privacyOf(text, rules);
     if (!privacy) return refuse(notAllowed(text, rules));
@@ -201,7 +210,7 @@ export function freeze(
     if (requirement) return refuse(requirement);
     const moved = movedSince(charter, text.measure, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
-    // Who freezes it as its proposer alone has the charter's own times, and no others.
+    // Only an impartial steward may go beyond the charter's times.
     const leeway = holdsRole(membership, 'steward') && !isOwnCase ? LEEWAY : {};
     const terms = termsFor({ present, rules, privacy, leeway });
     if (terms instanceof Rejection) return refuse(terms);

@@ -1,11 +1,12 @@
-// The machine: every state of a proposal, and where each event leads from it. The fold moves by this table and by nothing else.
+// The proposal's state machine: every state, and where each event leads from it. The fold changes state only by this
+// table.
 import type { ProposalEvent } from './proposal.events.ts';
 
 type Moves = { readonly [Type in ProposalEvent['type']]?: ProposalState | readonly ProposalState[] };
 
 /**
- * What is not here does not happen: an event that a state does not list leaves it as it is. Of several states, in brackets, what the event says decides.
- * A state without any is an end.
+ * An event that is not listed for a state is ignored. Where several states are listed, the event's data picks one. A
+ * state with no events is final.
  */
 export const MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
   absent: { ProposalDrafted: 'draft' },
@@ -85,7 +86,7 @@ export const MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
   enacted: { ProposalAnnulled: 'annulled' },
   'enactment-failed': {},
   'veto-upheld': { ProposalContestable: 'veto-upheld', ProposalAnnulled: 'annulled' },
-  // Whether a veto stands is voted on anew.
+  // An annulled override vote is held again.
   annulled: { OverrideVotingOpened: 'override-voting' },
   expired: {},
   superseded: {},
@@ -93,7 +94,7 @@ export const MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
   withdrawn: {},
 };
 
-/** States that an event of this type can lead to from a state; none where the machine has no such move. */
+/** The states that an event can lead to from `state`. Empty if the machine has no such transition. */
 export const movesFrom = (state: 'absent' | ProposalState, type: ProposalEvent['type']): readonly ProposalState[] =>
   [MACHINE[state][type] ?? []].flat();
 

@@ -1,4 +1,4 @@
-// What a proposal would do, as commands state it: a class for each kind of measure.
+// Validation classes for measures (what a proposal would do), one for each kind.
 import { Equals, IsIn, IsUUID, Matches, MaxLength } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '#community';
 import { StatedRules } from '#community/shared-commands';
@@ -8,7 +8,7 @@ import { CLAUSES, CODE } from './clause.commands.ts';
 
 export const PROTOCOL = { message: 'protocol must be lower-case letters, digits and hyphens, at most 64' };
 
-/** Of a text that was another community's before. */
+/** The source of a text adopted from another community. */
 export class StatedOrigin implements ProtocolOrigin {
   @Doc('The name or web address of the original community.')
   @IsText(200)
@@ -176,7 +176,7 @@ export class Resolution {
   readonly kind!: 'resolution';
 }
 
-/** What can be done by itself, and as one of several options. */
+/** The measures that can be proposed alone, or as one option in an election. */
 export const SINGLE_MEASURES = {
   'repeal-protocol': RepealProtocol,
   'change-rules': ChangeRules,

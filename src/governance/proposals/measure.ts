@@ -1,4 +1,5 @@
-// A measure: what a proposal would do. Typed, so that enactment does what it says.
+// A measure is what a proposal would do. It is structured data, so that the service can enact exactly what was voted
+// on.
 import {
   changed,
   DECISION_CLASSES,
@@ -23,9 +24,9 @@ import {
 } from '#community';
 import type { Instant } from '#kernel';
 
-/** What can be done by itself, and as one of several options. */
+/** A measure that can be proposed alone, or as one option in an election. */
 export type SingleMeasure =
-  /** Puts a protocol in force, or its new text in the place of the one in force; `until`: when it ends by itself. */
+  /** Enacts a protocol, or replaces its current text. `until` is its expiry date. */
   | {
       readonly kind: 'adopt-protocol';
       readonly protocol: string;
@@ -35,12 +36,12 @@ export type SingleMeasure =
     }
   | { readonly kind: 'repeal-protocol'; readonly protocol: string }
   | { readonly kind: 'change-rules'; readonly rules: RulesChange }
-  /** Gives a role to a member, until it is recalled or laid down or its term ends; or takes it back; or ends the membership. */
+  /** Grants a member a role, recalls a role, or expels a member. */
   | OrderOnPerson
-  /** Enters a party into the books, as an ally, or with no place there any more. */
+  /** Registers a party, makes it an ally, or expels it. */
   | Omit<Extract<OrderOnParty, { kind: 'register-party' }>, 'party'>
   | Exclude<OrderOnParty, { kind: 'register-party' }>
-  /** Keeps goods in the community's hands for a time. */
+  /** Temporarily stops materials from leaving the community. */
   | {
       readonly kind: 'raise-barrier';
       readonly scope: BarrierScope;
@@ -48,27 +49,27 @@ export type SingleMeasure =
       readonly reasons: string;
       readonly until: Instant;
     }
-  /** `barrier`: id of the proposal that raised it, or of the order. */
+  /** `barrier` is the id of the proposal or guardian's order that raised it. */
   | { readonly kind: 'lift-barrier'; readonly barrier: string }
   /** Puts an incident's hold back in force for 72 hours from the enactment. */
   | { readonly kind: 'repeat-hold'; readonly hold: string }
-  /** Calls people together. */
+  /** Calls a rally. */
   | { readonly kind: 'mandate-rally'; readonly purpose: string; readonly place: string; readonly until: Instant }
-  /** Lets a guardian’s suspension of a clause stand until then. */
+  /** Extends a guardian's suspension of a clause to `until`. */
   | { readonly kind: 'ratify-suspension'; readonly protocol: string; readonly clause: string; readonly until: Instant }
-  /** Lets stand what an emergency session has decided, or a guardian ordered; `decision`: id of the proposal that it passed, or of the order. */
+  /** Ratifies an emergency session's decision or a guardian's order. `decision` is the id of that proposal or order. */
   | { readonly kind: 'ratify-emergency'; readonly decision: string }
-  /** Words only. */
+  /** A statement, with nothing to enforce. */
   | { readonly kind: 'resolution' };
 
 export const ELECTION_METHODS = ['approval', 'ranked'] as const;
 export type ElectionMethod = (typeof ELECTION_METHODS)[number];
 
-/** What becomes of options that are equally good: one is drawn by lot, or nothing changes and it is told as `Tied`. */
+/** How a tie is broken: by a random draw (`lot`), or not at all, with the outcome `Tied` (`status-quo`). */
 export const ELECTION_TIES = ['lot', 'status-quo'] as const;
 export type ElectionTie = (typeof ELECTION_TIES)[number];
 
-/** One way out of several. */
+/** An election between several options. */
 export interface ChooseOne {
   readonly kind: 'choose-one';
   readonly method: ElectionMethod;
@@ -77,7 +78,7 @@ export interface ChooseOne {
 }
 
 export interface Option extends ProposedText<SingleMeasure> {
-  /** Code of the option on ballots. */
+  /** The option's code on ballots. */
   readonly option: string;
 }
 
@@ -103,20 +104,20 @@ export const MEASURE_KINDS = Object.keys({
   'choose-one': true,
 } satisfies Record<Measure['kind'], true>) as readonly Measure['kind'][];
 
-/** What people vote on: the words, and what they do. */
+/** What people vote on: the wording and the measure. */
 export interface ProposedText<M extends Measure = Measure> {
   readonly title: string;
   readonly prose: string;
   readonly measure: M;
-  /** Code of the charter, which delegations go by. */
+  /** One of the charter's topics. It determines which delegations apply. */
   readonly topic?: string;
-  /** Proposals that have to be enacted before it; absent: none. */
+  /** The proposals that must be enacted first, if any. */
   readonly requires?: readonly string[];
-  /** What its vote is to be; absent: as private as such votes usually are. */
+  /** The requested ballot privacy. Defaults to the charter's setting for this kind of vote. */
   readonly privacy?: Privacy;
 }
 
-/** The text alone, of what says more: what its hash is over. */
+/** Picks just the text's fields out of a larger object. The text's hash covers exactly these. */
 export const textIn = ({ title, prose, measure, topic, requires, privacy }: ProposedText): ProposedText => ({
   title,
   prose,
@@ -128,11 +129,14 @@ export const textIn = ({ title, prose, measure, topic, requires, privacy }: Prop
 
 export const isElection = (measure: Measure): measure is ChooseOne => measure.kind === 'choose-one';
 
-/** What a measure can come to: itself, or any one of its options. */
+/** The single measures that could be enacted: the measure itself, or each option of an election. */
 export const waysOf = (measure: Measure): readonly SingleMeasure[] =>
   isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
 
-/** What was decided: the text, or of several options the elected one. @throws Error an option that is not there */
+/**
+ * The text to enact: the proposal's own, or the elected option's.
+ * @throws Error if `elected` is not one of the options
+ */
 export function decidedIn(
   { title, prose, measure }: ProposedText,
   elected: string | undefined,
@@ -144,16 +148,16 @@ export function decidedIn(
 }
 
 /**
- * The kind fixes the class; of several options the strictest class is the class of all. Who was elected by a majority can be recalled by
- * one: a recall that asked for more would keep in office whom most no longer want there. A membership is taken by as many as change the rules
- * (two thirds: Robert's Rules of Order, section 63).
+ * The decision class follows from the kind of measure; an election takes the strictest class among its options. A
+ * recall needs only the majority that elected someone, or they could stay in office against most members' wishes. An
+ * expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
   waysOf(measure).some(({ kind }) => kind === 'change-rules' || kind === 'expel-member') ? 'charter' : 'ordinary';
 
 /**
- * Whatever the rules say by class of what a measure is held to: where it changes them, by the old and by the new ones. Class charter is held to both classes, as
- * the strictest asks at least what the other does.
+ * Collects a per-class setting from every set of rules that applies to a measure. A rule change must meet both the old
+ * and the new rules. A charter measure must also meet the ordinary class's settings.
  */
 export function saidFor<T>(measure: Measure, rules: Rules, said: (rules: Rules, of: DecisionClass) => T): readonly T[] {
   const of = decisionClassOf(measure);
@@ -164,7 +168,7 @@ export function saidFor<T>(measure: Measure, rules: Rules, said: (rules: Rules, 
   return all.flatMap((one) => (of === 'charter' ? DECISION_CLASSES : [of]).map((each) => said(one, each)));
 }
 
-/** The rule that a measure is decided under: the strictest of those that it is held to. */
+/** The decision rule for a measure: the strictest of those that apply to it. */
 export const ruleFor = (measure: Measure, rules: Rules): DecisionRule =>
   saidFor(measure, rules, ({ decision }, of) => decision[of]).reduce(stricterOf);
 
@@ -175,7 +179,7 @@ export function touchedBy(measure: SingleMeasure): Touched | undefined {
   return measure.kind === 'change-rules' ? 'rules' : undefined;
 }
 
-/** Persons whom a measure is about, each once. */
+/** The people whom a measure is about, without duplicates. */
 export const personsConcernedBy = (measure: Measure): readonly string[] => [
   ...new Set(waysOf(measure).flatMap((way) => ('person' in way ? way.person : []))),
 ];
@@ -185,11 +189,13 @@ export const partiesConcernedBy = (measure: Measure): readonly string[] => [
   ...new Set(waysOf(measure).flatMap((way) => ('party' in way ? way.party : []))),
 ];
 
-/** Whether a measure is somebody's own case, who neither admits nor freezes nor vetoes it then. `representatives`: who acts for the parties that it is about. */
+/**
+ * Whether a measure is about this person or a party that they represent. If so, they may not admit, freeze or veto it.
+ */
 export const concerns = (measure: Measure, person: string, representatives: readonly string[]): boolean =>
   [...personsConcernedBy(measure), ...representatives].includes(person);
 
-/** What the enforced parts of a measure name: PartyIds, and codes of materials. */
+/** The PartyIds and material codes named in a measure's clauses or barrier scope. */
 export function namedBy(measure: Measure): {
   readonly parties: readonly string[];
   readonly materials: readonly string[];
@@ -209,10 +215,13 @@ export function namedBy(measure: Measure): {
   return { parties: [...parties], materials: [...materials] };
 }
 
-/** What is not said to be all. */
+/** The listed entries, or none if the value is a keyword such as `all`. */
 const listedIn = (some: readonly string[] | string): readonly string[] => (typeof some === 'string' ? [] : some);
 
-/** What a measure is about, in words: its kind, the parts of the charter that it can change, the roles, and whom, where these are not the options. */
+/**
+ * A string that identifies a measure's subject: its kind, the charter parts and roles it affects, and (except in an
+ * election) the people and parties it is about.
+ */
 export const matterOf = (measure: Measure): string =>
   [
     measure.kind,
@@ -224,7 +233,10 @@ export const matterOf = (measure: Measure): string =>
     ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
   ].join(', ');
 
-/** What a measure can change, where that has moved since a charter revision, and the revision it moved to; of several parts the one that moved last. */
+/**
+ * Finds a part of the charter that the measure would change and that has itself changed since `revision`. Returns the
+ * most recently changed one.
+ */
 export function movedSince(
   charter: Charter,
   measure: Measure,
@@ -232,7 +244,7 @@ export function movedSince(
 ): { readonly touched: Touched; readonly movedTo: number } | undefined {
   const moved = waysOf(measure).flatMap((way) => {
     const touched = touchedBy(way);
-    // What a protocol said that has ended by itself is overwritten by nobody.
+    // Adopting a protocol that has since expired overwrites nothing, so it is no conflict.
     const ended = way.kind === 'adopt-protocol' && touched !== undefined && lastMoverOf(charter, touched) === undefined;
     const movedTo = touched === undefined || ended ? 0 : lastMoved(charter, touched);
     return touched !== undefined && movedTo > revision ? { touched, movedTo } : [];

@@ -1,4 +1,5 @@
-// Overtaken: what another vote has done to the part of the charter that a frozen text would change. Nothing is overwritten in silence.
+// Detects when another vote has changed the part of the charter that a frozen text would change, so that nothing is
+// silently overwritten.
 import {
   changed,
   clausesMovedSince,
@@ -13,7 +14,7 @@ import { contentHash, type Instant } from '#kernel';
 import { movedSince, type ProposedText, type SingleMeasure } from './measure.ts';
 import type { PresentProposal } from './proposal.ts';
 
-/** Whether nothing is left to be done of a measure whose part of the charter has moved: it says so already, or there is nothing to take away any more. */
+/** Whether a measure has nothing left to do: the charter already says the same, or what it would remove is gone. */
 function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: CharterInForce, now: Instant): boolean {
   switch (measure.kind) {
     case 'adopt-protocol': {
@@ -36,17 +37,17 @@ function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: C
 }
 
 export interface Overtaken {
-  /** The part of the charter that has moved since the freeze, and the revision it moved to. */
+  /** The part of the charter that changed after the freeze, and the revision at which it changed. */
   readonly touched: Touched;
   readonly movedTo: number;
-  /** Nothing is left to be done; `by`: the proposal that did it. */
+  /** Set if the measure has nothing left to do. `by` is the proposal that superseded it. */
   readonly superseded?: true;
   readonly by?: string;
-  /** Where something is: clauses in force that say something else since. */
+  /** If it is not superseded, the clauses in force that have changed since the freeze. */
   readonly clauses?: readonly string[];
 }
 
-/** undefined where what a text touches is as it was when it was frozen. */
+/** Describes how the charter changed under a frozen text; undefined if the part that it affects is unchanged. */
 export function overtakenBy(
   state: CharterInForce,
   text: ProposedText<SingleMeasure>,

@@ -1,4 +1,4 @@
-// What an answer says about the things that the caller may do with a proposal.
+// The response schema for the actions that the caller may take on a proposal.
 import { objectOf } from '#http';
 import type { PossibleWithProposal } from './possible.ts';
 

@@ -1,4 +1,4 @@
-// What somebody can do with a proposal as it stands: which forms make sense for them. Whether it is done, the decisions alone say.
+// Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
 import type { Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
 import { isOvertaken } from './charter-changes.rows.ts';
@@ -9,19 +9,19 @@ import { REVISABLE } from './revising.ts';
 import { SPONSORABLE } from '../deliberation/sponsoring.ts';
 
 export interface PossibleWithProposal {
-  /** Cast a ballot on a screen, or another one in its place. */
+  /** Cast or replace an online ballot. */
   readonly vote: boolean;
-  /** The ballot that there is, and why there can be none. */
+  /** The viewer's ballot, or the reason they have none. */
   readonly ballot: OwnBallot | undefined;
   readonly comment: boolean;
   readonly submit: boolean;
-  /** Write other words for it. */
+  /** Change its text. */
   readonly revise: boolean;
-  /** Suggest other words for somebody else's. */
+  /** Suggest an amendment to someone else's proposal. */
   readonly amend: boolean;
-  /** Write it anew, as what it would change has changed. */
+  /** Rewrite it against the current charter. */
   readonly rebase: boolean;
-  /** Support it, so that it needs no steward. */
+  /** Sponsor it, so that it can be admitted without a steward. */
   readonly sponsor: boolean;
   readonly withdraw: boolean;
   readonly admit: boolean;
@@ -42,7 +42,7 @@ const NOTHING: PossibleWithProposal = {
   freeze: false,
 };
 
-/** States in which a proposal is still talked about. */
+/** The states in which no comment form is offered. */
 const OVER = ['withdrawn', 'lapsed', 'expired', 'superseded', 'inadmissible'];
 
 export function possibleWithProposal(

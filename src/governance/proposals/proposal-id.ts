@@ -1,7 +1,6 @@
-// Events of whatever stream that are about one proposal, as processes and views tell them apart.
+// Reads the proposal's id from any event about a proposal, for processes and views.
 export interface AboutProposal {
   readonly data: { readonly proposal: string };
 }
 
-/** ProposalId. */
 export const proposalIdOf = ({ data }: AboutProposal): string => data.proposal;

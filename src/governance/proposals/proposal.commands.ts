@@ -1,4 +1,4 @@
-// Commands on proposals. Those without a route are owed by processes.
+// Commands for proposals. Processes send those that have no route.
 import {
   ArrayMaxSize,
   ArrayMinSize,
@@ -19,7 +19,7 @@ import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.command
 import { ELECTION_METHODS, ELECTION_TIES, type ElectionMethod, type ElectionTie } from './measure.ts';
 import { Doc, IsInstant, IsText, ListOf, OneOf, Optional } from '#validation';
 
-/** What stands on ballots beside options. */
+/** Words with a special meaning on ballots, which cannot be option codes. */
 const RESERVED = [...CHOICES, NONE, STATUS_QUO];
 const OPTION = new RegExp(`^(?!(?:${RESERVED.join('|')})$)[a-z0-9][a-z0-9-]{0,63}$`);
 
@@ -65,7 +65,7 @@ export class ChooseOne {
   readonly options!: readonly StatedOption[];
 }
 
-/** What people are to agree to, and what is done then. */
+/** A proposal's wording, with the measure that is enacted if it passes. */
 export class StatedText extends Words {
   @Optional()
   @Matches(CODE, { message: 'topic must be lower-case letters, digits and hyphens, at most 64' })
@@ -89,7 +89,7 @@ export class StatedText extends Words {
   readonly measure!: StatedMeasure | ChooseOne;
 }
 
-/** A text that its proposer has written. */
+/** A proposer's text, with the charter revision that it is based on. */
 class WrittenText extends StatedText {
   @Doc(
     'The `charterRevision` of the community or protocol when you copied the text. ' +
@@ -106,13 +106,13 @@ class WrittenText extends StatedText {
 
 export class DraftProposal extends WrittenText {}
 
-/** The text written anew, before it is frozen. */
+/** Replaces the text before the freeze. */
 export class ReviseProposal extends WrittenText {
   @IsUUID()
   readonly proposal!: string;
 }
 
-/** The text written anew, against the charter as it is now. */
+/** Rewrites the text against the current charter. */
 export class RebaseProposal extends WrittenText {
   @IsUUID()
   readonly proposal!: string;
@@ -125,7 +125,7 @@ export class OnProposal {
 
 export class SubmitProposal extends OnProposal {}
 
-/** On the text of a proposal, which its proposer may have changed since it was read. */
+/** A command that names the revision its sender read, in case the proposer has changed the text since. */
 export class OnText extends OnProposal {
   @Doc('The proposal’s `textRevision` that you read. If the text has changed since, you get `TextChanged`.')
   @IsInt()
@@ -142,7 +142,7 @@ export class FindInadmissible extends OnText {
   readonly reason!: string;
 }
 
-/** Owed when enough members sponsor a proposal. */
+/** Sent by a process when enough members sponsor a proposal. */
 export class AdmitSponsored extends OnProposal {}
 
 export class SponsorProposal extends OnText {}
@@ -183,7 +183,7 @@ export class FreezeProposal extends OnText {
   readonly threshold?: number;
 }
 
-/** Owed when a draft, or what needs a new text, was left alone for too long. */
+/** Sent by a process when an unadmitted proposal, or one that needs a rebase, has been inactive for too long. */
 export class EndUnpursued extends OnProposal {}
 
 export class SealRoll extends OnProposal {}
@@ -192,7 +192,7 @@ export class OpenVoting extends OnProposal {}
 
 export class ClosePolls extends OnProposal {}
 
-/** By a steward, once everybody has voted. */
+/** Sent by a steward once everyone has voted. */
 export class CloseEarly extends OnProposal {}
 
 export class CloseVoting extends OnProposal {}
@@ -201,16 +201,16 @@ export class CertifyProposal extends OnProposal {}
 
 export class EnactMeasure extends OnProposal {}
 
-/** Owed when the vote of an emergency session is annulled. */
+/** Sent by a process when an emergency session's vote is annulled. */
 export class UndoDecision extends OnProposal {}
 
-/** Owed when the charter has ordered something about a party. */
+/** Sent by a process to carry out a vote's order on a party. */
 export class CarryOutOnParty extends OnProposal {
   @IsUUID()
   readonly party!: string;
 }
 
-/** Owed when the charter has ordered something about a person. */
+/** Sent by a process to carry out a vote's order on a person. */
 export class CarryOutOnPerson extends OnProposal {
   @IsUUID()
   readonly person!: string;
@@ -221,10 +221,10 @@ export class EndProtocol {
   readonly protocol!: string;
 }
 
-/** Owed some time before a protocol ends by itself. */
+/** Sent by a process ahead of a protocol's expiry. */
 export class AnnounceSunset extends EndProtocol {}
 
-/** Drafts the text that is in force once more, for another time. */
+/** Drafts a proposal to adopt the protocol's current text for another term. */
 export class RenewProtocol {
   @Matches(CODE, PROTOCOL)
   readonly protocol!: string;

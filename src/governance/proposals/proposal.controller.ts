@@ -1,4 +1,4 @@
-// Routes of proposals, from the draft to the freeze, and the board of all of them.
+// Routes for taking a proposal from draft to freeze, and for reading proposals.
 import { Controller, Get, Post } from '@nestjs/common';
 import { admissionsOf, communityView, listing } from '#community';
 import type { Viewer } from '#kernel';
@@ -180,11 +180,11 @@ export class ProposalController {
       momentOf(at, this.log, this.clock),
     );
     const named = await this.names.adding(position, viewer, NAMED);
-    // Visitors can do nothing, whatever the time.
+    // A visitor has no actions, so the response does not depend on the time.
     return (viewer.person === undefined ? answer : timedAnswer)(position, { ...named(shownTo(viewer, row)), may });
   }
 
-  /** Members find names in generated titles. */
+  /** Reads the protocol status view, filling in the names in generated titles if the viewer is a member. */
   private async readFor(viewer: Viewer, at: Reading) {
     const { position, tables } = await this.views.read(protocolStatus, at);
     const named = await this.names.adding(position, viewer, ['person']);

@@ -1,12 +1,12 @@
-// The events of a proposal's way from draft to enactment. Its stream carries phases only, so that ballots, which are guarded on it, stay
-// undisturbed.
+// The events of a proposal from draft to enactment. Its stream holds only phase changes, because every ballot guards on
+// it and other events would force retries.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Clause, DecisionRule, Outcome, Touched, VetoGround } from '#community';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { ProposedText } from './measure.ts';
 import type { Frozen, Missed, Extension, Certificate } from '../voting/certificate.ts';
 
-/** One guardian's act. */
+/** One guardian's veto. */
 export interface Veto {
   readonly guardian: string;
   readonly ground: VetoGround;
@@ -19,37 +19,42 @@ export type ProposalEvent =
       ProposedText & {
         readonly proposal: string;
         readonly proposer: string;
-        /** Revision of the charter that the text was written against. */
+        /** The charter revision that the text is based on. */
         readonly writtenAgainst: number;
-        /** The proposal by which the text that it takes over is in force. */
+        /** For a renewal, the proposal that enacted the text being renewed. */
         readonly renews?: string;
       }
     >
-  /** The text written anew before its freeze, as its revision `textRevision` (1 is the draft, and a rebase is one more). */
+  /**
+   * The text was revised before the freeze. `textRevision` is 1 for the draft, and rises with each revision or rebase.
+   */
   | Event<
       'ProposalRevised',
       ProposedText & {
         readonly proposal: string;
         readonly textRevision: number;
         readonly writtenAgainst: number;
-        /** Whether it had come before the public. */
+        /** Whether the proposal had been admitted, and so is public. */
         readonly admitted: boolean;
-        /** The amendment that it is, and whose. */
+        /** The accepted amendment that this revision came from, and its author. */
         readonly amendment?: { readonly amendment: string; readonly author: string };
       }
     >
   | Event<'ProposalSubmitted', { readonly proposal: string }>
-  /** By a steward, or by the service because so many members sponsor it. */
+  /** Admitted by a steward, or by the service because enough members sponsor it. */
   | Event<'ProposalAdmitted', { readonly proposal: string; readonly by: string; readonly sponsors?: number }>
   | Event<'ProposalFoundInadmissible', { readonly proposal: string; readonly by: string; readonly reason: string }>
-  /** `admitted`: whether it had come before the public. `because`: by the service, as its proposer is no member any more. */
+  /**
+   * `admitted` says whether the proposal was public. `because` is set if the service withdrew it after its proposer
+   * left.
+   */
   | Event<
       'ProposalWithdrawn',
       { readonly proposal: string; readonly admitted: boolean; readonly because?: 'proposer-gone' }
     >
-  /** `proposer`: who looks after it from here on, as the one `before` is no member any more. */
+  /** `proposer` takes over from `before`, who is no longer a member. */
   | Event<'ProposalTakenOver', { readonly proposal: string; readonly proposer: string; readonly before: string }>
-  /** What upheld objections change of the roll that the freeze right after it fixes. */
+  /** The changes to the roll from upheld objections. Recorded just before the freeze. */
   | Event<'RollCorrected', RollCorrections & { readonly proposal: string }>
   | Event<'ProposalFrozen', Frozen & { readonly proposal: string }>
   | Event<
@@ -61,21 +66,25 @@ export type ProposalEvent =
         readonly opensAt: Instant;
         /** A show of hands decides, so no vote is opened. */
         readonly byHands?: true;
-        /** In an emergency: all who could vote ordinarily. */ readonly eligible?: number;
+        /** In an emergency vote, the number of people who could vote in an ordinary one. */ readonly eligible?: number;
       }
     >
-  /** `watched`: signs of the service's life are recorded while it is open. */
+  /** `watched` means that the service records heartbeats while the vote is open, to detect outages. */
   | Event<'VotingOpened', { readonly proposal: string; readonly closesAt: Instant; readonly watched?: true }>
   | Event<
       'ProposalLapsed',
       { readonly proposal: string; readonly reason: 'EmptyRoll' | 'NotOpenedInTime' | 'NotRebasedInTime' }
     >
-  /** Nobody has taken it further, or what it waited for has not come about. */
+  /** The proposal was inactive for too long, or the proposals it requires were not enacted in time. */
   | Event<
       'ProposalExpired',
       { readonly proposal: string; readonly reason: 'NotPursued' | 'NotEnactedInTime'; readonly admitted: boolean }
     >
-  /** Too few were present for an emergency vote, or it did not pass, or a vote was not opened in time, or a session ended without its show of hands: the text can still be voted on. `present`, `eligible`: in an emergency. */
+  /**
+   * The proposal returns to deliberation and can be voted on again. An emergency vote had too few present or failed, a
+   * vote did not open in time, or a session ended without its show of hands. `present` and `eligible` are set in an
+   * emergency.
+   */
   | Event<
       'ProposalReturned',
       {
@@ -85,9 +94,12 @@ export type ProposalEvent =
         readonly eligible?: number;
       }
     >
-  /** `early`: by a steward, because everybody had voted. */
+  /** `early` means that a steward closed the polls because everyone had voted. */
   | Event<'PollsClosed', { readonly proposal: string; readonly early?: true }>
-  /** It turned shortly before the close, which way is not for everybody to know while it is open; or people could not vote, and this is when. */
+  /**
+   * The vote was extended after a late swing or an outage. The swing's direction is not published while the vote is
+   * open. `missed` lists the outages.
+   */
   | Event<
       'VotingExtended',
       {
@@ -99,21 +111,29 @@ export type ProposalEvent =
         readonly watched?: true;
       }
     >
-  /** Sealed ballots are opened now; `until`: how long trustees have for it, where it is theirs. `again`: the service was away when that time ended. */
+  /**
+   * Sealed ballots can now be opened. `until` is the trustees' deadline, if there are trustees. `again` marks a restart
+   * after an outage.
+   */
   | Event<
       'UnsealingBegan',
       { readonly proposal: string; readonly round: number; readonly until?: Instant; readonly again?: true }
     >
-  /** `canvassUntil`: until when papers are counted, where there are any. */
+  /** `canvassUntil` is the deadline for counting paper ballots, if the vote takes them. */
   | Event<
       'VotingClosed',
       { readonly proposal: string; readonly pollsClosedAt: number; readonly canvassUntil?: Instant }
     >
-  /** Its time was over while the service was away: it has all of it once more. */
+  /** The canvass deadline passed during an outage, so the full period starts again. */
   | Event<'CanvassExtended', { readonly proposal: string; readonly reason: 'Outage'; readonly canvassUntil: Instant }>
   | Event<'CanvassClosed', { readonly proposal: string; readonly reason: 'Complete' | 'TimeOver' }>
   | Event<'ProposalCertified', Certificate & { readonly proposal: string }>
-  /** Until then the vote can be disputed; what passed waits. `lot`: what the service's secrets in the lots of arbiters are held to. `again`: as above. `renewable`: of what failed, where an outage at its end would begin it anew. */
+  /**
+   * The vote can be disputed, and enactment waits, until `until`.
+   * `lot`: the service's commitment to its secrets for drawing arbiters.
+   * `again`: the period was restarted after an outage.
+   * `renewable`: the proposal failed, but an outage at the deadline would still restart the period.
+   */
   | Event<
       'ProposalContestable',
       {
@@ -125,9 +145,15 @@ export type ProposalEvent =
         readonly renewable?: true;
       }
     >
-  /** An emergency's, which is enacted at once: until then its vote can be disputed, and what it has done be undone. `lot`: as above. */
+  /**
+   * An emergency decision is enacted at once, but can be disputed and undone until `until`. `lot` is the commitment for
+   * drawing arbiters.
+   */
   | Event<'ProposalDisputable', { readonly proposal: string; readonly until: Instant; readonly lot?: string }>
-  /** What passed waits; `vetoUntil`: until when guardians may stop it, where they may. `again`: as above. */
+  /**
+   * A passed proposal waits before enactment. `vetoUntil` is the guardians' deadline, if they can veto. `again` marks a
+   * restart after an outage.
+   */
   | Event<
       'ProposalTimelocked',
       {
@@ -138,12 +164,12 @@ export type ProposalEvent =
         readonly again?: true;
       }
     >
-  /** Nothing stands between it and its enactment any more. */
+  /** The waiting periods are over, and the proposal can be enacted. */
   | Event<'ProposalReleased', { readonly proposal: string; readonly reason: 'ContestOver' | 'TimelockOver' }>
   | Event<'VetoCast', Veto & { readonly proposal: string }>
-  /** By as many guardians as it takes. */
+  /** Enough guardians have cast a veto. */
   | Event<'ProposalVetoed', { readonly proposal: string; readonly guardians: readonly string[] }>
-  /** The roll of the vote before it decides, in a round of ballots of its own. */
+  /** A new round of voting, on the same roll, decides whether to override the veto. */
   | Event<
       'OverrideVotingOpened',
       {
@@ -155,7 +181,7 @@ export type ProposalEvent =
         readonly watched?: true;
       }
     >
-  /** Its vote is none any more. `enacted`: what it has done is to be undone. */
+  /** The vote is void. `enacted` means that its effects have to be undone. */
   | Event<
       'ProposalAnnulled',
       {
@@ -167,24 +193,27 @@ export type ProposalEvent =
     >
   | Event<'VetoUpheld', { readonly proposal: string; readonly outcome: Outcome }>
   | Event<'ProposalEnacted', { readonly proposal: string; readonly charterRevision: number }>
-  /** What it ordered cannot be carried out; `cause`: what the refusal is called, were it asked for now. */
+  /** The measure cannot be carried out. `cause` is the name of the rejection that prevents it. */
   | Event<'EnactmentFailed', { readonly proposal: string; readonly cause: string }>
-  /** `touched`: the part of the charter that has moved, to this revision, since the text was written. */
+  /**
+   * The part of the charter in `touched` has changed since the text was written. `movedTo` is the revision of that
+   * change.
+   */
   | Event<
       'ProposalNeedsRebase',
       {
         readonly proposal: string;
         readonly touched: Touched;
         readonly movedTo: number;
-        /** Those that say something else since. */ readonly clauses?: readonly string[];
+        /** The clauses that have changed. */ readonly clauses?: readonly string[];
       }
     >
-  /** What it would have done another vote has done meanwhile, or made impossible. */
+  /** Another vote has already done what this proposal would do, or has made it impossible. */
   | Event<
       'ProposalSuperseded',
       { readonly proposal: string; readonly touched: Touched; readonly movedTo: number; readonly by?: string }
     >
-  /** Back to deliberation, with a text written against the charter as it is now. */
+  /** The text was rewritten against the current charter, and the proposal returns to deliberation. */
   | Event<'ProposalRebased', ProposedText & { readonly proposal: string; readonly writtenAgainst: number }>;
 
 export type TimelockReason = 'Certified' | 'ContestOver' | 'VetoOverridden';

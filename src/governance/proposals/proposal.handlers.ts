@@ -62,7 +62,7 @@ export function namedIn(text: Pick<ProposedText, 'measure' | 'requires'>, load: 
   return { ...unknownIn(text, load), concerned: { persons, parties }, required: requiredInTurn(text, load) };
 }
 
-/** The same, for commands that carry no text. */
+/** Empty references, for commands that carry no text. */
 export const NAMING_NOTHING = { unregistered: [], uncatalogued: [], concerned: { persons: {}, parties: {} } };
 
 /** The keys that a sealed vote can use: the trustees', or the service's. */

@@ -1,9 +1,9 @@
-// A proposal's state and timeline, bringing it to a vote, its roll, and the protocols that come of it.
+// Texts for a proposal's state and timeline, bringing it to a vote, its roll, and the resulting protocols.
 import type { Link, Sentence } from '#web/kit/phrase.tsx';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 export const proposal = {
-  /** What has become of a proposal that was carried out. */
+  /** What happened to a proposal after it was enacted. */
   fate: {
     inForce: 'In force',
     adopted: 'Adopted as a statement',
@@ -11,7 +11,7 @@ export const proposal = {
     repealed: 'Repealed',
     ended: 'No longer in force',
   },
-  /** Why a proposal is where it is. */
+  /** Explains why a proposal is in its current state. */
   why: {
     draft: (name: string) => `Nothing happens to this draft until ${name} hands it in.`,
     declined: (name: string, reason: string) => `${name} declined it: “${reason}”`,

@@ -1,4 +1,4 @@
-// A proposal: the state that its events fold to.
+// A proposal's state, and the fold that builds it from the proposal's events.
 import { after, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { FreezePoint } from '#community';
 import { movesFrom, type ProposalState } from './machine.ts';
@@ -10,10 +10,10 @@ import { swingBefore, extendedBy } from '../voting/vote.ts';
 
 export const proposalStream = (proposal: string): string => `proposal-${proposal}`;
 
-/** An admitted one needs somebody in these who can write it anew. */
+/** The states in which an admitted proposal needs a proposer to edit it, and so can be taken over. */
 export const TENDED: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
 
-/** Ballots are cast in these. */
+/** The states in which ballots can be cast. */
 export const VOTING_STATES: readonly ProposalState[] = ['voting', 'override-voting'];
 
 export type Proposal =
@@ -22,50 +22,50 @@ export type Proposal =
       readonly status: ProposalState;
       readonly proposal: string;
       readonly proposer: string;
-      /** The proposer is another one than who drafted it. */
+      /** Set if the current proposer did not draft it. */
       readonly takenOver?: true;
-      /** When somebody last took it a step further, by the log's clock. */
+      /** The log time of the last activity on the proposal. */
       readonly pursuedAt: Instant;
       readonly text: ProposedText;
-      /** How many texts it has had; this is the number of the present one. */
+      /** The current revision number, counted from 1. */
       readonly textRevision: number;
       readonly writtenAgainst: number;
-      /** Whether it has come before the public. */
+      /** Whether it has been admitted, and so is public. */
       readonly admitted: boolean;
-      /** How many times it was voted on, from its freeze on: each vote is one of its own. */
+      /** The number of the current round of voting. Each freeze and each override vote starts a new round. */
       readonly round: number;
-      /** The round that the roll was sealed for, where another one is decided by the same roll. */
+      /** In an override vote, the earlier round whose roll it reuses. */
       readonly rollRound?: number;
-      /** What the freeze that comes with it changes of the roll. */
+      /** Corrections to the roll, held here until the freeze that follows them. */
       readonly corrections?: RollCorrections;
       readonly frozen?: Frozen & { readonly at: FreezePoint };
       readonly roll?: { readonly size: number; readonly root: string; readonly eligible?: number };
-      /** Position of the last `PollsClosed`. */
+      /** The log position of the last `PollsClosed`. */
       readonly pollsClosedAt?: number;
       readonly closedEarly?: true;
       readonly extended?: Extended;
-      /** Until when papers are counted, and the position up to which they count. */
+      /** The deadline for counting paper ballots, and the log position at which counting ended. */
       readonly canvassUntil?: Instant;
       readonly canvassedAt?: number;
-      /** Until when trustees can open sealed ballots; absent where the service does, and before. */
+      /** The trustees' deadline for opening sealed ballots. Unset before unsealing, or if the service opens them. */
       readonly unsealingUntil?: Instant;
-      /** When the present vote was to open, and when it did, by the log's clock. */
+      /** When the current vote was due to open, and when it actually opened in log time. */
       readonly opened?: { readonly due: Instant; readonly at: Instant };
       readonly certificate?: Certificate;
-      /** The last vote that was certified, before a rebase or a veto. */
+      /** The last certified vote before a rebase or veto. */
       readonly lastVote?: CertifiedVote;
-      /** When there was nothing left between it and its enactment. */
+      /** When the proposal became ready for enactment. */
       readonly passedAt?: Instant;
       readonly contestableUntil?: Instant;
       readonly timelock?: { readonly reason: TimelockReason; readonly until: Instant; readonly vetoUntil?: Instant };
-      /** The time that people have now is their second: see `comesAnew`. */
+      /** True if the current deadline was already restarted after an outage. See `restartsAfterOutage`. */
       readonly again?: boolean;
       readonly vetoes?: readonly Veto[];
     };
 
 export interface CertifiedVote {
   readonly round: number;
-  /** What was voted on, and between which options, where there were any. */
+  /** The text that was voted on. `election` holds its options, if it had any. */
   readonly text: ProposedText;
   readonly election?: ChooseOne;
   readonly frozen: Frozen & { readonly at: FreezePoint };
@@ -74,27 +74,30 @@ export interface CertifiedVote {
 
 export type PresentProposal = Exclude<Proposal, { status: 'absent' }>;
 
-/** Nobody judges the own case: who has proposed it, whom the measure is about, and the `representatives` of parties that it is about. */
+/**
+ * Whether a person is too involved to judge a proposal: they proposed it, it is about them, or they represent a party
+ * that it is about.
+ */
 export const isConcerned = (
   { proposer, text }: PresentProposal,
   person: string,
   representatives: readonly string[],
 ): boolean => proposer === person || concerns(text.measure, person, representatives);
 
-/** How long a text that was admitted waits for a steward to freeze it. */
+/** How long an admitted text waits for a steward before its proposer may freeze it. */
 const UNFROZEN = { days: 30 };
 
-/** From when on its proposer, too, may freeze a text that has stood since an instant. */
+/** When the proposer may freeze a text that has been unchanged since `since`. */
 export const ownFreezeFrom = (since: Instant): Instant => after(since, UNFROZEN);
 
 /**
- * Whether a member may freeze a proposal, and lay open its roll before, without being an impartial steward: the own one, when stewards have let its text lie.
- * Also in the own case: where all stewards stand for office, and who proposed that, there may be nobody else.
+ * Whether a member may freeze their own proposal, or open its roll, because stewards have left it waiting. This holds
+ * even if it is about them: if all the stewards and the proposer are candidates, there may be nobody else to do it.
  */
 export const isOnesToFreeze = ({ proposer, pursuedAt }: PresentProposal, member: string, now: Instant): boolean =>
   proposer === member && now >= ownFreezeFrom(pursuedAt);
 
-/** The last vote on a proposal that was certified. */
+/** The proposal's latest certified vote, if any. */
 export const certifiedVote = (state: PresentProposal): CertifiedVote | undefined => {
   const { round, text, frozen, certificate, lastVote } = state;
   if (!frozen || !certificate) return lastVote;
@@ -102,17 +105,17 @@ export const certifiedVote = (state: PresentProposal): CertifiedVote | undefined
   return { round, text, frozen, certificate, ...(election ? { election } : {}) };
 };
 
-/** The options that the present vote is between; undefined where it is of yes and no, as every override is. */
+/** The election in the current vote. Undefined for a yes/no vote, which includes every override vote. */
 export const electionIn = ({ text: { measure }, rollRound }: PresentProposal): ChooseOne | undefined =>
   rollRound === undefined && isElection(measure) ? measure : undefined;
 
-/** The option that was elected, where there were several: whoever overrides a veto decides nothing else. */
+/** The winning option, if there was an election. An override vote keeps the winner of the vote that was vetoed. */
 export function electedIn({ certificate, lastVote }: PresentProposal): string | undefined {
   const decided = certificate?.override ? lastVote?.certificate : certificate;
   return decided && 'election' in decided ? decided.election.elected : undefined;
 }
 
-/** Another vote on the same roll. */
+/** A vote on overriding a veto, held on the same roll. */
 type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];
 
 /** A veto is always overridden by ballot, even if a show of hands decided the proposal. */
@@ -137,7 +140,7 @@ function overriding(
     frozen,
     ...rest
   } = state;
-  // What was vetoed, however often it is voted on whether the veto stands.
+  // Keep the vote that was vetoed, even if the override vote is held more than once.
   const lastVote = state.rollRound === undefined ? certifiedVote(state) : state.lastVote;
   return {
     ...rest,
@@ -159,7 +162,7 @@ function overriding(
   };
 }
 
-/** What gives a proposal that waits for somebody its whole time anew. */
+/** The events that count as activity, and restart the proposal's inactivity clock. */
 const PURSUED: ReadonlySet<ProposalEvent['type']> = new Set([
   'ProposalRevised',
   'ProposalSubmitted',
@@ -195,14 +198,14 @@ function evolve(state: Proposal, event: Recorded<ProposalEvent>): Proposal {
   };
 }
 
-/** Of several states that an event can lead to, the one that it says; a vote that goes on is the one that it was. */
+/** Picks the next state when the machine allows several. An extended override vote stays an override vote. */
 function chosenBy(event: ProposalEvent, { rollRound }: PresentProposal): ProposalState | undefined {
   if (event.type === 'VotingClosed') return event.data.canvassUntil === undefined ? 'voting-closed' : 'canvass';
   if (event.type === 'ProposalCertified') return event.data.outcome === 'passed' ? 'passed' : 'failed';
   return event.type === 'VotingExtended' && rollRound !== undefined ? 'override-voting' : undefined;
 }
 
-/** As before its freeze: what is left of that is the vote, if it was certified. */
+/** Resets a proposal to how it was before the freeze, keeping only its last certified vote. */
 function unfrozen(state: PresentProposal): PresentProposal {
   const { status, proposal, proposer, takenOver, pursuedAt, text, textRevision, writtenAgainst, admitted, round } =
     state;
@@ -222,7 +225,7 @@ function unfrozen(state: PresentProposal): PresentProposal {
   };
 }
 
-/** What an event changes besides the state of the machine. */
+/** Applies an event to every field except `status`, which the state machine sets. */
 function changedBy(
   state: PresentProposal,
   event: Recorded<Exclude<ProposalEvent, { type: 'ProposalDrafted' }>>,

@@ -8,7 +8,7 @@ import type { Veto } from './proposal.events.ts';
 import { presenceTables } from '../sessions/presence.rows.ts';
 
 export const tables = {
-  /** By code. `since` of a row is the position from which the text binds. */
+  /** The protocols in force, keyed by code. A row's `since` is the log position from which it applies. */
   protocol: temporal(
     {
       title: 'text',
@@ -17,16 +17,16 @@ export const tables = {
       proposal: 'text',
       charterRevision: 'integer',
       enactedAt: 'instant',
-      /** When it ends by itself, and since when that has been announced. */
+      /** The expiry date, and when the upcoming expiry was announced. */
       until: 'instant?',
       announcedAt: 'instant?',
-      /** Clauses that are suspended: `[{ clause, ground, by, until }]`. */
+      /** The suspended clauses: `[{ clause, ground, by, until }]`. */
       suspended: 'json',
     },
     [],
     { ordered: ['until'] },
   ),
-  /** By ProposalId. */
+  /** Keyed by ProposalId. */
   proposal: temporal(
     {
       state: 'text',
@@ -36,49 +36,49 @@ export const tables = {
       title: 'text',
       prose: 'text',
       measure: 'json',
-      /** Number of the present text. */
+      /** The current revision number. */
       textRevision: 'integer',
       /** The measure's kind, and the code of the protocol it concerns. */
       kind: 'text',
       protocol: 'text?',
-      /** The topic in the charter that delegations go by. */
+      /** The charter topic that determines which delegations apply. */
       topic: 'text?',
-      /** ProposalIds of what has to be enacted before it. */
+      /** The ids of the proposals that must be enacted first. */
       requires: 'json',
       /** The requested privacy; after the freeze, the actual one. */
       privacy: 'text?',
       /** A sealed vote's keys, and the trustees' deadline for opening it. */
       sealing: 'json?',
       unsealingUntil: 'instant?',
-      /** Revision of the charter that the text was written against. */
+      /** The charter revision that the text is based on. */
       writtenAgainst: 'integer',
       /** For a renewal: the proposal that enacted the previous text. */
       renews: 'text?',
       draftedAt: 'instant',
-      /** When it was admitted or last written anew. */
+      /** When it was admitted or last rewritten. */
       standsSince: 'instant',
-      /** How many members sponsor the present text. */
+      /** How many members sponsor the current revision. */
       sponsors: 'integer',
       /** `{ by, reason }`: a steward's ruling that it is inadmissible, even if sponsors overturned it. */
       inadmissible: 'json?',
-      /** How many times it was voted on, from its freeze on. */
+      /** The number of the current round of voting; 0 before the first freeze. */
       round: 'integer',
-      /** The part of the charter that has moved since the text was written, where it needs a rebase. */
+      /** If it needs a rebase, the part of the charter that has changed. */
       touched: 'text?',
       /** Conflicting clauses that took effect after its freeze, if it needs a rebase. */
       movedClauses: 'json?',
       /** The proposal that did, or undid, what this one would have done. */
       supersededBy: 'text?',
-      /** Why what it ordered could not be carried out, by the name of the refusal. */
+      /** If enactment failed, the name of the rejection. */
       failure: 'text?',
-      /** Position of the freeze, its log time, and how long one must have been a member then: who is on the roll. */
+      /** These three define the roll: the freeze's log position, its time, and the minimum length of membership. */
       frozenAt: 'integer?',
       frozenTime: 'instant?',
       membershipBeforeFreeze: 'json?',
-      /** `{ added, struck }`: what upheld objections have changed of the roll. */
+      /** `{ added, struck }`: changes to the roll from upheld objections. */
       corrections: 'json?',
       charterRevision: 'integer?',
-      /** By the measure; from the freeze on, as it was fixed. */
+      /** Derived from the measure until the freeze, which fixes it. */
       decisionClass: 'text',
       rule: 'json?',
       opensAt: 'instant?',
@@ -93,31 +93,31 @@ export const tables = {
       pollsClosedAt: 'integer?',
       /** The time after the close for papers and provisional ballots, if the vote takes them. */
       canvass: 'json?',
-      /** Until when papers are counted. */
+      /** The deadline for counting paper ballots. */
       canvassUntil: 'instant?',
       /** An outage longer than this extends the vote. */
       outage: 'json?',
-      /** Why the vote went on after a close. */
+      /** Why the vote was extended, if it was. */
       extended: 'text?',
       outcome: 'text?',
-      /** The option that was elected, where there were several. */
+      /** The winning option of an election. */
       elected: 'text?',
       certificate: 'json?',
-      /** What stands between the certificate and enactment, as of the freeze. */
+      /** The waiting periods and veto rules before enactment, as fixed at the freeze. */
       aftermath: 'json?',
-      /** `{ topic, cap }` where votes can be carried by delegates. */
+      /** `{ topic, cap }`, if votes can be delegated. */
       delegation: 'json?',
-      /** `{ session, presence, effect }` of a vote of those present at an emergency session. */
+      /** `{ session, presence, effect }`, if the vote is held in an emergency session. */
       emergency: 'json?',
       /** The session whose show of hands decides. */
       meeting: 'text?',
       contestableUntil: 'instant?',
       /** How many disputes are open on its vote. */
       disputes: 'integer?',
-      /** Until when it waits after that, and until when it can be vetoed. */
+      /** The end of the timelock, and the deadline for a veto. */
       timelockedUntil: 'instant?',
       vetoUntil: 'instant?',
-      /** `[{ guardian, ground, reasons, at }]`, and the certificate of the vote that they stopped. */
+      /** `[{ guardian, ground, reasons, at }]`, and the certificate of the vote that was vetoed. */
       vetoes: 'json?',
       vetoedCertificate: 'json?',
     },
@@ -137,9 +137,8 @@ export const tables = {
 export const MILESTONES = ['vote-decided', 'protocol-enacted', 'protocol-ended', 'barrier-raised'] as const;
 export type Milestone = (typeof MILESTONES)[number];
 
-/** A guardian's act, and when it was done. */
+/** A guardian's veto, with the time it was cast. */
 export type VetoShown = Veto & { readonly at: string };
-/** A suspended clause. */
 export interface SuspendedClause {
   readonly clause: string;
   readonly ground: SuspensionGround;

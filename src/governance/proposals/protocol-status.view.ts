@@ -64,7 +64,7 @@ const UNFROZEN = {
   failure: null,
 };
 
-/** The columns by which a text is listed and searched. */
+/** The columns that are derived from a proposal's text. */
 const worded = ({ title, prose, measure, topic, requires = [], privacy }: ProposedText) => ({
   requires,
   topic: topic ?? null,
@@ -87,7 +87,7 @@ const milestone = (
 
 const roundOf = (rows: Rows, proposal: string): number => rows.proposal.current(proposal)?.round ?? 0;
 
-/** When the late-swing period starts if the close moves. Its length stays the same. */
+/** Moves the start of the late-swing period along with a new closing time, keeping its length. */
 function swingBefore(closesAt: Instant, rows: Rows, proposal: string): { readonly swingFrom: Instant | null } {
   const { swingFrom = null, closesAt: closed = null } = rows.proposal.current(proposal) ?? {};
   return {
@@ -109,7 +109,7 @@ const suspendedUntil = (
 const moveTo = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
   rows.proposal.change(event.data.proposal, { state });
 
-/** Ends a proposal, whether or not it was admitted. */
+/** Sets a final state, and removes the proposal from the admission queue if it is there. */
 const endsAs = (state: ProposalState) => (event: AboutProposal, rows: Rows) => {
   leavesQueue(rows, event.data.proposal);
   moveTo(state)(event, rows);

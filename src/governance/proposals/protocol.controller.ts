@@ -1,4 +1,4 @@
-// Routes of what votes have decided: protocols in force, and resolutions.
+// Routes for the results of votes: protocols in force, and resolutions.
 import { Controller, Get, Post } from '@nestjs/common';
 import { listing, SUSPENSION_GROUNDS } from '#community';
 import {

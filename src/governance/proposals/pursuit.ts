@@ -1,4 +1,4 @@
-// Pursuit: what nobody takes further ends by itself, so that a board shows what people are at.
+// Closes proposals that have been inactive for too long, so that the list shows only what people are working on.
 import {
   accept,
   after,
@@ -18,9 +18,11 @@ import { proposalRejections } from './rejections.ts';
 import { proposalIdOf, type AboutProposal } from './proposal-id.ts';
 import type { ProposalState } from './machine.ts';
 
-/** How long a draft, or what waits to be admitted, stays without a step or a new text: a year, as every vote is decided within one. */
+/** How long an unadmitted proposal may be inactive. It is a year because every vote is decided within one. */
 const UNPURSUED = { days: 365 };
-/** How long what has passed waits for the text that it needs: as long as the longest reading and voting times that a charter can have. */
+/**
+ * How long a proposal may wait for a rebase. It matches the longest reading and voting times that a charter can set.
+ */
 const UNREBASED = { days: 90 };
 
 const WAITING: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible'];
@@ -28,7 +30,7 @@ const WAITING: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible']
 export const pursuit = decider<ProposalEvent, Proposal>()({
   ...proposal,
   decide: {
-    /** Owed at the end of the time; whatever was done meanwhile has put it off, also where who asks has not heard of it yet. */
+    /** Checks the deadline again, because the process that sent this command may not have seen the latest activity. */
     EndUnpursued(_: EndUnpursued, state, { actor, now }: Act): Decision<ProposalEvent> {
       if (state.status === 'absent' || actor !== SYSTEM_ACTOR) return refuse(proposalRejections.NoSuchProposal());
       const { proposal: id, status, admitted, pursuedAt } = state;

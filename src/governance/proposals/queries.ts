@@ -1,4 +1,4 @@
-// What people ask of governance: proposals as far as they may see them, and what awaits a voter.
+// Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
 import { eachShown, paging, type Admission, type DecisionRule } from '#community';
 import { hasVote, type RollCorrections } from '../voting/on-roll.ts';
 import { contentHash, maySee, msOf, type Duration, type Viewer } from '#kernel';
@@ -26,7 +26,7 @@ type RowIn<K extends keyof Tables> = Tables[K] extends TableReader<infer C> ? Re
 export type ProposalRow = RowIn<'proposal'>;
 export type BallotRow = RowIn<'ballot'>;
 
-/** Ballots: of yes and no, or of options those that mark any. */
+/** The counts shown for a yes/no vote, an election, or a vote with encrypted ballots. */
 export type BallotCounts = PlainCounts | MarkedCounts | UnreadCounts;
 
 export interface MarkedCounts {
@@ -34,48 +34,50 @@ export interface MarkedCounts {
   readonly abstain: number;
 }
 
-/** Of ballots that are not for everybody to read. */
+/** The count shown while ballots are secret or sealed. */
 export interface UnreadCounts {
-  /** How many there are. */
+  /** The number of ballots cast. */
   readonly cast: number;
 }
 
-/** A proposal with the ballots on record so far, or what its certificate counts. */
+/** A proposal with its running counts, or its certified ones. */
 export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null };
 
-/** `certificateHash`: content hash of the certificate, as a recount gives it. */
+/** `certificateHash` is the certificate's content hash, which a recount should reproduce. */
 export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
 
-/** @throws Rejection MembersOnly for who may not read the community's matters */
+/** @throws Rejection MembersOnly if the viewer may not read members-only data */
 export function membersOnly(viewer: Viewer): void {
   if (!maySee(viewer, ['community'])) throw proposalRejections.MembersOnly();
 }
 
 const mayRead = (viewer: Viewer, row: ProposalRow): boolean => maySee(viewer, [row.shown as 'community' | 'public']);
 
-/** The vote that a proposal is in, or that is to come. */
+/** The key of the proposal's current vote, or of its next one if it is not frozen. */
 export const presentVote = ({ key, round, frozenAt }: ProposalRow): string =>
   voteKey(key, frozenAt === null ? round + 1 : round);
 
-/** Whether its last vote is between options: to override a veto is a matter of yes and no. */
+/** Whether the latest vote is an election. An override vote is always yes/no. */
 export const isBetweenOptions = ({ measure, vetoedCertificate }: ProposalRow): boolean =>
   isElection(measure as Measure) && vetoedCertificate === null;
 
-/** Whether the ballots of its present vote are not for everybody to read at once. */
+/** Whether the current vote's ballots are secret or sealed. */
 const isClosed = ({ privacy, frozenAt }: ProposalRow): boolean => frozenAt !== null && privacy !== 'open';
 
-/** @throws Rejection CountsNotTold of a vote whose certificate alone tells how it stood */
+/** @throws Rejection CountsNotTold if the vote is secret or sealed, so that only its certificate gives counts */
 export function countsTold(row: ProposalRow): void {
   if (isClosed(row)) throw privacyRejections.CountsNotTold({ privacy: row.privacy });
 }
 
-/** What a tally's row counts, by the method of the vote: what it does not ask for is not told as zero. */
+/** The counts in a tally row that apply to this kind of vote. The others are omitted rather than shown as zero. */
 export function countsIn(row: ProposalRow, { yes, no, abstain, marked }: RowIn<'tally'>): BallotCounts {
   if (isClosed(row)) return { cast: marked };
   return isBetweenOptions(row) ? { marked, abstain } : { yes, no, abstain };
 }
 
-/** What a certificate counts: papers, upheld claims and votes that delegates carried are in no tally before it. */
+/**
+ * The counts in a certificate. Unlike the running tally, they include paper ballots, upheld claims and delegated votes.
+ */
 export function countsCertified(certificate: Certificate): BallotCounts {
   if ('unopened' in certificate) return { cast: certificate.unopened };
   const { abstain } = certificate;
@@ -84,14 +86,14 @@ export function countsCertified(certificate: Certificate): BallotCounts {
     : { yes: certificate.yes, no: certificate.no, abstain };
 }
 
-/** Ballots are the members' to see while the vote is on; the certificate is everybody's. */
+/** Adds the counts to a proposal. Only members see running counts; everyone sees certified ones. */
 const withCounts = (tables: Tables, viewer: Viewer, row: ProposalRow): ProposalPage => {
   if (row.certificate !== null) return { ...row, counts: countsCertified(row.certificate as Certificate) };
   const tally = maySee(viewer, ['community']) ? tables.tally.get(presentVote(row)) : undefined;
   return { ...row, counts: tally ? countsIn(row, tally) : null };
 };
 
-/** Whether somebody is on the roll of a proposal's freeze. */
+/** Whether a person is on the roll that was fixed at the proposal's freeze. */
 export function isOnItsRoll(
   { frozenAt, frozenTime, membershipBeforeFreeze, corrections }: ProposalRow,
   person: string,
@@ -110,11 +112,10 @@ export function isOnItsRoll(
   );
 }
 
-/** Whether somebody was marked as having voted on paper. */
 export const hasVotedOnPaper = (tables: Tables, row: ProposalRow, voter: string): boolean =>
   tables.onPaper.get(ballotKey(presentVote(row), voter)) !== undefined;
 
-/** Whether somebody was there, where the vote is one of those present. */
+/** In an emergency vote, whether the voter was present at the freeze. Always true for other votes. */
 export function wasPresent(tables: Tables, { emergency, frozenAt }: ProposalRow, voter: string): boolean {
   return (
     emergency === null ||
@@ -125,7 +126,7 @@ export function wasPresent(tables: Tables, { emergency, frozenAt }: ProposalRow,
 export const ballotOf = (tables: Tables, row: ProposalRow, voter: string): BallotRow | undefined =>
   tables.ballot.get(ballotKey(presentVote(row), voter));
 
-/** As it is answered. Whom objections have struck off a roll, or added to it, is the members' to know. */
+/** Prepares a proposal for a response. Only members see who was added to or struck off the roll. */
 export const shownTo = (viewer: Viewer, page: ProposalPage): ProposalShown => ({
   ...page,
   corrections: maySee(viewer, ['community']) ? page.corrections : null,
@@ -137,9 +138,9 @@ export function proposalFor(tables: Tables, viewer: Viewer, proposal: string): P
   return row && mayRead(viewer, row) ? withCounts(tables, viewer, row) : undefined;
 }
 
-/** What the board is filtered by; every part of it must fit. */
+/** Filters for the list of proposals. All of them must match. */
 export interface ProposalsAsked {
-  /** Words of title, prose or the protocol's code. */
+  /** Words to find in the title, prose or protocol code. */
   readonly search?: string;
   readonly state?: string;
   readonly kind?: string;
@@ -151,8 +152,8 @@ export interface ProposalsAsked {
 }
 
 /**
- * The proposal board, newest first. Who is no member finds what was admitted: what is hidden is no part of the search, so neither pages nor
- * cursors tell of it.
+ * Lists proposals, newest first. Non-members see only admitted ones. The query itself applies that filter, so page
+ * sizes and cursors reveal nothing about the rest.
  */
 export function proposalsFor(
   tables: Tables,
@@ -170,7 +171,10 @@ export function proposalsFor(
   return eachShown(page, (row) => shownTo(viewer, withCounts(tables, viewer, row)));
 }
 
-/** How many proposals the viewer can see, in all or in one state. Other filters would mean reading them. */
+/**
+ * How many proposals the viewer can see, in total or in one state. Undefined with other filters, which would need a
+ * full scan.
+ */
 export function proposalCount({ proposal }: Tables, viewer: Viewer, asked: ProposalsAsked): number | undefined {
   const { after: _after, limit: _limit, state, ...others } = asked;
   if (Object.values(others).some((value) => value !== undefined)) return undefined;
@@ -181,20 +185,21 @@ export function proposalCount({ proposal }: Tables, viewer: Viewer, asked: Propo
 }
 
 interface OpenVote {
-  /** Persons on the roll. */
+  /** The number of people on the roll. */
   readonly roll: number;
   readonly rule: DecisionRule;
   readonly closesAt: string;
 }
 export type VoteOutlook = OpenVote & Outlook & PlainCounts;
-/** Options have no number that they need: it hangs on what else the ballots say. */
+/** An election has no `yesNeeded`, because what an option needs depends on the votes for the others. */
 export type ElectionOutlook = OpenVote & Omit<Outlook, 'yesNeeded'> & ElectionCounts;
 
 export const isOpen = ({ state }: ProposalRow): boolean => VOTING_STATES.includes(state as ProposalState);
 
 /**
- * How an open vote stands, by its own rule or with parts of another in its place; `counted`: between options, and where votes are carried by
- * delegates, what the log says. undefined when it is not open. @throws Rejection InvalidRules
+ * How an open vote would end if it closed now; undefined if it is not open. `overrides` replaces parts of its decision
+ * rule. Pass `counted` for elections and delegated votes, which are counted from the log.
+ * @throws Rejection InvalidRules
  */
 export function outlookFor(
   tables: Tables,
@@ -228,8 +233,12 @@ export function outlookFor(
 }
 
 /**
- * `too-late-a-member`: admitted after the freeze, or not long enough before it. `struck-off`: the roll, by an objection that was upheld. `on-paper`: marked at a polling station.
- * `provisional`: kept apart until the claim to a place on the roll is decided; `claim-undecided`: by the end of the canvass nobody had.
+ * The status of a person's ballot. The less obvious ones:
+ * `too-late-a-member`: admitted after the freeze, or not long enough before it.
+ * `struck-off`: removed from the roll by an upheld objection.
+ * `on-paper`: marked as having voted at a polling station.
+ * `provisional`: set aside until the claim to a place on the roll is decided.
+ * `claim-undecided`: the claim was not decided by the end of the canvass.
  */
 export const STANDINGS = [
   'counts',
@@ -246,15 +255,15 @@ export const STANDINGS = [
   'claim-undecided',
 ] as const;
 
-/** Somebody's ballot in a proposal's last vote, and whether it counts. */
+/** A person's ballot in a proposal's latest vote, and whether it counts. */
 export interface OwnBallot {
-  /** null as well while it is sealed, and where the vote is secret: what cannot be looked up is not asked for. */
+  /** Also null while the ballot is sealed, and in a secret vote, so that nobody can press a voter to show it. */
   readonly choice: string | null;
   readonly castAt: string | null;
   readonly standing: (typeof STANDINGS)[number];
 }
 
-/** Of a provisional ballot, by what has become of the claim that it rests on. */
+/** The status of a provisional ballot for each state of its claim. */
 const BY_CLAIM: Readonly<Record<ClaimState, OwnBallot['standing']>> = {
   open: 'provisional',
   upheld: 'counts',
@@ -262,7 +271,7 @@ const BY_CLAIM: Readonly<Record<ClaimState, OwnBallot['standing']>> = {
   undecided: 'claim-undecided',
 };
 
-/** `claim`: of who has cast a provisional ballot. */
+/** Looks up a voter's ballot and its status. Pass `claim` if they cast a provisional ballot. */
 export function ownBallot(
   tables: Tables,
   row: ProposalRow,
@@ -272,10 +281,10 @@ export function ownBallot(
 ): OwnBallot {
   const none = { choice: null, castAt: null };
   if (row.frozenAt === null) return { ...none, standing: 'no-vote-yet' };
-  // What was cast counts, also of who has left since and is on no roll any more.
+  // Check for a ballot before checking the roll: a ballot still counts if its voter has since left.
   if (hasVotedOnPaper(tables, row, voter)) return { ...none, standing: 'on-paper' };
   const ballot = ballotOf(tables, row, voter);
-  // Opened, and nothing was found in it that fits.
+  // A sealed ballot is spoiled if unsealing found no valid choice in it.
   const isSpoiled =
     row.privacy === 'sealed' && ballot?.choice === null && row.certificate !== null && row.outcome !== 'Unopened';
   if (ballot) return { choice: ballot.choice, castAt: ballot.castAt, standing: isSpoiled ? 'spoiled' : 'counts' };

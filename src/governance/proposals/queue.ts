@@ -1,10 +1,11 @@
-// The queue of proposals that wait to be admitted. Only the last few of each proposer stand in it, so that nobody hides from stewards what others wait for.
+// The queue of proposals awaiting admission. It holds only each proposer's latest few, so that one person cannot bury
+// everyone else's.
 import { temporal, type ReaderOf, type RowsOf } from '#runtime';
 
 export const queueTables = {
-  /** By ProposalId. */
+  /** Keyed by ProposalId. */
   queue: temporal({ proposer: 'text' }),
-  /** By PersonId: ProposalIds of the proposer's that stand in it, the oldest first. */
+  /** The ids of each proposer's queued proposals, oldest first. Keyed by PersonId. */
   places: temporal({ proposals: 'json' }),
 };
 
@@ -15,7 +16,7 @@ type Rows = RowsOf<typeof queueTables>;
 const placesOf = (rows: Rows, proposer: string) =>
   (rows.places.current(proposer)?.proposals ?? []) as readonly string[];
 
-/** A proposal is submitted; the oldest of as many as have a place makes room for it. */
+/** Queues a submitted proposal. If its proposer is at the limit, their oldest one drops out. */
 export function queuesUp(rows: Rows, proposal: string, proposer: string): void {
   const proposals = [...placesOf(rows, proposer), proposal];
   if (proposals.length > MOST_PLACES) rows.queue.close(proposals.shift() as string);
@@ -24,7 +25,7 @@ export function queuesUp(rows: Rows, proposal: string, proposer: string): void {
   rows.queue.open(proposal, { proposer });
 }
 
-/** It waits no more, whether it had a place or not. */
+/** Removes a proposal from the queue, if it is there. */
 export function leavesQueue(rows: Rows, proposal: string): void {
   const proposer = rows.queue.current(proposal)?.proposer;
   if (proposer === undefined) return;
@@ -32,6 +33,6 @@ export function leavesQueue(rows: Rows, proposal: string): void {
   rows.places.change(proposer, { proposals: placesOf(rows, proposer).filter((one) => one !== proposal) });
 }
 
-/** ProposalIds in the queue, newest first. */
+/** The ids of the queued proposals, newest first. */
 export const queued = ({ queue }: ReaderOf<typeof queueTables>, limit: number): string[] =>
   queue.list({ order: 'newest', limit }).rows.map(({ key }) => key);

@@ -1,4 +1,4 @@
-// Refusals of governance by name, each with the rule it rests on.
+// Rejections for commands on proposals.
 import { defineRejections, refuse, type Decision } from '#kernel';
 import type { ProposalEvent } from './proposal.events.ts';
 import type { PresentProposal, Proposal } from './proposal.ts';
@@ -102,7 +102,7 @@ export const proposalRejections = defineRejections({
   RollNotSealed: [409, 'the roll for this vote is not final yet', 'Try again shortly after the proposal is frozen.'],
 });
 
-/** Decides on a proposal in its phase; refuses in any other. */
+/** Runs `decide` if the proposal exists and is in one of the given phases; otherwise refuses. */
 export function inPhase(
   state: Proposal,
   phase: ProposalState | readonly ProposalState[],

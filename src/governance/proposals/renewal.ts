@@ -1,4 +1,5 @@
-// Renewal: a protocol that ends by itself is announced before it does, and proposed anew by whoever wants to keep it, with the text that is in force.
+// Protocol expiry and renewal. The service announces an expiry in advance, and any member can propose renewing the
+// current text.
 import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
 import {
   charter,
@@ -18,7 +19,7 @@ import type { ProposalEvent } from './proposal.events.ts';
 import { electedIn, proposal, type Proposal } from './proposal.ts';
 import { proposalRejections } from './rejections.ts';
 
-/** A protocol that ends by itself does so by an event, from whose position on it binds nobody. */
+/** Announces and records a protocol's expiry. The protocol stops applying at the log position of `ProtocolEnded`. */
 export const sunset = decider<CharterEvent, Charter>()({
   ...charter,
   name: 'sunset',
@@ -43,7 +44,10 @@ export const sunset = decider<CharterEvent, Charter>()({
   },
 });
 
-/** Time for a proposal with the usual reading and voting times; of what is in force for a short time, its last third. */
+/**
+ * Enough notice for a renewal with the usual reading and voting times. A short-lived protocol gets the last third of
+ * its term instead.
+ */
 const NOTICE = { days: 30 };
 
 function noticeOf(from: Instant, until: Instant): Instant {
@@ -58,14 +62,14 @@ const announcing = (protocol: string, from: Instant, until?: Instant) =>
 type OfProtocol = { readonly data: { readonly protocol: string } };
 const its = ({ data }: OfProtocol): string => data.protocol;
 
-/** Another text of the same protocol has a time of its own, or none. */
+/** Ends a protocol on its expiry date. Enacting a new text replaces or cancels that date. */
 export const sunsetting = process<CharterEvent>()({
   name: 'sunsetting',
   version: 2,
   opens: {
     ProtocolEnacted: (event) =>
       event.data.until === undefined ? undefined : { key: its(event), due: event.data.until },
-    // What an emergency session has adopted stands for longer once it is ratified.
+    // Ratifying an emergency protocol extends its term.
     EmergencyRatified: ({ data: { stands } }) =>
       stands?.kind === 'protocol' ? { key: stands.protocol, due: stands.until } : undefined,
   },
@@ -86,7 +90,7 @@ export const sunsetAnnouncing = process<CharterEvent>()({
 });
 
 interface Renewing extends DeliberationContext {
-  /** The proposal by which the text is in force. */
+  /** The proposal that enacted the current text. */
   readonly before: Proposal;
 }
 

@@ -1,4 +1,4 @@
-// Who acts for the parties that a proposal is about: what is decided about these is their own case, too.
+// Loads the representatives of the parties that a proposal is about. They have a conflict of interest in it.
 import { party, partyStream, representativesOf } from '#community';
 import type { Instant } from '#kernel';
 import type { Load } from '#runtime';

@@ -1,4 +1,5 @@
-// Requirements: what has to be enacted before a proposal can be. Never in a circle, so that whatever waits has an end to wait for.
+// A proposal can require others to be enacted first. Cycles are refused, so that proposals do not wait for each other
+// for ever.
 import { after, defineRejections, type Instant, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { disputes, staying } from '../disputes/dispute.ts';
@@ -16,26 +17,28 @@ export const requirementRejections = defineRejections({
   RequiredInACircle: [422, 'these proposals would wait for each other forever', 'Remove one of the requirements.'],
 });
 
-/** By ProposalId: what a text requires, and what that requires in turn. `isDisputed`: of what would not be enacted otherwise. */
+/**
+ * The proposals that a text requires, keyed by ProposalId. `isDisputed` marks a failed one whose vote is under dispute.
+ */
 export type Required = Readonly<Record<string, Proposal & { readonly isDisputed?: boolean }>>;
 
-/** A proposal as it stands, for others that wait for it. */
+/** Loads a required proposal and, if it has failed, whether its vote is under dispute. */
 function standing(id: string, load: Load): Required[string] {
   const one = load(proposal, proposalStream(id));
   if (one.status === 'absent' || !GIVEN_UP.includes(one.status) || !one.frozen?.aftermath?.disputes) return one;
   return { ...one, isDisputed: staying(load(disputes, disputesStream(id)), one.round).length > 0 };
 }
 
-/** What a text requires itself: whether it can be done hangs on nothing else. */
+/** Loads a text's direct requirements, which alone decide whether it can be enacted. */
 export const requiredBy = ({ requires = [] }: Pick<ProposedText, 'requires'>, load: Load): Required =>
   Object.fromEntries(requires.map((id) => [id, standing(id, load)]));
 
-/** More than that nobody follows; a circle behind so many is not found, and what waits in it expires. */
+/** The most requirements to follow. A cycle beyond this limit goes undetected, and its proposals eventually expire. */
 const MOST_FOLLOWED = 200;
 
 /**
- * Everything that a text requires, directly or through others, the nearest first; what is done is in no circle any more. Each is guarded, so that two who
- * require each other at once cannot both do so.
+ * Loads a text's direct and indirect requirements, nearest first, stopping at those already met. Each stream is
+ * guarded, so two concurrent commands cannot create a cycle.
  */
 export function requiredInTurn({ requires = [] }: Pick<ProposedText, 'requires'>, load: Load): Required {
   const found = new Map<string, Required[string]>();
@@ -50,7 +53,7 @@ export function requiredInTurn({ requires = [] }: Pick<ProposedText, 'requires'>
   return Object.fromEntries(found);
 }
 
-/** States of what will not be enacted. What was superseded is so already. */
+/** The states in which a proposal will not be enacted. A superseded proposal counts as enacted. */
 const GIVEN_UP: readonly Proposal['status'][] = [
   'absent',
   'withdrawn',
@@ -63,7 +66,7 @@ const GIVEN_UP: readonly Proposal['status'][] = [
 ] satisfies readonly ('absent' | ProposalState)[];
 const DONE: readonly Proposal['status'][] = ['enacted', 'superseded'];
 
-/** A vote that can still be disputed, or ruled on, may yet come to something else. */
+/** Whether a required proposal has failed for good. It has not while a dispute could still change the result. */
 function hasFailed(one: Required[string] | undefined, now: Instant): boolean {
   if (!one || one.status === 'absent') return true;
   const { status, contestableUntil, frozen, isDisputed } = one;
@@ -74,7 +77,10 @@ function hasFailed(one: Required[string] | undefined, now: Instant): boolean {
   return GIVEN_UP.includes(status) && !isOpen;
 }
 
-/** Why a text cannot require what it does; undefined when it can. `own`: the proposal that it is the text of, if there is one yet. */
+/**
+ * Refuses requirements that have failed or form a cycle. `ownId` is the id of the text's own proposal, if it exists
+ * yet.
+ */
 export function faultInRequirements(
   { requires = [] }: Pick<ProposedText, 'requires'>,
   required: Required,
@@ -86,7 +92,7 @@ export function faultInRequirements(
   return own !== undefined && own in required ? requirementRejections.RequiredInACircle() : undefined;
 }
 
-/** Whether all that a text requires is done, or something of it will not be. */
+/** Whether a text's requirements are all met, still pending, or can no longer be met. */
 export function requirementsOf(
   { requires = [] }: Pick<ProposedText, 'requires'>,
   required: Required,

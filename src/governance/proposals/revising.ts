@@ -1,4 +1,4 @@
-// Revising: another text before the freeze, about the same matter once the proposal was admitted.
+// Revises a proposal's text before the freeze. Once the proposal is admitted, its subject cannot change.
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isInForce, isMember } from '#community';
 import { faultInBasis, faultInSilence } from './basis.ts';
@@ -11,12 +11,15 @@ import { proposal, type PresentProposal, type Proposal } from './proposal.ts';
 import { proposalRejections } from './rejections.ts';
 import type { ProposalState } from './machine.ts';
 
-/** Phases in which the text can still become another one. */
+/** The phases in which the text can still be revised. */
 export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];
 
 type Context = DeliberationContext & Act;
 
-/** Why another text cannot take the place of the present one; undefined when it can. `from`: the charter revision that it says it was written from. */
+/**
+ * Why `text` cannot replace the current text; undefined if it can. `from` is the charter revision that it claims to be
+ * based on.
+ */
 export function faultInRevision(
   present: PresentProposal,
   text: ProposedText,
@@ -34,7 +37,7 @@ export function faultInRevision(
   const [before, after] = [matterOf(present.text.measure), matterOf(text.measure)];
   if (admitted && before !== after) return proposalRejections.AnotherMatter({ proposed: before });
   if (contentHash(text) === contentHash(present.text)) return proposalRejections.TextUnchanged();
-  // Who turns a text into one about something else has that to read as whoever drafts it.
+  // A revision that changes the subject must state its charter revision, just like a new draft.
   return (
     faultInBasis(text, from, charter) ??
     faultIn(text, charter, context, present.proposal) ??
@@ -42,7 +45,10 @@ export function faultInRevision(
   );
 }
 
-/** The next text; unless it says otherwise, it was written from the charter revision that the one before it was: nobody has looked at a newer one. */
+/**
+ * Builds the next revision. It keeps the previous base charter revision unless the proposer says they have read a newer
+ * one.
+ */
 export const revisionOf = (
   { proposal: id, textRevision, writtenAgainst, status }: PresentProposal,
   text: ProposedText,

@@ -25,15 +25,15 @@ import { sessionRejections } from '../sessions/session.rejections.ts';
 
 /** The state of everything that a text refers to. */
 export interface NamedInText {
-  /** PartyIds that a draft's clauses name and nobody has registered. */
+  /** The PartyIds in the text that are not registered. */
   readonly unregistered: readonly string[];
-  /** Codes of materials that its clauses name and the catalogue does not have. */
+  /** The material codes in the text that are not in the catalogue. */
   readonly uncatalogued: readonly string[];
-  /** How many parties and materials its clauses name, where that is too many for any to be looked up. */
+  /** The number of parties and materials named. Set only if there are too many to look up. */
   readonly tooManyNamed?: number;
-  /** What a draft requires, and what that does; absent where it requires nothing. */
+  /** The text's direct and indirect requirements, if any. */
   readonly required?: Required;
-  /** Whom a draft's measure is about. */
+  /** The people and parties that the measure is about. */
   readonly concerned: {
     readonly persons: Readonly<Record<string, Membership>>;
     readonly parties: Readonly<Record<string, Party>>;
@@ -42,14 +42,17 @@ export interface NamedInText {
 
 type Drafting = NamedInText & Pick<Act, 'now'>;
 
-/** Whether a measure puts something in force that is over by an instant. */
+/** Whether the measure, or any of its options, would have expired by `instant`. */
 export const endsBy = (measure: Measure, instant: Instant): boolean =>
   waysOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);
 
-/** So many parties and materials can the clauses of a text name, in all: as each is looked up, everybody else waits. What is about more is about all. */
+/**
+ * The most parties and materials that a text can name. Each needs a lookup that blocks other commands. A wider clause
+ * should use `all`.
+ */
 export const MOST_NAMED = 1_000;
 
-/** Names of what `faultIn` finds. */
+/** The names of the rejections that `checkProposedText` can return. */
 export const TEXT_FAULTS = [
   'TooManyNamed',
   'NoSuchTopic',
@@ -75,7 +78,7 @@ export const TEXT_FAULTS = [
   'AlliedAlready',
 ] as const;
 
-/** Why a text could not be enacted, whatever its measure came to, even if the charter stayed as it is; undefined when it could. */
+/** Why a text, or any of its options, could not be enacted under the current charter; undefined if it could. */
 export function faultIn(
   text: ProposedText,
   charter: CharterInForce,

@@ -1,4 +1,4 @@
-// Proposals, votes, protocols.
+// Texts for proposals, votes and protocols.
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 import { moderation } from '../deliberation/texts.ts';
 import { proposal } from './proposal.texts.ts';
@@ -6,7 +6,7 @@ import { writing } from './writing.texts.ts';
 
 export { clauses } from '#community/charter/clause.texts.ts';
 
-/** How a vote stands: the bar and its numbers. */
+/** Labels for the bar that shows a vote's tally. */
 export const roll = {
   yes: 'Yes',
   no: 'No',
@@ -22,7 +22,7 @@ export const roll = {
   turnout: (voted: string, all: string) => `${voted} of ${all} on the roll have voted.`,
 };
 
-/** What could still turn an open vote. */
+/** Sentences about what could still change the outcome of an open vote. */
 export const turning = {
   settled: 'It will pass, unless people change their votes.',
   passes: (n: number, votes: string) =>
@@ -34,7 +34,7 @@ export const turning = {
   lost: 'It cannot pass any more, however the rest vote. That only changes if people change their votes.',
 };
 
-/** Parts that have a name. */
+/** Fractions that are written as words. */
 const SHARES: Readonly<Record<string, string>> = {
   '1/2': 'half',
   '2/3': 'two thirds',
@@ -42,7 +42,6 @@ const SHARES: Readonly<Record<string, string>> = {
   '3/5': 'three fifths',
 };
 
-/** Proposals, votes, protocols. */
 export const decisions = {
   ...writing,
   ...proposal,

@@ -1,11 +1,14 @@
-// What was owed, and had become another matter before it was done: that is on record, as it would be owed for ever otherwise.
+// The event that closes a process's task when it is no longer needed. Without it, the task would stay due for ever.
 import { describeEvents, type Event } from '#kernel';
 
-/** A delegation was revoked or given to somebody else, a proposal admitted, a dispute ruled on, a contest of what failed is over. `undertaking`: the key of what was owed. */
+/**
+ * For example, the delegation was already revoked, the proposal admitted, the dispute decided, or a failed vote's
+ * contest period ended. `undertaking` is the task's key.
+ */
 export type UndertakingEvent = Event<'UndertakingSettled', { readonly undertaking: string }>;
 
 export const undertakingEvents = describeEvents<UndertakingEvent>({
-  // Whose votes were delegated to whom is the owners' to know.
+  // Private, because the key can reveal who has delegated their vote.
   UndertakingSettled: { wire: 'governance.undertaking-settled.v1', visibility: () => [] },
 });
 
@@ -14,5 +17,5 @@ export const undertakingSettled = (undertaking: string): UndertakingEvent => ({
   data: { undertaking },
 });
 
-/** Discharges what was owed under that key. */
+/** The key of the task that this event closes. */
 export const undertakingKeyOf = ({ data }: { readonly data: UndertakingEvent['data'] }): string => data.undertaking;

@@ -1,7 +1,7 @@
-// Writing a proposal, and trying out what it would do.
+// Texts for writing a proposal and previewing its effects.
 import { count, first } from '#web/words/en/grammar.ts';
 
-/** A name, and a sentence that explains it. */
+/** Pairs an option's label with a sentence that explains it. */
 const told = (name: string, hint: string): readonly [name: string, hint: string] => [name, hint];
 
 export const writing = {

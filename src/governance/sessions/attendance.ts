@@ -23,7 +23,7 @@ export const presenceRejections = defineRejections({
   NoVoteHere: [422, 'this person is not a member', 'Only members are recorded as present.'],
 });
 
-/** Positions of coming and going that are kept of a person: of a hundred times. */
+/** The most arrivals and departures kept per person: 100 of each. */
 const MOST_TURNS = 200;
 
 interface Context extends Act {
@@ -41,7 +41,7 @@ export const attendance = decider<PresenceEvent, Presence>()({
       { sessions, membership, actor, now, onBehalfOf }: Context,
     ): Decision<PresenceEvent> {
       const session = sessionIn(sessions, id);
-      // Who is present decides: so nobody is kept out by a suspension that may be overturned.
+      // Being present gives a vote, so suspended members may check in: their suspension might be overturned.
       if (!hasSuffrage(membership.admissions) || onBehalfOf !== undefined)
         return refuse(proposalRejections.MembersOnly());
       if (!session || now >= session.endsAt) return refuse(sessionRejections.NoSuchSession());
@@ -61,9 +61,9 @@ export const attendance = decider<PresenceEvent, Presence>()({
 
 interface Marking extends Act {
   readonly session: Session | undefined;
-  /** The steward's. */
+  /** The steward's membership. */
   readonly membership: Membership;
-  /** Those of the person who is marked. */
+  /** The admissions of the person being marked. */
   readonly admissions: readonly Admission[];
 }
 
@@ -74,7 +74,9 @@ function faultInMarking({ session, membership, now }: Marking): Rejection | unde
   return now < session.beginsAt ? sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }) : undefined;
 }
 
-/** Marking somebody as what they already are changes nothing, since they may have checked in a moment ago. */
+/**
+ * Marking someone who is already present (or absent) is not an error, since they may just have checked in themselves.
+ */
 export const takingAttendance = decider<PresenceEvent, Presence>()({
   ...presence,
   decide: {

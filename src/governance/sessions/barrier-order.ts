@@ -1,4 +1,4 @@
-// A guardian's order: a barrier stands at once, for a short time. A session or a vote of all decides whether it does for longer.
+// Lets a guardian raise a barrier at once, for a short time. A session or an ordinary vote can then extend it.
 import { accept, decider, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
 import {
   charter,
@@ -17,14 +17,14 @@ import { proposalRejections } from '../proposals/rejections.ts';
 import type { OrderBarrier } from './mandate.commands.ts';
 import { sessionRejections } from './session.rejections.ts';
 
-/** Time enough for an emergency session, and no more. */
+/** Just long enough to hold an emergency session. */
 const LONGEST = { hours: 72 };
 
 interface Context
   extends
     Pick<DeliberationContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>,
     Act {
-  /** PartyIds of those that the guardian acts for. */
+  /** The ids of the parties that the guardian represents. */
   readonly represented: readonly string[];
 }
 

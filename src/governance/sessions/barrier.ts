@@ -1,4 +1,5 @@
-// What a barrier is owed: its end, and its return where an emergency has lifted it. Both hold to the instant, and the service writes them down.
+// Records when a barrier expires, or returns after an emergency lifted it. Both take effect on time, even if the event
+// is written later.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { charter, type Charter, type CharterEvent } from '#community';
 import { owes, process } from '#runtime';

@@ -1,4 +1,4 @@
-// An emergency vote: those who are present decide what the session was convened for, at once and by the charter's rule for emergencies.
+// Opens an emergency vote. The members present decide an agenda item at once, under the charter's emergency rule.
 import { accept, after, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import {
   isBeingEntered,
@@ -27,9 +27,9 @@ interface Context extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
   readonly sessions: Sessions;
-  /** What its text requires, and what that does. */
+  /** The proposals that the text requires. */
   readonly required?: Required;
-  /** Whether members are being entered from a register. */
+  /** Shows whether an import of members from a register is under way. */
   readonly register?: Register;
 }
 
@@ -64,7 +64,7 @@ export const emergencyVote = decider<ProposalEvent, Proposal>()({
           return refuse(sessionRejections.NotForEmergency({ why: 'those present vote openly' }));
         const fault = faultInEmergency(text.measure, charter);
         if (fault) return refuse(fault);
-        // What passes is enacted at once: it waits for nothing else.
+        // An emergency decision is enacted at once, so it cannot wait for other proposals.
         if (requirementsOf(text, required, now) !== 'met')
           return refuse(
             sessionRejections.NotForEmergency({ why: 'what it requires is not enacted yet', requires: text.requires }),

@@ -1,4 +1,4 @@
-// What an emergency may decide: by what a measure does, never by what it is called.
+// Limits what an emergency session may decide, based on a measure's effect rather than its title.
 import {
   inForceAs,
   matterOfClause,
@@ -12,20 +12,23 @@ import type { Rejection } from '#kernel';
 import { waysOf, type Measure, type SingleMeasure } from '../proposals/measure.ts';
 import { sessionRejections } from './session.rejections.ts';
 
-/** A party is free of an untouchable clause while a protocol of this code is in force: to adopt that would open what a vote has closed. */
+/**
+ * Whether a protocol with this code would exempt a party from an untouchable clause. Adopting it would undo an ordinary
+ * vote's restriction.
+ */
 const isMandate = ({ protocols }: CharterInForce, code: string): boolean =>
   protocols.some(({ clauses }) =>
     clauses.some((clause) => 'mandates' in clause && clause.mandates?.some(({ protocol }) => protocol === code)),
   );
 
-/** What a measure does, so far as an emergency may do it; or why it may not. */
+/** The matters that a measure affects, or the reason an emergency session may not decide it. */
 function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Matter[] | { readonly why: string } {
   switch (measure.kind) {
     case 'raise-barrier':
       return [matterOfScope('closes', measure.scope)];
     case 'lift-barrier': {
       const barrier = charter.barriers.find((one) => one.barrier === measure.barrier);
-      // What an emergency has raised another may lift: there is nothing to ratify in that.
+      // Lifting a barrier that is itself an unratified emergency measure needs no ratification.
       if (!barrier || barrier.ifRatified !== undefined) return barrier?.lifted ? { why: 'it is lifted' } : [];
       return [matterOfScope('opens', barrier.scope)];
     }
@@ -49,7 +52,7 @@ function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Ma
   }
 }
 
-/** Whether a measure is of a kind that emergency sessions decide. The charter as it then is may still stand in its way. */
+/** Whether emergency sessions can decide this kind of measure. The current charter may still rule it out. */
 export const isForEmergency = (measure: Measure): boolean =>
   waysOf(measure).every(
     (way) =>
@@ -57,9 +60,9 @@ export const isForEmergency = (measure: Measure): boolean =>
       (way.kind === 'adopt-protocol' && way.until !== undefined),
   );
 
-/** Why an emergency session cannot decide a measure, whatever it came to; undefined when it can. */
+/** Why an emergency session cannot decide a measure, or one of its options; undefined if it can. */
 export function faultInEmergency(measure: Measure, charter: CharterInForce): Rejection | undefined {
-  // What a guardian has ordered a session decides on: that is what there is time for.
+  // Ignore guardians' orders: an order exists to buy time for a session to decide the same matter.
   const sessions = { emergencies: charter.emergencies.filter(({ by }) => by === undefined) };
   for (const way of waysOf(measure)) {
     const matters = mattersOf(way, charter);

@@ -1,4 +1,4 @@
-// Measures on barriers, rallies and what emergencies have decided, as proposals state them; and what a barrier is owed.
+// Validation classes for measures on barriers, rallies and emergency decisions, and commands for barriers.
 import { Equals, IsIn, IsUUID } from 'class-validator';
 import { TRANSITS, type BarrierScope, type Transit } from '#community';
 import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
@@ -44,7 +44,7 @@ export class RaiseBarrier extends StatedBarrier {
   readonly kind!: 'raise-barrier';
 }
 
-/** A guardian's: it stands for 72 hours at the most, and until then if it is ratified. */
+/** A guardian's order. It lasts at most 72 hours, or to `until` if it is ratified. */
 export class OrderBarrier extends StatedBarrier {
   @Doc('The barrier’s title.')
   @IsText(200)
@@ -91,7 +91,7 @@ export class RatifyEmergency {
   readonly decision!: string;
 }
 
-/** Owed at the end of a barrier's time, and of the time for which one was lifted; no route takes it. */
+/** Sent by a process when a barrier expires, or when its temporary lifting ends. It has no route. */
 export class UpdateBarrier {
   @IsUUID()
   readonly barrier!: string;

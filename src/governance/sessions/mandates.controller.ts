@@ -1,4 +1,4 @@
-// Routes of barriers and rallies; and of what emergency sessions have decided, and guardians ordered.
+// Routes for barriers, rallies, emergency decisions and guardians' orders.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { listing, TRANSITS } from '#community';

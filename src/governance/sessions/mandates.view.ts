@@ -1,4 +1,4 @@
-// Mandates: the barriers that votes have raised and guardians ordered, the rallies that they have called, what emergencies have decided, and what has become of it.
+// The view of mandates: barriers, rallies and emergency decisions, with their current status.
 import type { CharterEvent } from '#community';
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
@@ -6,7 +6,7 @@ import { temporal, view, type RowsOf } from '#runtime';
 export const BARRIER_STATES = ['raised', 'lifted', 'ended'] as const;
 
 const tables = {
-  /** By the id of the proposal that raised it, or of the guardian's order. */
+  /** Keyed by the id of the proposal or guardian's order that raised it. */
   barrier: temporal(
     {
       /** The guardian who ordered it. */
@@ -18,27 +18,27 @@ const tables = {
       reasons: 'text',
       raisedAt: 'instant',
       until: 'instant',
-      /** Raised in an emergency: until when it would stand if an ordinary vote ratified it. */
+      /** For an emergency barrier, when it would expire if an ordinary vote ratified it. */
       ifRatified: 'instant?',
-      /** The proposal that lifted it; and until when, where that was in an emergency. */
+      /** The proposal that lifted it and, if that was an emergency decision, when the lifting ends. */
       liftedBy: 'text?',
       liftedUntil: 'instant?',
     },
     [['state']],
   ),
-  /** What emergency sessions have decided, by the id of the proposal, and guardians, by that of the order. */
+  /** Emergency decisions, keyed by the id of the session's proposal or the guardian's order. */
   decision: temporal(
     {
       what: 'text',
       decidedAt: 'instant',
-      /** When it ends, or has ended, unless an ordinary vote ratifies it until then. */
+      /** When it expires, unless an ordinary vote ratifies it first. */
       until: 'instant',
       ratified: 'boolean',
       ratifiedBy: 'text?',
     },
     [['ratified']],
   ),
-  /** By the id of the proposal that mandated it. */
+  /** Keyed by the id of the proposal that called it. */
   rally: temporal({
     title: 'text',
     purpose: 'text',
@@ -49,7 +49,7 @@ const tables = {
   }),
 };
 
-/** What an emergency has decided. */
+/** The kinds of emergency decision. */
 export const EMERGENCY_DEEDS = ['barrier-raised', 'barrier-lifted', 'rally-mandated', 'protocol-adopted'] as const;
 type EmergencyDeed = (typeof EMERGENCY_DEEDS)[number];
 
@@ -92,7 +92,7 @@ export const mandatesView = view<CharterEvent>()({
     },
     BarrierLifted(event, rows) {
       const { barrier, proposal, until = null } = event.data;
-      // Of what an emergency has raised there is nothing to ratify.
+      // Lifting a barrier that is itself an unratified emergency measure needs no ratification.
       if (rows.barrier.current(barrier)?.ifRatified === null) decided(rows, 'barrier-lifted', event, until);
       rows.barrier.change(barrier, { state: 'lifted', liftedBy: proposal, liftedUntil: until });
     },
@@ -108,7 +108,7 @@ export const mandatesView = view<CharterEvent>()({
       rows.rally.open(proposal, { title, purpose, place, calledAt: instantOf(time), until, ifRatified });
     },
     EmergencyAnnulled({ data: { proposal }, time }, rows) {
-      // What was ratified rests on another vote.
+      // A ratified decision rests on the ratifying vote, so the annulment does not affect it.
       if (rows.decision.current(proposal)?.ratified !== false) return;
       rows.decision.close(proposal);
       if (rows.rally.current(proposal)) rows.rally.change(proposal, { until: instantOf(time), ifRatified: null });

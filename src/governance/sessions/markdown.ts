@@ -1,13 +1,13 @@
-// Agenda and minutes as Markdown (CommonMark): what people have written stays text in it.
+// Builds Markdown (CommonMark) for agendas and minutes, escaping text that people wrote.
 
 /** Characters that could begin markup or HTML inside a line. */
 const MARKUP = /[\\`*_~[\]<>&|]/g;
-/** What would make a heading, a list or a line of a text that stands at the beginning: `- 5 %`, `# 12`, `3. reading`. */
+/** Text that would become a heading, list or rule at the start of a line, such as `- 5 %`, `# 12` or `3. reading`. */
 const OPENING = /^(\d{0,9})([-+#=.)])/;
-/** Signs at the end of a heading would be taken for its other half. */
+/** Trailing hash signs, which Markdown would read as the end of a heading. */
 const CLOSING = /(?<=\s)#(?=#*$)/;
 
-/** A text of somebody's as part of a line, wherever it stands there. */
+/** Escapes a person's text so that it is safe anywhere in a line. */
 export const inLine = (text: string): string =>
   text
     .replaceAll(/\s+/g, ' ')
@@ -16,7 +16,7 @@ export const inLine = (text: string): string =>
     .replace(OPENING, String.raw`$1\$2`)
     .replace(CLOSING, String.raw`\$&`);
 
-/** A document: its heading, and blocks of lines. */
+/** Joins a heading and blocks of lines into a document. */
 export const documentOf = (heading: string, blocks: readonly (readonly string[])[]): string =>
   `${[`# ${heading}`, ...blocks.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))].join('\n\n')}\n`;
 

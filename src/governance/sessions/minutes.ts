@@ -1,4 +1,5 @@
-// Minutes: what the log says happened at a session, from its opening to its close; and what became of the votes that it opened.
+// Builds a session's minutes from the log: what happened while it was open, and the outcome of the votes that it
+// started.
 import { contentHash, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { withoutNames } from '../deliberation/generated-titles.ts';
@@ -8,14 +9,14 @@ import { proposal as proposalFold, proposalStream } from '../proposals/proposal.
 import { presentAt, type PresenceEvent } from './present.ts';
 import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './session.events.ts';
 
-/** Something that was done, where it stands in the log, and when (ms). */
+/** One event in the minutes, with its log position and its time in milliseconds. */
 export interface Entry {
   readonly position: number;
   readonly time: number;
   readonly what: Deed;
 }
 
-/** What of a proposal's events minutes tell; everybody may read each of them. */
+/** The proposal events that appear in the minutes. */
 const HANDLED = [
   'ProposalAdmitted',
   'ProposalFrozen',
@@ -28,7 +29,7 @@ const HANDLED = [
   'ProposalSuperseded',
   'ProposalExpired',
 ] as const;
-/** After these there is nothing more to tell of a vote. */
+/** The events that end the minutes' account of a vote. */
 const ENDS: readonly Deed['type'][] = [
   'ProposalEnacted',
   'EnactmentFailed',
@@ -48,7 +49,7 @@ export interface Handled {
 
 type At = Pick<Entry, 'position' | 'time'>;
 
-/** What came of an item, as it was noted last. */
+/** The latest note on an agenda item's outcome. */
 export interface Note extends At {
   readonly item: AgendaItem;
   readonly note: string;
@@ -56,9 +57,9 @@ export interface Note extends At {
 
 export interface Minutes {
   readonly opened: At & { readonly by: string };
-  /** Absent: it is still open. */
+  /** Unset while the session is still open. */
   readonly closed?: At & { readonly by?: string };
-  /** PersonIds of who was there, at any time of it. */
+  /** The PersonIds of everyone who attended at any point. */
   readonly present: readonly string[];
   readonly agenda: readonly AgendaItem[];
   readonly notes: readonly Note[];
@@ -74,7 +75,7 @@ function courseOf(log: WholeLog, id: string) {
     readonly notes: readonly Note[];
     readonly opened?: Minutes['opened'];
     readonly closed?: NonNullable<Minutes['closed']>;
-    /** Proposals that still waited for its show of hands when it closed. */
+    /** The proposals that were still waiting for a show of hands when the session closed. */
     readonly undecided?: readonly string[] | undefined;
   }
   const evolve = (state: Course, event: Recorded<SessionEvent>): Course => {
@@ -106,7 +107,7 @@ function courseOf(log: WholeLog, id: string) {
   );
 }
 
-/** Who was there when it opened, and who came later. */
+/** Everyone who was present at the opening or arrived later. */
 function attendance(log: WholeLog, session: string, from: number, upTo: number): string[] {
   const present = new Set(presentAt(session, from, log));
   for (const { type, data } of log.events<PresenceEvent>(['CheckedIn', 'MarkedPresent', 'MarkedAbsent'], from, upTo)) {
@@ -117,13 +118,13 @@ function attendance(log: WholeLog, session: string, from: number, upTo: number):
   return [...present].toSorted();
 }
 
-/** Proposals whose hands were counted at the session. */
+/** The proposals on which a show of hands was counted at the session. */
 const countedAt = (log: WholeLog, session: string, from: number, upTo: number): string[] =>
   [...log.events<PollingEvent>(['BatchAgreed'], from, upTo)].flatMap(({ type, data }) =>
     type === 'BatchAgreed' && data.hands?.session === session ? data.proposal : [],
   );
 
-/** undefined where the session has not been opened. */
+/** Returns undefined if the session has not been opened. */
 export const minutes: Inquiry<{ readonly session: string }, Minutes | undefined> = {
   name: 'minutes',
   answer(log, { session }) {
@@ -137,11 +138,11 @@ export const minutes: Inquiry<{ readonly session: string }, Minutes | undefined>
     for (const event of log.events<Event & Deed>(HANDLED, opened.position, Infinity) as Iterable<Recorded<Deed>>) {
       const { position, time, type, data } = event;
       if (position > upTo && voted.size === 0) break;
-      // What ends before it was admitted was nobody's but its proposer's.
+      // Skip proposals that expired before admission, as they were never public.
       if (type === 'ProposalExpired' && !data.admitted) continue;
       const { proposal } = data;
       if (type === 'ProposalFrozen' && position <= upTo && data.emergency?.session === session) voted.add(proposal);
-      // A vote that the session has opened may come to its end after it.
+      // A vote that the session started may end after the session has closed.
       if (position > upTo && !voted.has(proposal)) continue;
       entries.set(proposal, [...(entries.get(proposal) ?? []), { position, time, what: { type, data } as Deed }]);
       const isOver = type === 'ProposalCertified' ? data.outcome !== 'passed' : ENDS.includes(type);

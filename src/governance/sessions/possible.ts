@@ -1,4 +1,4 @@
-// What somebody can do with sessions as they stand: which forms make sense for them. Whether it is done, the decisions alone say.
+// Works out which actions to offer a viewer on a session. The deciders still have the final say.
 import { hasSuffrage, type Admission, type EmergencyRule, type Rules } from '#community';
 import { after, type Instant, type Viewer } from '#kernel';
 import type { GovernanceTables } from '../proposals/queries.ts';
@@ -14,28 +14,28 @@ export interface PossibleWithSession {
   /** Tick off who is present. */
   readonly attendance: boolean;
   readonly open: boolean;
-  /** Write down what came of an item. */
+  /** Record the outcome of an agenda item. */
   readonly note: boolean;
-  /** Proposals of its agenda that those present can vote on at once. */
+  /** The proposals on the agenda that can be put to an emergency vote now. */
   readonly vote: readonly string[];
   readonly revise: boolean;
   readonly callOff: boolean;
   readonly close: boolean;
 }
 
-/** Kinds of sessions that somebody may call. */
+/** The kinds of session that the viewer may convene. */
 export const callableBy = ({ roles }: Viewer, rules: Rules): readonly SessionKind[] =>
   SESSION_KINDS.filter((kind) => leadersOf(kind, { rules }).some((role) => roles.includes(role)));
 
-/** What keeps an emergency session of somebody's away. */
+/** What prevents a person from holding an emergency session. */
 export interface KeptAway {
-  /** SessionId of another one: under way, or called by the same person. */
+  /** The id of another emergency session that is open, or that the same person has convened. */
   readonly by?: string;
-  /** It cannot begin before, as the last one was too short a time ago. */
+  /** The earliest start time, given the required gap after the last emergency session. */
   readonly until?: Instant;
 }
 
-/** `but`: SessionId of one that does not count. */
+/** Finds what would prevent this convener's emergency session. `except` is the id of a session to ignore. */
 export function keptAway(
   { session }: SessionTables,
   convener: string,
@@ -73,7 +73,7 @@ export function wasDecidedAt(
   );
 }
 
-/** Proposals with the text that the call of an emergency session named, while they wait for a vote. */
+/** The agenda's proposals that still await a vote, and whose text is unchanged since the session was convened. */
 const votable = ({ governance }: Asked, row: SessionRow): string[] =>
   (row.agenda as readonly AgendaItem[]).flatMap((item) => {
     const proposal = 'proposal' in item ? governance.proposal.get(item.proposal) : undefined;
@@ -104,7 +104,7 @@ export function possibleWithSession(
   const isRunning = (isCalled || isOpen) && now >= row.beginsAt && now < row.endsAt;
   const isThere = isPresent((asked.governance.presence.get(presenceKey(row.key, person))?.turns ?? []) as Presence);
   const leads = callableBy(viewer, asked.rules).includes(kind);
-  // Who would rather have no emergency session cannot end another's.
+  // Only its convener can end an emergency session, so that opponents cannot shut it down.
   const ends = leads && (kind === 'ordinary' || row.convenedBy === person);
   return {
     checkIn: isRunning && !isThere && hasSuffrage(admissions),

@@ -1,16 +1,16 @@
-// Presence as views keep it: who came to a session, and when.
+// The view table that records who attended a session, and when.
 import type { Recorded } from '#kernel';
 import { temporal, type ReaderOf, type RowsOf } from '#runtime';
 import { presence, wasPresentAt, type Presence, type PresenceEvent } from './present.ts';
 
 export const presenceTables = {
-  /** By `presenceKey`. `turns`: positions at which somebody came, went, came again …, in order. */
+  /** Keyed by `presenceKey`. `turns` lists the log positions of alternating arrivals and departures. */
   presence: temporal({ session: 'text', person: 'text', turns: 'json' }, [['session']]),
 };
 
 export const presenceKey = (session: string, person: string): string => `${session}/${person}`;
 
-/** Puts on record that somebody came or went. */
+/** Records an arrival or a departure. */
 export function turned(event: Recorded<PresenceEvent>, rows: RowsOf<typeof presenceTables>): void {
   const { session, person } = event.data;
   const key = presenceKey(session, person);
@@ -29,7 +29,7 @@ export const wasThere = (
   position: number,
 ): boolean => wasPresentAt((of.get(presenceKey(session, person))?.turns ?? []) as Presence, position);
 
-/** Persons who were at a session right after the event at a position. */
+/** The people who were at a session just after the event at `position`. */
 export function presentIn({ presence: of }: PresenceTables, session: string, position: number): ReadonlySet<string> {
   const present = new Set<string>();
   for (const { person, turns } of of.scan({ session }))

@@ -1,5 +1,5 @@
-// Presence at a session: who checks in is there until checking out, or until the session is over. One stream per person and session, so that a full hall
-// hinders nobody.
+// Presence at a session, from check-in until check-out or the session's end. Each person has their own stream per
+// session, so check-ins do not contend.
 import { describeEvents, type Event, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 
@@ -12,7 +12,7 @@ export type PresenceEvent =
   /** A correction: unlike somebody who leaves, this person is not in the minutes. */
   | Event<'MarkedAbsent', Marked>;
 
-/** `by`: the steward. */
+/** `by` is the steward who took attendance. */
 type Marked = { readonly session: string; readonly person: string; readonly by: string };
 
 export const presenceEvents = describeEvents<PresenceEvent>({
@@ -22,12 +22,12 @@ export const presenceEvents = describeEvents<PresenceEvent>({
   MarkedAbsent: { wire: 'governance.marked-absent.v1', visibility: 'community' },
 });
 
-/** Positions at which somebody came, went, came again …, in order. */
+/** The log positions of a person's alternating arrivals and departures. */
 export type Presence = readonly number[];
 
 export const isPresent = (turns: Presence): boolean => turns.length % 2 === 1;
 
-/** Whether somebody was present right after the event at a position. */
+/** Whether a person was present just after the event at `position`. */
 export const wasPresentAt = (turns: Presence, position: number): boolean =>
   isPresent(turns.filter((turn) => turn <= position));
 
@@ -37,7 +37,7 @@ export const presence = {
   evolve: (state: Presence, { position }: Recorded<PresenceEvent>): Presence => [...state, position],
 };
 
-/** Persons who were at a session right after the event at a position, by the log alone. */
+/** Reads from the log who was at a session just after the event at `position`. */
 export function presentAt(session: string, position: number, log: WholeLog): ReadonlySet<string> {
   const present = new Set<string>();
   for (const { type, data } of log.events<PresenceEvent>(

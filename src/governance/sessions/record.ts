@@ -1,4 +1,4 @@
-// A session's papers as Markdown: the agenda before it, the minutes after it.
+// Renders a session's agenda and minutes as Markdown.
 import type { NoticeLanguage } from '#community';
 import { documentOf, inLine } from './markdown.ts';
 import type { Deed, Entry, Minutes } from './minutes.ts';
@@ -6,7 +6,7 @@ import { PAPER_WORDS, type PaperWords } from './record.words.ts';
 import type { AgendaItem } from './session.events.ts';
 import type { Certificate } from '../voting/certificate.ts';
 
-/** What both papers say of a session, and how they say it to whoever reads them. */
+/** The session details and formatting functions that the agenda and the minutes share. */
 export interface Paper {
   readonly language: NoticeLanguage;
   readonly community: string;
@@ -17,9 +17,9 @@ export interface Paper {
   readonly agenda: readonly AgendaItem[];
   /** A proposal's title; undefined where the reader may not see it. */
   readonly titleOf: (proposal: string) => string | undefined;
-  /** A person's name, for members; undefined for everybody else, and where it was erased. */
+  /** A person's name. Undefined if the reader is not a member, or the name was erased. */
   readonly nameOf: (person: string) => string | undefined;
-  /** ms since 1970 as people there say it. */
+  /** Formats a time (milliseconds since 1970) in the community's language and time zone. */
   readonly when: (time: number) => string;
 }
 
@@ -64,7 +64,6 @@ export function agendaPaper(
   ]);
 }
 
-/** What a certificate counts, in words. */
 function counted(certificate: Certificate, { counts }: PaperWords): string {
   if ('election' in certificate)
     return counts.election(certificate.ballots, certificate.abstain, certificate.election.elected);
@@ -73,13 +72,13 @@ function counted(certificate: Certificate, { counts }: PaperWords): string {
   return certificate.hands ? counts.hands(plain, certificate.hands.present) : plain;
 }
 
-/** How a vote went, in words. */
+/** Describes a vote's outcome and counts. */
 export function resultIn(language: NoticeLanguage, certificate: Certificate): string {
   const words = PAPER_WORDS[language];
   return `${words.outcome[certificate.outcome]} (${counted(certificate, words)})`;
 }
 
-/** What was done, in words. `stress`: what stands around the outcome of a vote. */
+/** Describes an event in the minutes. `emphasis` is the markup to put around a vote's outcome. */
 function told(deed: Deed, words: PaperWords, stress = ''): string {
   if (deed.type === 'ProposalCertified')
     return words.done.ProposalCertified(
@@ -87,14 +86,14 @@ function told(deed: Deed, words: PaperWords, stress = ''): string {
       counted(deed.data, words),
       deed.data.roll,
     );
-  // The phrase of a type takes what events of that type say.
+  // The cast is safe: each event type's phrase takes that type's data.
   return (words.done[deed.type] as (data: Deed['data']) => string)(deed.data);
 }
 
-/** The same, for who shows it in other ways than as Markdown. */
+/** Describes an event in the minutes as plain text, without Markdown. */
 export const deedInWords = (language: NoticeLanguage, deed: Deed): string => told(deed, PAPER_WORDS[language]);
 
-/** Who counted, if this is the result of a show of hands. */
+/** The tellers, if this event is the result of a show of hands. */
 export const tellersIn = (deed: Deed): readonly string[] =>
   (deed.type === 'ProposalCertified' && deed.data.hands?.tellers) || [];
 

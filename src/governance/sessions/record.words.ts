@@ -1,4 +1,4 @@
-// What a session's papers say, in the languages that they are written in.
+// The wording of agendas and minutes, in each language.
 import type { NoticeLanguage, Outcome } from '#community';
 import type { Deed } from './minutes.ts';
 
@@ -38,7 +38,7 @@ export interface PaperWords {
     readonly hands: (counts: string, present: number) => string;
     readonly none: string;
   };
-  /** What was done. */
+  /** A phrase for each type of event in the minutes. */
   readonly done: {
     readonly [Type in Exclude<Deed['type'], 'ProposalCertified'>]: (data: Counted<Type>) => string;
   } & { readonly ProposalCertified: (outcome: string, counts: string, roll: number) => string };

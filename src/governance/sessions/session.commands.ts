@@ -1,4 +1,4 @@
-// Commands on sessions of the council. Those without a route are owed by processes.
+// Commands for council sessions. Processes send those that have no route.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsUUID, Max, Min } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Optional } from '#validation';
 import { SESSION_KINDS, type SessionKind } from './session.events.ts';
@@ -56,7 +56,7 @@ export class ConveneSession extends StatedAgenda {
   readonly endsAt?: string;
 }
 
-/** The whole agenda, in the place of the one before. */
+/** Replaces the whole agenda. */
 export class ReviseAgenda extends StatedAgenda {
   @IsUUID()
   readonly session!: string;
@@ -89,7 +89,7 @@ export class NoteItem extends OnSession {
 
 export class CloseSession extends OnSession {}
 
-/** Owed at the end of a session's time; no route takes it. */
+/** Sent by a process at a session's end time. It has no route. */
 export class EndSession extends OnSession {}
 
 export class CheckIn extends OnSession {}

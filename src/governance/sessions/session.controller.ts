@@ -1,4 +1,4 @@
-// Routes of sessions: their call, their course, who is there, and their papers.
+// Routes for convening and running sessions, for attendance, and for agendas and minutes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { communityShown, communityView, eachShown, languageOf, listing, localeOf, nameOf } from '#community';
@@ -107,7 +107,7 @@ const sessionRow = rowOf(
   { present: { type: 'integer', minimum: 0, description: 'How many members are present, or were when it ended.' } },
 );
 
-/** A session with how many are there. */
+/** A session's row, with the number of people present. */
 function withPresent({ session, attendance }: SessionTables, id: string) {
   const row = session.get(id);
   return row && { ...row, present: attendance.get(id)?.present ?? 0 };
@@ -336,7 +336,7 @@ export class SessionController {
     );
   }
 
-  /** What a session's papers have in common, for who reads them, all as of one position. */
+  /** Loads what the agenda and the minutes share, as this viewer may see it, all at one log position. */
   private async paperOf(session: string, at: Reading, viewer: Viewer) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const row = tables.session.get(session) ?? notFound('session', session);

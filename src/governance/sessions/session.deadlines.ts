@@ -4,11 +4,14 @@ import type { Deadline } from '../proposals/deadline.words.ts';
 import type { mandatesView } from './mandates.view.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
 
-/** Sessions, barriers and rallies that are looked at: the newest. */
+/** How many of the newest sessions, barriers and rallies to include. */
 const MOST = 100;
 const newest = { order: 'newest', limit: MOST } as const;
 
-/** When a session begins. One that was called off stays, so that calendars which imported it learn of that. */
+/**
+ * The calendar entry for a session's start. A cancelled session keeps its entry, so that subscribed calendars learn of
+ * the cancellation.
+ */
 export const beginningOf = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] => [
   {
     id: `${key}.begins`,
@@ -30,7 +33,7 @@ interface Ending {
   readonly since: number;
 }
 
-/** When sessions begin, and until when barriers and rallies hold. */
+/** The start times of sessions, and the end times of barriers and rallies. */
 export function councilDeadlines(
   { session }: SessionTables,
   { barrier, rally }: ReaderOf<typeof mandatesView.tables>,

@@ -1,5 +1,5 @@
-// Sessions of the council: what happens to them, and the fold that knows those that are to come or in progress. One stream, as sessions are few, and an
-// emergency session is judged by when the last one was.
+// The events of council sessions, and the fold of upcoming and open ones. All sessions share one stream, because they
+// are few and an emergency session must be checked against the previous one.
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 
 export const SESSIONS_STREAM = 'sessions-self';
@@ -7,7 +7,7 @@ export const SESSIONS_STREAM = 'sessions-self';
 export const SESSION_KINDS = ['ordinary', 'emergency'] as const;
 export type SessionKind = (typeof SESSION_KINDS)[number];
 
-/** What is on the agenda: a proposal, with the text that it had when the session was convened, or words. */
+/** An agenda item: a proposal at the revision it had when the session was convened, or a free-text subject. */
 export type AgendaItem = { readonly proposal: string; readonly textRevision: number } | { readonly words: string };
 
 /** The proposals that were still waiting for a session's show of hands when it ended. */
@@ -29,7 +29,7 @@ export type SessionEvent =
       }
     >
   | Event<'AgendaRevised', { readonly session: string; readonly by: string; readonly agenda: readonly AgendaItem[] }>
-  /** With what had been told of it: those who were called are told otherwise. */
+  /** Repeats the title and times, so that invitees can be told what was cancelled. */
   | Event<
       'SessionCalledOff',
       {
@@ -42,12 +42,15 @@ export type SessionEvent =
       } & Undecided
     >
   | Event<'SessionOpened', { readonly session: string; readonly by: string }>
-  /** What came of an item of the agenda; the last one said of it holds. */
+  /** The outcome of an agenda item. A later note replaces an earlier one. */
   | Event<
       'ItemNoted',
       { readonly session: string; readonly by: string; readonly item: AgendaItem; readonly note: string }
     >
-  /** `NeverOpened`: its time was over before anybody opened it. `idle`: in an emergency, no vote was opened in it. */
+  /**
+   * `NeverOpened` means that the end time passed before anyone opened it. `idle` marks an emergency session that held
+   * no vote.
+   */
   | Event<
       'SessionClosed',
       {
@@ -79,11 +82,11 @@ export interface Session {
 }
 
 export interface Sessions {
-  /** Those that are to come or in progress, in the order of their calls. */
+  /** The upcoming and open sessions, in the order they were convened. */
   readonly present: readonly Session[];
-  /** When the last emergency session began that is over. */
+  /** When the last completed emergency session began. */
   readonly lastEmergency?: Instant;
-  /** By convener: when the last one began that was idle. It counts for nobody else. */
+  /** When each convener's last emergency session without a vote began. It delays only that convener's next one. */
   readonly idle?: Readonly<Record<string, Instant>>;
 }
 

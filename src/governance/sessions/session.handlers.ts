@@ -50,7 +50,7 @@ const ground = (load: Load, { actor }: Act) => ({
 const agendaOf = (state: Sessions, session: string): string[] =>
   (sessionIn(state, session)?.agenda ?? []).flatMap((item) => ('proposal' in item ? item.proposal : []));
 
-/** ProposalIds that a command on a session is decided with. */
+/** The ids of the proposals to load for a command on a session. */
 function listedIn(command: object, state: Sessions): readonly string[] {
   if (command instanceof ConveneSession || command instanceof ReviseAgenda) return command.proposals;
   const isEnding =

@@ -1,4 +1,4 @@
-// Event types, views and processes of sessions and of what they may call for, for the registry and the module alike.
+// The events, views and processes of sessions and mandates, for both the registry and the module.
 import { concludingShowsOfHands } from '../show-of-hands/show-of-hands.ts';
 import { barriersEnding } from './barrier.ts';
 import { mandatesView } from './mandates.view.ts';

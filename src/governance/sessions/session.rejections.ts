@@ -1,4 +1,4 @@
-// What sessions refuse, and the rules that the refusals rest on.
+// Rejections for commands on sessions.
 import { defineRejections } from '#kernel';
 
 export const sessionRejections = defineRejections({

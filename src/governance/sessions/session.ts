@@ -1,4 +1,4 @@
-// Sessions: who convenes and leads them, when, and with what on the agenda.
+// Rules for sessions: who may convene and chair them, when they can be held, and what can be on the agenda.
 import {
   accept,
   after,
@@ -49,7 +49,10 @@ import {
 import { sessionRejections } from './session.rejections.ts';
 import type { Frozen } from '../voting/certificate.ts';
 
-/** How long a session lasts at the most, and how far ahead it can be convened: who holds an emergency session cannot keep the next one away for long. */
+/**
+ * The limits on a session's length and on how far ahead it can be convened. They stop one emergency session from
+ * blocking the next for long.
+ */
 const LONGEST = { ordinary: { days: 7 }, emergency: { days: 1 } };
 const FARTHEST = { ordinary: { days: 365 }, emergency: { days: 14 } };
 
@@ -58,24 +61,24 @@ type Closed = Extract<SessionEvent, { type: 'SessionClosed' }>['data'];
 export interface SessionContext extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
-  /** Of an agenda, in its order; also when a session ends or is called off. */
+  /** The proposals on the agenda, in order. Also loaded when a session ends or is cancelled. */
   readonly proposals: readonly Proposal[];
-  /** Those that a revision would take off the agenda. */
+  /** The proposals that a revision would remove from the agenda. */
   readonly dropped?: readonly Proposal[];
 }
 
-/** The charter's limits of emergencies; undefined where it has none. */
+/** The charter's rule for emergency sessions; undefined if it allows none. */
 export const emergencyIn = ({ rules: { emergency } }: Pick<CharterInForce, 'rules'>): EmergencyRule | undefined =>
   emergency && emergency.conveners.length > 0 ? emergency : undefined;
 
-/** Who may convene and lead a session of a kind, by their roles. */
+/** The roles that may convene and chair this kind of session. */
 export const leadersOf = (kind: SessionKind, charter: Pick<CharterInForce, 'rules'>): readonly Office[] =>
   kind === 'ordinary' ? ['steward'] : (emergencyIn(charter)?.conveners ?? []);
 
 export const leads = (kind: SessionKind, charter: CharterInForce, membership: Membership): boolean =>
   leadersOf(kind, charter).some((role) => holdsRole(membership, role));
 
-/** Decides on a session that is to come or in progress, by who may lead it. */
+/** Runs `decide` if the session is upcoming or open and the actor may chair it; otherwise refuses. */
 function leading(
   state: Sessions,
   id: string,
@@ -89,7 +92,7 @@ function leading(
   return decide(session);
 }
 
-/** When a session is to be; or what is wrong with that. `earliest`: when it may begin. */
+/** Works out a session's start and end, or returns a rejection. `earliest` is the earliest permitted start. */
 function timeOf(
   { kind, beginsAt, endsAt }: ConveneSession,
   earliest: Instant,
@@ -103,7 +106,10 @@ function timeOf(
   return { beginsAt: begins, endsAt: ends };
 }
 
-/** Why an emergency session cannot be then; undefined when it can. `isBar`: what of others stands in its way. */
+/**
+ * Why an emergency session cannot begin at this time; undefined if it can. `blocks` says which other sessions prevent
+ * it.
+ */
 function tooSoon(
   { present, lastEmergency, idle = {} }: Sessions,
   { by, beginsAt }: Pick<Session, 'by' | 'beginsAt'>,
@@ -118,7 +124,10 @@ function tooSoon(
   return beginsAt < earliest ? sessionRejections.EmergencyTooSoon({ earliest }) : undefined;
 }
 
-/** The agenda with the texts as they are; or why it cannot be one. What an emergency is convened for has been admitted, and is within its limits. */
+/**
+ * Builds the agenda from the proposals' current revisions, or returns a rejection. An emergency agenda needs admitted
+ * proposals within the emergency limits.
+ */
 function agendaOf(
   kind: SessionKind,
   { items }: Pick<ConveneSession, 'items'>,
@@ -156,7 +165,10 @@ function undecidedIn(session: string, proposals: readonly Proposal[]): Undecided
   return undecided.length > 0 ? { undecided } : {};
 }
 
-/** The end of a session, when no vote is on the point of being opened in it: whether any was says whom it counts for. */
+/**
+ * Closes a session, unless one of its votes is about to open. Whether it held a vote decides whose next emergency
+ * session it delays.
+ */
 function closing(
   { session, kind, open }: Session,
   proposals: readonly Proposal[],
@@ -178,7 +190,7 @@ function closing(
   });
 }
 
-/** Who would rather have no emergency session cannot end another's: it ends by itself. */
+/** Only its convener can end an emergency session early, so that opponents cannot shut it down. */
 const isAnothers = ({ kind, by }: Session, actor: string): boolean => kind === 'emergency' && by !== actor;
 
 export const convening = decider<SessionEvent, Sessions>()({
@@ -195,7 +207,8 @@ export const convening = decider<SessionEvent, Sessions>()({
         return refuse(sessionRejections.MayNotConvene());
       const time = timeOf(command, limits ? after(now, limits.notice) : now, now);
       if (isRejection(time)) return refuse(time);
-      // Who only calls one, and calls it off again, keeps away nobody else's.
+      // An unopened session blocks only its own convener. Otherwise someone could block others by convening one and
+      // then cancelling it.
       const another = limits && tooSoon(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
       if (another) return refuse(another);
       const agenda = agendaOf(kind, command, proposals, charter);
@@ -215,7 +228,7 @@ export const convening = decider<SessionEvent, Sessions>()({
       });
     },
 
-    /** Of an ordinary session, until it is closed: what an emergency is called for is what it decides. */
+    /** Only an ordinary session's agenda can change. An emergency session decides exactly what it was called for. */
     ReviseAgenda(command: ReviseAgenda, state, context: SessionContext): Decision<SessionEvent> {
       const { session: id } = command;
       const { charter, proposals, dropped = [], actor } = context;
@@ -257,7 +270,7 @@ export const convening = decider<SessionEvent, Sessions>()({
       });
     },
 
-    /** What is voted on says for itself what came of it; of what is talked about the minutes know nothing else. */
+    /** Votes reach the minutes automatically. For an item that was only discussed, this note is the only record. */
     NoteItem({ session: id, item: number, note }: NoteItem, state, context: SessionContext): Decision<SessionEvent> {
       return leading(state, id, context, ({ open, agenda }) => {
         if (!open) return refuse(sessionRejections.SessionNotOpen());

@@ -1,4 +1,4 @@
-// What people ask of sessions: those to come, those that are over, and those that wait for them.
+// Queries for upcoming and past sessions, and for those that a person can attend.
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { presenceKey, type PresenceTables } from './presence.rows.ts';
@@ -22,19 +22,19 @@ const AHEAD: readonly SessionState[] = ['open', 'convened'];
 
 const isAhead = ({ state }: SessionRow): boolean => (AHEAD as readonly string[]).includes(state);
 
-/** Sessions in progress and to come, the soonest first. */
+/** Open and upcoming sessions, soonest first. */
 export const sessionsAhead = ({ session }: SessionTables): readonly SessionRow[] =>
   AHEAD.flatMap((state) => session.list({ where: { state }, limit: 100 }).rows).toSorted((a, b) =>
     a.beginsAt < b.beginsAt ? -1 : 1,
   );
 
-/** A page of those that are over or were called off, the last one called first. */
+/** A page of finished and cancelled sessions, most recently convened first. */
 export function sessionsOver({ session }: SessionTables, after?: string): Page<SessionRow> {
   const { rows, ...next } = session.list({ order: 'newest', limit: 30, ...(after === undefined ? {} : { after }) });
   return { rows: rows.filter((row) => !isAhead(row)), ...next };
 }
 
-/** Sessions in progress at which somebody is not checked in, and those to come; at most so many of each. */
+/** The open and upcoming sessions that a person has not checked in to, up to `limit` of each. */
 export const sessionsAwaiting = (
   { session }: SessionTables,
   { presence }: PresenceTables,

@@ -1,4 +1,4 @@
-// Sessions of the council: when and where, with what on the agenda and what came of it, and how many are there.
+// The view of council sessions: time, place, agenda, notes and attendance.
 import { contentHash, instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { PresenceEvent } from './present.ts';
@@ -8,7 +8,7 @@ export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'neve
 export type SessionState = (typeof SESSION_STATES)[number];
 
 const tables = {
-  /** By SessionId. */
+  /** Keyed by SessionId. */
   session: temporal(
     {
       state: 'text',
@@ -25,15 +25,15 @@ const tables = {
       /** `[{ proposal, textRevision } | { words }]` */
       agenda: 'json',
       calledOffBecause: 'text?',
-      /** In an emergency: no vote was opened in it, so it keeps away nobody else's. */
+      /** True for an emergency session that held no vote. It does not delay other conveners. */
       idle: 'boolean',
     },
     [['state'], ['kind'], ['state', 'kind']],
     { ordered: ['beginsAt'] },
   ),
-  /** By SessionId: apart, as a session's row is long and people come and go. */
+  /** Keyed by SessionId. A separate table, so that each check-in does not rewrite the large session row. */
   attendance: temporal({ present: 'integer' }),
-  /** By `noteKey`: what came of an item, as it was noted last. */
+  /** The latest note on each agenda item, keyed by `noteKey`. */
   note: temporal({ session: 'text', note: 'text' }),
 };
 

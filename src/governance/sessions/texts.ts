@@ -1,4 +1,4 @@
-// Sessions: their list, one of them with its agenda, its minutes, and how they are called.
+// Texts for sessions: the list, a session's agenda and minutes, and calling one.
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 export const sessions = {
@@ -17,7 +17,7 @@ export const sessions = {
   ahead: 'Next',
   over: 'Before',
   older: 'Older ones',
-  /** `names`: of stewards, for members. */
+  /** `names` lists the stewards. It is empty unless the reader is a member. */
   callers: (names: string) =>
     names === ''
       ? 'Stewards call sessions. Everybody can read the agenda here.'

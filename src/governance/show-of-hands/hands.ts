@@ -1,4 +1,4 @@
-// The count of a show of hands, from the log alone.
+// Reads the count of a show of hands from the log.
 import type { WholeLog } from '#runtime';
 import type { OfVote, PollingEvent } from '../polling/polling.events.ts';
 import type { ShowOfHands } from '../voting/certificate.ts';
@@ -8,7 +8,7 @@ export interface Hands {
   readonly choices: readonly (readonly [choice: string, times: number])[];
 }
 
-/** Undefined if the tellers did not agree between these positions. */
+/** The count that the tellers agreed between the two log positions, or undefined if there is none. */
 export function handsOf({ proposal, round }: OfVote, from: number, upTo: number, log: WholeLog): Hands | undefined {
   for (const { type, data } of log.events<PollingEvent>(['BatchAgreed'], from, upTo)) {
     if (type !== 'BatchAgreed' || !data.hands || data.proposal !== proposal || data.round !== round) continue;

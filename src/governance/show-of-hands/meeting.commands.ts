@@ -3,7 +3,7 @@ import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsInt, IsUUID, Max, M
 import { Doc } from '#validation';
 import { OnProposal, OnText } from '../proposals/proposal.commands.ts';
 
-/** Nobody can count more hands than this. */
+/** The most hands that tellers could realistically count. */
 const MOST_HANDS = 1_000;
 
 export class CallShowOfHands extends OnText {
@@ -49,5 +49,5 @@ export class CountHands extends OnProposal {
   readonly abstain!: number;
 }
 
-/** Owed when the tellers agree, or when the session ends without their count. */
+/** Sent by a process when the tellers agree, or when the session ends without their count. */
 export class ConcludeShowOfHands extends OnProposal {}

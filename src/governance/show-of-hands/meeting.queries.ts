@@ -1,4 +1,4 @@
-// What pages and tasks ask about shows of hands.
+// Queries about shows of hands, for pages and task lists.
 import type { Rules } from '#community';
 import { stationKey, type PollingTables, type StationProposal } from '../polling/polling.view.ts';
 import type { ProposedText } from '../proposals/measure.ts';
@@ -20,7 +20,7 @@ export const showsOfHandsAhead = ({ proposal }: GovernanceTables): ProposalRow[]
 export interface Tellers {
   /** Empty until they have been named. */
   readonly tellers: readonly string[];
-  /** The latest naming that waits for a second steward. */
+  /** The latest nomination that is waiting for a second steward. */
   readonly proposed: StationProposal | undefined;
   /** The tellers who have entered a count. If both have, their counts differ. */
   readonly entered: readonly string[];

@@ -56,10 +56,10 @@ export const meetingRejections = defineRejections({
   HandsCounted: [409, 'the tellers have already agreed on the count', 'If it is wrong, dispute the result.'],
 });
 
-/** How long members know of a show of hands beforehand, at least. */
+/** The minimum notice that members get of a show of hands. */
 export const HANDS_NOTICE = { days: 3 };
 
-/** When a session can begin at the earliest, to decide a text that is frozen now. */
+/** The earliest time at which a session can begin and still decide a text frozen now. */
 export function earliestMeeting({ reading }: Rules, now: Instant): Instant {
   const [announced, read] = [after(now, HANDS_NOTICE), after(now, reading)];
   return announced > read ? announced : read;

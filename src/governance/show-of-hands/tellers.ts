@@ -47,7 +47,8 @@ export const namingTellers = decider<PollingEvent, Polling>()({
         if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
         const unfit = unfitOfficers(present, tellers, [], context);
         if (unfit.length > 0) return refuse(meetingRejections.TellerIsParty({ tellers: unfit }));
-        // Tellers cannot agree to their own naming, so three founders would wait for a second steward for ever.
+        // Leave out stewards named as tellers, who cannot approve themselves. Otherwise three founders could never find
+        // a second steward.
         const stewards =
           context.stewards - Object.values(context.officers).filter((one) => holdsRole(one, 'steward')).length;
         const { proposal, round } = present;
@@ -82,7 +83,7 @@ export const countingHands = decider<PollingEvent, Polling>()({
         const counted = Object.entries({ abstain, no, yes }).flatMap(([choice, papers]) =>
           papers > 0 ? { choice, papers } : [],
         );
-        // The attendance takes the place of the scan, so two tellers agree only if they see the same people.
+        // The attendance list is hashed in place of a scan, so the tellers agree only if they list the same people.
         const hands = { session, arrivals };
         const batch = { proposal, round, ...TELLERS, counted, invalid: 0, drawn: 0, scan: contentHash(hands), hands };
         const same = enteredAlike(stationAt(state, round, TELLERS.station) as Station, batch);

@@ -1,4 +1,4 @@
-// Commands on faulty clauses: a guardian suspends one, and the service ends that.
+// Commands for faulty clauses: a guardian suspends a clause, and the service ends the suspension.
 import { IsIn, Matches } from 'class-validator';
 import { SUSPENSION_GROUNDS, type SuspensionGround } from '#community';
 import { Doc, IsInstant, Optional } from '#validation';
@@ -23,7 +23,7 @@ export class SuspendClause extends OnClause {
   readonly until?: string;
 }
 
-/** Owed when the time of a suspension is over; no route takes it. */
+/** Sent by a process when a suspension expires. It has no route. */
 export class EndSuspension extends OnClause {
   readonly charterRevision!: number;
 }

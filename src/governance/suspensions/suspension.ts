@@ -1,4 +1,5 @@
-// Suspension: guardians take a faulty clause out of force for a time; a vote decides what becomes of it, or it binds again.
+// Lets guardians suspend a faulty clause for a limited time. Unless a vote decides otherwise, the clause then applies
+// again.
 import {
   accept,
   after,
@@ -30,7 +31,7 @@ import { owes, process } from '#runtime';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { EndSuspension, SuspendClause } from './suspension.commands.ts';
 
-/** Time enough for everybody to hear of it and to bring a proposal, and no more. */
+/** Just long enough for everyone to hear about the suspension and bring a proposal. */
 const LONGEST = { hours: 72 };
 
 export const suspensionRejections = defineRejections({
@@ -49,11 +50,14 @@ export const suspensionRejections = defineRejections({
 
 interface Suspending {
   readonly membership: Membership;
-  /** Parties that the guardian acts for. */
+  /** The parties that the guardian represents. */
   readonly represented: readonly KnownParty[];
 }
 
-/** Whether a clause is about a party: names it, or keeps something from all that are outside. What binds everybody alike is nobody's own case. */
+/**
+ * Whether a clause names the party, or bars it as one of all external parties. A clause that binds everyone equally is
+ * no conflict of interest.
+ */
 const isAboutParty = (clause: Clause, of: KnownParty): boolean =>
   partiesIn(clause).includes(of.party) ||
   (clause.kind === 'untouchable' && clause.parties === 'all-external' && isExternal(of));
@@ -76,7 +80,7 @@ export const suspension = decider<CharterEvent, Charter>()({
       if (represented.some((of) => isAboutParty(faulty, of))) return refuse(proposalRejections.OwnCase());
       const before = state.suspensions.find((one) => one.protocol === protocol && one.clause === clause);
       const latest = after(before?.since ?? now, LONGEST);
-      // What one guardian has suspended for a moment another one still can, within the same 72 hours.
+      // After one guardian's suspension ends, another guardian can suspend the clause again within the same 72 hours.
       if (
         before &&
         (before.ratified ||
@@ -93,14 +97,14 @@ export const suspension = decider<CharterEvent, Charter>()({
       });
     },
 
-    /** Owed to each suspension, whatever has become of its text meanwhile. */
+    /** Runs for every suspension, even if its protocol has since been changed or repealed. */
     EndSuspension(
       { protocol, clause, charterRevision }: EndSuspension,
       state,
       { actor, now }: Act,
     ): Decision<CharterEvent> {
       if (actor !== SYSTEM_ACTOR) return refuse(proposalRejections.NotYetDue());
-      // A vote may have let it stand, and who asks not have heard of that.
+      // A vote may have extended the suspension before the process that sent this command saw the extension.
       const standing =
         isInForce(state) && inForceAs(state, protocol)?.charterRevision === charterRevision
           ? suspensionOf(state, { protocol, clause }, now)

@@ -1,9 +1,9 @@
-// Commands on signs of life. None has a route: all are owed by processes.
+// Commands for the service's heartbeats. Processes send them all, so none has a route.
 import { IsInstant } from '#validation';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 
 export class WatchAvailability extends OnProposal {
-  /** Since when the vote has been open, or goes on. */
+  /** When the vote opened or was extended. */
   @IsInstant()
   readonly since!: string;
 }

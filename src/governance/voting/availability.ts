@@ -1,4 +1,5 @@
-// Availability: the signs of life that the service puts on record while a vote is open, so that everybody can read from the log when people could not vote.
+// The service records heartbeats while a vote is open, so that anyone can see from the log when an outage stopped
+// people from voting.
 import {
   accept,
   decider,
@@ -22,13 +23,15 @@ import type { Missed } from './certificate.ts';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 
-/** A sign of life. `next`: when the next one is due at the latest; absent: no vote is open any more that asks for it. */
+/** A heartbeat. `next` is the deadline for the following one, omitted once no open vote needs them. */
 interface Sign {
   readonly next?: Instant;
 }
 
 export type AvailabilityEvent =
-  /** A vote has opened, or goes on, that an outage of more than twice `everyMs` would extend: there are signs until it closes. */
+  /**
+   * Starts heartbeats for a vote that has opened or been extended. A gap longer than twice `everyMs` extends the vote.
+   */
   | Event<
       'AvailabilityWatched',
       Sign & { readonly proposal: string; readonly since: Instant; readonly until: Instant; readonly everyMs: number }
@@ -40,7 +43,7 @@ export const availabilityEvents = describeEvents<AvailabilityEvent>({
   AvailabilityConfirmed: { wire: 'governance.availability-confirmed.v1', visibility: 'public' },
 });
 
-/** A time without a sign, by the log's clock, and the position of the sign that ended it. */
+/** A period without heartbeats, in log time, and the position of the heartbeat that ended it. */
 export interface Gap {
   readonly from: Instant;
   readonly to: Instant;
@@ -48,13 +51,13 @@ export interface Gap {
 }
 
 export interface Availability {
-  /** While votes are watched: until when, how often, and the last sign. */
+  /** Set while heartbeats are needed: their end time and interval, and the last and next heartbeat. */
   readonly watch?: { readonly until: Instant; readonly everyMs: number; readonly last: number; readonly next: Instant };
-  /** The last of those that were longer than any vote watched at the time would bear. */
+  /** The most recent gaps that were long enough to extend a vote open at the time. */
   readonly gaps: readonly Gap[];
 }
 
-/** Votes last a year at most, and outages are few. */
+/** More than enough, since votes last a year at most and outages are rare. */
 const MOST_GAPS = 1_000;
 
 function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent>): Availability {
@@ -110,8 +113,8 @@ export const confirming = decider<AvailabilityEvent, Availability>()({
 });
 
 /**
- * When people could not vote although the vote was to be open, for longer than its `outage` at a time: before a late opening, and in the gaps that had
- * ended when the polls closed.
+ * The periods in which a vote should have been open but was unavailable for longer than its `outage` limit: a late
+ * opening, and gaps that ended before the polls closed.
  */
 export function missedIn(
   { frozen, opened, pollsClosedAt = 0 }: Pick<PresentProposal, 'frozen' | 'opened' | 'pollsClosedAt'>,
@@ -143,7 +146,7 @@ const nextSign = ({ data: { next } }: { readonly data: Sign }) =>
   next === undefined ? undefined : { key: SELF, due: next };
 const sign = () => SELF;
 
-/** Any replica gives the next sign: that one of them is away is no outage. */
+/** Any replica can record the next heartbeat, so losing one replica is not an outage. */
 export const availabilityConfirming = process<AvailabilityEvent>()({
   name: 'availability-confirming',
   version: 1,

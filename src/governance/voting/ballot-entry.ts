@@ -1,10 +1,10 @@
-// Where in the log a voter's ballot is: what a receipt refers to.
+// Finds a voter's ballot in the log, for a receipt.
 import type { LogReader } from '#event-log';
 import { ballotEvents, ballotStream } from './ballot.ts';
 
 const CAST = new Set([ballotEvents.BallotCast.wire, ...Object.keys(ballotEvents.BallotCast.upcasters ?? {})]);
 
-/** Position of the last ballot that a voter cast on a proposal, as of a position. */
+/** The log position of the voter's latest ballot on a proposal, at or before `upTo`. */
 export const ballotEntry = (
   log: Pick<LogReader, 'readStream'>,
   proposal: string,

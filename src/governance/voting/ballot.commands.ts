@@ -1,10 +1,10 @@
-// Commands on one's own ballot.
+// Commands with which members cast and withdraw their ballots.
 import { IsUUID, Matches, MaxLength } from 'class-validator';
 import { Doc } from '#validation';
 
-/** Room for every option of the longest measure, each with the longest code. */
+/** Long enough to rank 100 options and the status quo, each with a code of maximum length. */
 export const LONGEST_CHOICE = 101 * 65;
-/** The same, sealed for as many trustees as there can be. */
+/** Long enough for the longest choice when it is sealed for the maximum number of trustees. */
 const LONGEST_BALLOT = 12_000;
 
 export class CastBallot {

@@ -1,4 +1,4 @@
-// Routes of ballots: casting and withdrawing one's own, and those on record.
+// Routes for casting and withdrawing a ballot, closing a vote early, and listing ballots.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { listing } from '#community';
 import type { Viewer } from '#kernel';

@@ -159,7 +159,7 @@ const castsIn = ({ round: last, casts = 0 }: Ballot, round: number): number => (
 /** Whether the voter has a ballot in this round. */
 export const hasBallotIn = (state: Ballot, round: number): boolean => inRound(state, round) !== undefined;
 
-/** Removes the online ballot, if any, of somebody who has voted another way. */
+/** The event that withdraws a voter's online ballot when they vote on paper. Empty if they have none. */
 export function withdrawalOf(
   state: Ballot,
   of: { readonly proposal: string; readonly round: number; readonly voter: string },
@@ -189,7 +189,8 @@ export const ballot = decider<BallotEvent, Ballot>()({
       const data = { proposal, round, voter: context.actor, choice: conceal ? conceal(choice) : choice };
       const before = inRound(state, round);
       if (!before) return accept({ type: 'BallotCast', data });
-      // A repeated secret ballot is accepted: refusing it would reveal the earlier choice.
+      // Secret ballots never match here, as each is encrypted differently. Refusing a repeat would reveal the earlier
+      // choice.
       if (before.choice === data.choice) return refuse(ballotRejections.SameChoice({ choice }));
       return accept({ type: 'BallotCast', data: { ...data, replaces: before.revision } });
     },
@@ -207,7 +208,7 @@ export const ballot = decider<BallotEvent, Ballot>()({
     },
   },
   evolve(state: Ballot, event: Recorded<BallotEvent>): Ballot {
-    // Marks of having voted on paper are on this stream, too.
+    // This stream also holds the marks that record a vote on paper.
     if (event.type !== 'BallotCast' && event.type !== 'BallotWithdrawn') return state;
     const { round, choice } = event.data;
     const casts = castsIn(state, round);

@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import type { Choices } from './election.ts';
 import type { CertifiedVote } from '../proposals/proposal.ts';
 
-/** What a ballot says that says nothing. */
+/** The choice stored for a spoiled ballot. */
 export const SPOILED = '';
 
-/** Choices of a vote by number: texts that are alike are kept once. */
+/** Interns choices, so that each distinct text is stored once and referred to by number. */
 class ChoiceTable {
   private readonly numbers = new Map<string, number>();
   private readonly texts: string[] = [];
@@ -23,25 +23,27 @@ class ChoiceTable {
   }
 }
 
-/** No row. */
+/** Marks a voter whose ballot was withdrawn. */
 const NONE = -1;
 
-/** Ballots on record. Small numbers in rows, and no object for each: a million take some hundred megabytes. */
+/**
+ * A vote's ballots, stored in parallel arrays rather than as objects. A million ballots take a few hundred megabytes.
+ */
 export class Ballots {
   private readonly spoken = new ChoiceTable();
-  /** A row for each that was cast, in order: whose it is, what it says, its position. */
+  /** One row per ballot cast, in order: its voter, choice and log position. */
   private readonly voters: string[] = [];
   private readonly said: number[] = [];
   private readonly at: number[] = [];
-  /** Of who did more than to cast one: the row that counts, or none. Of a million few do, and nobody else is looked up. */
+  /** For voters who replaced or withdrew a ballot: the row that counts, or `NONE`. Few do, so the map stays small. */
   private readonly changed = new Map<string, number>();
   private readonly late: number[] = [];
-  /** Who has voted on paper, and at which polling station. */
+  /** Maps each person who voted on paper to their polling station. */
   readonly marks = new Map<string, string>();
-  /** Position up to which they are taken from the log. */
+  /** The log position up to which ballots have been read. */
   asOf = 0;
 
-  /** `first`: nothing came before it from this voter. */
+  /** Adds a ballot. `first` means that this voter has no earlier ballot to replace. */
   put(
     voter: string,
     choice: string,
@@ -59,12 +61,12 @@ export class Ballots {
     this.changed.set(voter, NONE);
   }
 
-  /** Positions of ballots that the log stamped at or after the closing time. */
+  /** The log positions of ballots timestamped at or after the closing time. */
   get stampedLater(): number[] {
     return this.late.flatMap((row) => (this.counts(row) ? [this.at[row] as number] : []));
   }
 
-  /** Puts what each ballot says in the place of what is on record. */
+  /** Replaces the stored choice of each ballot that counts with the result of `reveal`. */
   read(reveal: (choice: string, voter: string) => string): void {
     for (let row = 0; row < this.said.length; row += 1) {
       if (this.counts(row))
@@ -74,12 +76,12 @@ export class Ballots {
     }
   }
 
-  /** How many there are. */
+  /** The number of ballots that count. */
   get size(): number {
     return this.said.reduce((many, _, row) => many + (this.counts(row) ? 1 : 0), 0);
   }
 
-  /** Who has one, on paper or not. */
+  /** Everyone who has voted, online or on paper. */
   voted(): Set<string> {
     return new Set([...this.voters.filter((_, row) => this.counts(row)), ...this.marks.keys()]);
   }
@@ -96,17 +98,20 @@ export class Ballots {
     for (const [number, count] of times.entries()) if (count) yield [this.spoken.textOf(number), count];
   }
 
-  /** Ballots that say nothing, with what they carry. */
+  /** The number of spoiled ballots, including the delegated votes that they carry. */
   spoiled(carried?: ReadonlyMap<string, number>): number {
     for (const [choice, count] of this.choices(carried)) if (choice === SPOILED) return count;
     return 0;
   }
 
-  /** SHA-256 over a line for each ballot: voter, choice as it is on record, and position, parted by spaces, ended by a line feed. */
+  /**
+   * The SHA-256 of one line per ballot: voter, stored choice and position, separated by spaces and ending in a line
+   * feed.
+   */
   hash(): string {
     const hash = createHash('sha256');
     let lines = '';
-    // Provisional ballots were put last, also those that were upheld before others were cast.
+    // Sort by position, because provisional ballots were added last whenever they were upheld.
     for (const row of [...this.at.keys()].toSorted((a, b) => (this.at[a] as number) - (this.at[b] as number))) {
       if (!this.counts(row)) continue;
       lines += `${this.voters[row]} ${this.spoken.textOf(this.said[row] as number)} ${this.at[row]}\n`;
@@ -122,8 +127,8 @@ export class Ballots {
   }
 }
 
-/** A vote, as far as its ballots have to do with it. */
+/** The details of a vote that are needed to count its ballots. */
 export type Cast = Pick<CertifiedVote, 'round' | 'frozen' | 'election'> & {
-  /** Up to where papers count, once they are counted. */
+  /** The log position at which the canvass ended, once it has. */
   readonly canvassedAt?: number | undefined;
 };

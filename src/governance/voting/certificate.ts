@@ -7,11 +7,11 @@ import type { Election } from './election.ts';
 import type { RollCorrections } from './on-roll.ts';
 import type { EqualLinks } from './schulze.ts';
 
-/** All that a freeze fixes: later changes of charter or membership never touch the vote. */
+/** The terms that a freeze fixes. Later changes to the charter or membership never affect the vote. */
 export interface Frozen {
-  /** Content hash of title, prose and measure; of freezes that the first version wrote, of protocol, title, prose and clauses. */
+  /** The content hash of the text. In the oldest events it covers protocol, title, prose and clauses. */
   readonly textHash: string;
-  /** Number of the text revision; absent in freezes from before texts were revised. */
+  /** The revision that was frozen. Missing from events recorded before texts could be revised. */
   readonly textRevision?: number;
   readonly charterRevision: number;
   readonly decisionClass: VoteClass;
@@ -20,66 +20,71 @@ export interface Frozen {
   readonly membershipBeforeFreeze: Duration;
   readonly opensAt: Instant;
   readonly closesAt: Instant;
-  /** What would pass at the close but not at `from`, or the other way round, extends the vote to `until`; absent where nothing does. */
+  /**
+   * If the outcome at the close differs from the outcome at `from`, the vote is extended to `until`. Unset if a swing
+   * cannot extend it.
+   */
   readonly lateSwing?: { readonly from: Instant; readonly until: Instant };
   /** Absent if the vote cannot be closed early. */
   readonly earlyClose?: EarlyClose;
-  /** An outage of the service that is longer, while the vote is open, extends it; absent: none does. */
+  /** An outage longer than this extends the vote. Unset if outages do not extend it. */
   readonly outage?: Duration;
-  /** Votes of who casts none are carried by delegates; absent: they are not. */
+  /** Set if delegates can vote for members who cast no ballot. */
   readonly delegation?: FrozenDelegation;
-  /** Of a vote in an emergency session, on whose roll are those present; absent: it is none. */
+  /** Set for a vote in an emergency session, where only those present are on the roll. */
   readonly emergency?: FrozenEmergency;
-  /** The session whose show of hands decides. Absent: ballots do. */
+  /** The session that decides by a show of hands. Unset for a vote by ballot. */
   readonly meeting?: string;
-  /** What stands between the certificate and enactment; absent: nothing does. */
+  /** The waiting periods and veto rules between certification and enactment, if any. */
   readonly aftermath?: Aftermath;
-  /** What upheld objections have changed of the roll; absent: nothing. On record it was with the freeze once, for everybody to read. */
+  /** Changes to the roll from upheld objections, if any. Only older events store these in the public freeze itself. */
   readonly corrections?: RollCorrections;
-  /** How long papers are counted and provisional ballots decided on after the close; absent: there are none. */
+  /**
+   * The time after the close for counting paper ballots and deciding provisional ones. Unset if the vote takes neither.
+   */
   readonly canvass?: Duration;
-  /** Absent: ballots are open. */
+  /** Unset if ballots are open. */
   readonly privacy?: ClosedPrivacy;
-  /** Of a sealed vote: whom its ballots are sealed for, and how long trustees have to open them. */
+  /** For a sealed vote: the trustees' keys, and how long they have to release them. */
   readonly sealing?: Sealing & { readonly release: Duration };
-  /** Of a vote between options: how rankings tell links of equal support apart; absent: they do not. */
+  /** For an election: how a ranked count breaks ties between links with equal support. If unset, they stay tied. */
   readonly equalLinks?: EqualLinks;
 }
 
 export interface EarlyClose {
-  /** How long no ballot must have changed, unless the vote is open and unanimous. */
+  /** How long all ballots must have been unchanged, unless the vote is open and unanimous. */
   readonly quiet: Duration;
 }
 
 export interface FrozenEmergency {
   readonly session: string;
-  /** Share of all who could vote ordinarily that has to be present. */
+  /** The share of all eligible voters who must be present. */
   readonly presence: Fraction;
-  /** How long what it decides holds without ratification. */
+  /** How long the decision lasts unless it is ratified. */
   readonly effect: Duration;
 }
 
-/** Time in which people could not vote. */
+/** A period in which people could not vote. */
 export interface Missed {
   readonly from: Instant;
   readonly to: Instant;
 }
 
-/** It turned at the last moment, or people could not vote for too long: each extends a vote once. */
+/** The reasons for extending a vote: a late change in the outcome, or an outage. Each can extend it once. */
 export const EXTENSIONS = ['LateSwing', 'Outage'] as const;
 
 export type Extension = (typeof EXTENSIONS)[number];
 
-/** Why a vote went on after a close; `Both`: once for each. */
+/** Why a vote was extended. `Both` means once for each reason. */
 export type Extended = Extension | 'Both';
 
-/** What of delegation holds for a vote. */
+/** The delegation rules that apply to a vote. */
 export interface FrozenDelegation {
   readonly topic?: string;
   readonly cap?: number;
 }
 
-/** Result of a vote, complete enough to be checked against the log. Positions are those of the log. */
+/** A vote's result, with enough detail to check it against the log. All positions are log positions. */
 export type Certificate = Certified & Counted;
 
 export interface PlainCounts {
@@ -89,105 +94,111 @@ export interface PlainCounts {
 }
 
 export interface ElectionCounts {
-  /** Those that approve or rank options. */
+  /** The number of ballots that approve or rank options. */
   readonly ballots: number;
   readonly abstain: number;
   readonly election: Election;
 }
 
-/** Of a sealed vote whose trustees did not open it in time. */
+/** The count of a sealed vote whose trustees did not open it in time. */
 export interface UnopenedCount {
-  /** Ballots that nobody has read. */
+  /** The number of unopened ballots. */
   readonly unopened: number;
 }
 
 export type Counted = PlainCounts | ElectionCounts | UnopenedCount;
 
 export interface Certified {
-  /** Persons on the roll, and the roll's Merkle root. */
+  /** The number of people on the roll, and the roll's Merkle root. */
   readonly roll: number;
   readonly rollRoot: string;
   readonly rule: DecisionRule;
-  /** Where the roll was fixed. */
+  /** The log position at which the roll was fixed. */
   readonly frozenAt: number;
-  /** Up to where ballots count. */
+  /** The log position up to which ballots count. */
   readonly pollsClosedAt: number;
-  /** Ballots that count although the log stamped them at or after the closing time: accepted before it by the deciding clock. */
+  /**
+   * The positions of ballots timestamped at or after the closing time. They count, because the decider's clock accepted
+   * them in time.
+   */
   readonly stampedLater: readonly number[];
-  /** Why the vote went on after its first close; absent where it did not. */
+  /** Why the vote was extended, if it was. */
   readonly extended?: Extended;
   /** A steward closed the vote before its deadline, because everybody had voted. */
   readonly closedEarly?: true;
-  /** Of a vote on whether guardians are overridden, on the roll of the vote before it. */
+  /** Set for a vote on overriding a veto, which uses the previous vote's roll. */
   readonly override?: true;
-  /** Of a sealed vote: ballots that could not be opened, or said nothing that fits. They are in no count. */
+  /** In a sealed vote, the number of ballots that could not be opened or held no valid choice. They are not counted. */
   readonly spoiled?: number;
-  /** Votes that were carried by delegates, which are in the counts; absent where none could be. */
+  /** Delegated votes, which are included in the counts. Unset if delegation did not apply. */
   readonly delegation?: DelegatedVotes;
-  /** Up to where papers count; absent where the vote had no canvass. */
+  /** The log position up to which paper ballots count. Unset if there was no canvass. */
   readonly canvassedAt?: number;
-  /** Votes on paper, which are in the counts; absent where there was no polling station. */
+  /** Paper votes, which are included in the counts. Unset if there was no polling station. */
   readonly paper?: PaperVotes;
   /** Present if the counts are those of a show of hands. */
   readonly hands?: ShowOfHands;
-  /** Provisional ballots: those that were upheld are in the counts, and their voters on the roll; absent where there were none. */
+  /** Provisional ballots, if any. Upheld ones are included in the counts and the roll. */
   readonly provisional?: ProvisionalVotes;
   readonly outcome: Outcome;
 }
 
-/** As fixed at the freeze. */
+/** The waiting periods, veto and dispute rules between certification and enactment, as fixed at the freeze. */
 export interface Aftermath {
   readonly contest?: Duration;
-  /** The contest after a close vote, where that is longer. */
+  /** The contest period after a close result, if that is longer. */
   readonly close?: Duration;
   readonly timelock?: Duration;
   readonly veto?: {
     readonly guardians: number;
     readonly grounds: readonly VetoGround[];
     readonly window: Duration;
-    /** The rule by which it is overridden, and how long that vote is open. */
+    /** The decision rule for overriding the veto, and how long that vote stays open. */
     readonly override: DecisionRule;
     readonly voting: Duration;
   };
   readonly disputes?: DisputeRule;
 }
 
-/** What a certificate says of delegation. */
+/** A certificate's summary of delegated votes. */
 export interface DelegatedVotes {
-  /** How many delegates carried votes, and how many votes, beside their own. */
+  /** How many delegates carried votes, and how many they carried besides their own. */
   readonly delegates: number;
   readonly carried: number;
-  /** The most that one of them carried. */
+  /** The most votes that any one delegate carried. */
   readonly largest: number;
-  /** SHA-256 over a line `delegate number` for each, in the order of PersonIds. */
+  /** The SHA-256 of one line, `delegate number`, per delegate, sorted by PersonId. */
   readonly hash: string;
 }
 
-/** A polling station where there are not as many papers as marks. */
+/** A polling station where the numbers of papers and marked voters differ. */
 export interface PaperDifference {
   readonly station: string;
-  /** Persons marked as having voted there. */
+  /** The number of people marked as having voted there. */
   readonly marked: number;
-  /** Papers found, counted or invalid. */
+  /** The number of papers, including invalid ones. */
   readonly papers: number;
-  /** Papers beyond the number of marks, drawn by lot and not counted. */
+  /** The number of surplus papers, removed at random and not counted. */
   readonly drawn: number;
 }
 
-/** What a certificate says of votes on paper. */
+/** A certificate's summary of paper votes. */
 export interface PaperVotes {
   readonly stations: number;
   readonly marked: number;
-  /** Counted; the invalid ones are not among them. */
+  /** The number of valid papers. */
   readonly papers: number;
   readonly invalid: number;
-  /** In the order of the stations' codes; none where marks and papers are reconciled. */
+  /** Sorted by station code. Empty if papers and marked voters match everywhere. */
   readonly differences: readonly PaperDifference[];
-  /** Content hash of the batches that two officers have agreed on, in the order in which they did, as everybody may see them: what they say is `null` where the vote is secret. */
+  /**
+   * The content hash of the agreed batches, in the order they were agreed. In a secret vote, their counts are hashed as
+   * `null`.
+   */
   readonly hash: string;
 }
 
-/** What a certificate says of a show of hands. */
+/** A certificate's summary of a show of hands. */
 export interface ShowOfHands {
   readonly session: string;
   /** People on the roll whom both tellers confirmed as present. */
@@ -195,11 +206,11 @@ export interface ShowOfHands {
   readonly tellers: readonly string[];
 }
 
-/** What a certificate says of provisional ballots. */
+/** A certificate's summary of provisional ballots. */
 export interface ProvisionalVotes {
-  /** Persons who claimed a place on the roll. */
+  /** The number of people who claimed a place on the roll. */
   readonly claimed: number;
-  /** Whose ballots count. */
+  /** The number of upheld claims, whose ballots count. */
   readonly upheld: number;
   readonly rejected: number;
 }

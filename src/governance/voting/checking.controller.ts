@@ -1,4 +1,4 @@
-// Routes by which a vote can be checked: how it stands, what became of one's own ballot and entry on the roll, and a recount.
+// Routes for checking a vote: its outlook, a voter's own ballot and roll entry, and a recount.
 import { Controller, Get } from '@nestjs/common';
 import { admissionsOf, communityView, type Somebody } from '#community';
 import {

@@ -1,4 +1,4 @@
-// Counting: the ballots of one vote, from the log alone, and what they add up to.
+// Counts a vote's ballots from the log alone.
 import { msOf } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { handsOf, type Hands } from '../show-of-hands/hands.ts';
@@ -21,7 +21,7 @@ import type { ProvisionalVotes } from './certificate.ts';
 import type { Tally } from './result.ts';
 import { SPOILED, Ballots, type Cast } from './ballots.ts';
 
-/** Ballots of a round on record as of a position; `ballots`: those as of an earlier one, which grow. */
+/** Reads a round's ballots up to a log position. Pass `ballots` from an earlier position to add to them. */
 export function ballotsOf(
   proposal: string,
   { round, frozen }: Cast,
@@ -36,7 +36,7 @@ export function ballotsOf(
     upTo,
   )) {
     if (data.proposal !== proposal || data.round !== round) continue;
-    // A stream has one voter's ballots on one proposal.
+    // Each voter has one stream per proposal, so revision 0 is their first ballot.
     if (type === 'BallotCast')
       ballots.put(data.voter, data.choice, position, { late: time >= closes, first: revision === 0 });
     else if (type === 'BallotWithdrawn') ballots.remove(data.voter);
@@ -47,27 +47,30 @@ export function ballotsOf(
   return ballots;
 }
 
-/** Ballots of a round on record as of a position, with the votes that they carry beside their own. */
+/** Everything to count in a round as of one log position: ballots, delegated votes, papers and hands. */
 export interface Box {
   readonly ballots: Ballots;
-  /** By delegate, as far as the cap allows; absent where no vote is delegated. */
+  /** The votes that each delegate carries, limited to the cap. Unset if delegation does not apply. */
   readonly carried?: ReadonlyMap<string, number>;
-  /** Absent where there was no polling station, or nothing is counted yet. */
+  /** Unset if there was no polling station, or the canvass has not ended. */
   readonly papers?: Papers | undefined;
   readonly hands?: Hands | undefined;
-  /** Of provisional ballots: those that are upheld are among the others. */
+  /** The summary of provisional ballots. Upheld ones are already in `ballots`. */
   readonly provisional?: ProvisionalVotes | undefined;
   readonly isSealed?: true;
 }
 
-/** `upTo`: the close of the polls, or a position before it; `before`: ballots as of an earlier one, which grow. */
+/**
+ * Fills a ballot box from the log. `upTo` is the close of the polls or an earlier position. Pass `before` to add to
+ * ballots already read.
+ */
 export function boxOf(proposal: string, cast: Cast, upTo: number, log: WholeLog, before?: Ballots): Box {
   const { round, frozen, canvassedAt } = cast;
   const ballots = ballotsOf(proposal, cast, upTo, log, before);
   const canvass =
     canvassedAt === undefined ? undefined : { proposal, round, from: frozen.at.position, upTo: canvassedAt };
   const provisional = canvass && provisionalIn(canvass, log);
-  // Who is not on the roll has no other ballot.
+  // A claimant is not on the roll, so has no other ballot.
   for (const { voter, choice, position } of provisional?.upheld ?? [])
     ballots.put(voter, choice, position, { late: false, first: false });
   return {
@@ -81,14 +84,18 @@ export function boxOf(proposal: string, cast: Cast, upTo: number, log: WholeLog,
   };
 }
 
-/** Every choice that counts, wherever it was made. */
+/** Every choice that counts, whether it was made online, on paper or by a show of hands. */
 function* choicesIn({ ballots, carried, papers, hands }: Box): Choices {
   for (const one of ballots.choices(carried)) if (one[0] !== SPOILED) yield one;
   if (papers) yield* papers.choices;
   if (hands) yield* hands.choices;
 }
 
-/** Makes the ballots of a box readable, where they are sealed or secret. @returns by voter those that say nothing, as they are on record @throws Rejection BallotsKeyNeeded */
+/**
+ * Decrypts the box's sealed or secret ballots in place.
+ * @returns the spoiled ballots by voter, still sealed
+ * @throws Rejection BallotsKeyNeeded
+ */
 export function openBox(
   { ballots }: Box,
   { round, frozen, election }: Cast,
@@ -114,11 +121,11 @@ export function openBox(
   return closed;
 }
 
-/** Counts ballots that were left out as spoiled for what they say after all; by voter. */
+/** Restores ballots that were wrongly recorded as spoiled. `choices` maps their voters to the real choices. */
 export const putRight = ({ ballots }: Box, said: ReadonlyMap<string, string>): void =>
   ballots.read((choice, voter) => (choice === SPOILED ? (said.get(voter) ?? SPOILED) : choice));
 
-/** What a box adds up to: yes and no or, in an election, by its method or the other one. */
+/** Tallies a ballot box. For an election, `method` overrides the counting method. */
 export function tallyOf(election: ChooseOne | undefined, box: Box, method?: ElectionMethod): Tally {
   const { ballots, carried, papers, hands, provisional, isSealed } = box;
   const rest = {
@@ -137,11 +144,14 @@ export function tallyOf(election: ChooseOne | undefined, box: Box, method?: Elec
 
 export interface CountOf {
   readonly proposal: string;
-  /** The service's key of secret ballots, which no other vote needs. */
+  /** The service's ballot key. Only a secret vote needs it. */
   readonly key?: Uint8Array;
 }
 
-/** The present vote of a proposal. @throws Rejection NoSuchProposal one that was never frozen */
+/**
+ * Reads a proposal's current vote from the log.
+ * @throws Rejection NoSuchProposal if the proposal is not frozen
+ */
 export function castOn(proposal: string, log: WholeLog): Cast & { readonly pollsClosedAt?: number } {
   const state = log.fold(proposalFold, proposalStream(proposal));
   if (state.status === 'absent' || !state.frozen) throw proposalRejections.NoSuchProposal();
@@ -156,7 +166,7 @@ export function castOn(proposal: string, log: WholeLog): Cast & { readonly polls
   };
 }
 
-/** The ballots of a proposal's present round as of the position that is asked about. */
+/** Counts the ballots of a proposal's current round, as of the requested position. */
 export const count: Inquiry<CountOf, Tally> = {
   name: 'count',
   answer(log, asked) {
@@ -168,7 +178,10 @@ export const count: Inquiry<CountOf, Tally> = {
   },
 };
 
-/** The ballots of an open vote, or of one that was, as of each of some positions in their order. Papers are counted after the close. */
+/**
+ * Tallies an open-ballot vote at each of the given ascending positions. Paper ballots are left out, as they are counted
+ * after the close.
+ */
 export const growth: Inquiry<{ readonly proposal: string; readonly positions: readonly number[] }, readonly Tally[]> = {
   name: 'growth',
   answer(log, { proposal, positions }) {

@@ -39,7 +39,10 @@ export const earlyCloseRejections = defineRejections({
   ],
 });
 
-/** What a freeze fixes about closing early. The quiet period is as long as the late-swing period, whatever the privacy. */
+/**
+ * The early-close terms to record at the freeze. The quiet period is as long as the late-swing period, even in a secret
+ * or sealed vote.
+ */
 export function earlyCloseIn(
   { earlyClose, lateSwing: { n, d } }: Rules,
   opensAt: Instant,

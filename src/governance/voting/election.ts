@@ -1,28 +1,32 @@
-// Elections: one option out of several, by approval or by ranking, held against the status quo under a decision rule. Pure.
+// Counts elections. One of several options is chosen by approval or ranking, and must beat the status quo under the
+// decision rule.
 import { hash } from 'node:crypto';
 import { approvalBy, hasQuorum, type DecisionRule, type Outcome } from '#community';
 import { ABSTAIN, approvedIn, groupsOf, STATUS_QUO } from './choice.ts';
 import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
 import { beats, schulze, unbeaten, type EqualLinks, type Matrix } from './schulze.ts';
 
-/** What marked ballots add up to; `ballots`: how many. Options by their place in the measure, the status quo after them. */
+/**
+ * An election's totals. `ballots` excludes abstentions. Options are indexed as in the measure, with the status quo
+ * last.
+ */
 export type ElectionCount = { readonly ballots: number; readonly abstain: number } & (
   | { readonly method: 'approval'; readonly approvals: readonly number[] }
-  /** `[i][j]`: ballots that put i above j. */
+  /** `[i][j]` is the number of ballots that rank option i above option j. */
   | { readonly method: 'ranked'; readonly pairwise: Matrix }
 );
 
-/** The result of an election, complete enough to follow it step by step. Options by code. */
+/** An election's result, with enough detail to follow each step. Options are identified by code. */
 export type Election = {
   readonly options: readonly string[];
   /** Options that meet threshold and floor against the status quo. */
   readonly eligible: readonly string[];
-  /** Best of the eligible, where there is more than one. */
+  /** The eligible options tied for first place, if there is a tie. */
   readonly tied?: readonly string[];
   readonly elected?: string;
 } & (
   | { readonly method: 'approval'; readonly approvals: readonly number[] }
-  /** `options` end with the status quo; `paths`, `opposed` and `order` are Schulze's. */
+  /** The status quo is last in `options`. `paths`, `opposed` and `order` come from the Schulze method. */
   | {
       readonly method: 'ranked';
       readonly pairwise: Matrix;
@@ -36,8 +40,9 @@ export type Election = {
 export type Choices = Iterable<readonly [choice: string, times: number]>;
 
 /**
- * Adds choices up. Of ballots that were cast for the other method: who ranks approves what stands above the status quo; who approves ranks
- * what is approved, as equals, above the status quo, and the rest below it.
+ * Adds up an election's choices, converting them if `method` is not the one they were cast for. A ranking approves the
+ * options above the status quo. An approval ranks the approved options equally above the status quo, and the rest below
+ * it.
  */
 export function countOf(
   { method: castFor, options }: ChooseOne,
@@ -73,13 +78,13 @@ export function countOf(
   };
 }
 
-/** One choice, written over by the next. */
+/** Buffers for one parsed choice, reused for each ballot. */
 interface Ranking {
-  /** By option: 0 is best; what is not named shares the last one. */
+  /** Each option's rank, with 0 as best. Unlisted options share the last rank. */
   readonly ranks: Int32Array;
   /** Options, best first. */
   readonly order: Int32Array;
-  /** By place in `order`: from where on there are options that this one is above. */
+  /** For each place in `order`, the index at which the strictly lower-ranked options begin. */
   readonly worse: Int32Array;
 }
 
@@ -106,7 +111,9 @@ function rank(
   for (let option = 0; next < last; option += 1) if (ranks[option] === last) order[next++] = option;
 }
 
-/** Goes through each pair once, from the better option on: no two ranks are compared. */
+/**
+ * Adds a ranking to the pairwise matrix. Visits each pair once, better option first, so it never has to compare ranks.
+ */
 function compare({ order, worse }: Ranking, above: Float64Array, times: number): void {
   const size = order.length;
   for (let i = 0; i < size; i += 1) {
@@ -120,18 +127,19 @@ function compare({ order, worse }: Ranking, above: Float64Array, times: number):
 
 export interface Electing {
   readonly rule: DecisionRule;
-  /** Persons on the roll. */
+  /** The number of people on the roll. */
   readonly roll: number;
-  /** Fixed before the vote opened: what a lot is drawn from. */
+  /** The seed for a tie-breaking draw. It was fixed before the vote opened. */
   readonly rollRoot: string;
-  /** As the freeze has fixed it. */
+  /** The setting fixed at the freeze. */
   readonly equalLinks?: EqualLinks | undefined;
 }
 
 /**
- * An option is eligible iff its approvals among the marked ballots, or in the ranking those that put it above the status quo among those that
- * tell the two apart, meet the threshold, and their share of the roll the floor; in the ranking it must also beat the status quo by strongest
- * paths. Of the eligible the one with the most approvals, or the highest in Schulze's order, is elected; else nothing changes.
+ * Elects the best eligible option: the one with the most approvals, or the highest in the Schulze order. If none is
+ * eligible, nothing changes. An option is eligible if its support meets the threshold and the floor. In an approval
+ * vote, support is its share of the non-abstaining ballots. In a ranking, it is measured head to head against the
+ * status quo, which the option must also beat by strongest paths.
  */
 export function elect(
   { options, tie }: ChooseOne,
@@ -197,12 +205,15 @@ function byRanking(
   return { result, eligible, best: unbeaten(strengths, eligible) };
 }
 
-/** One of several by lot: the least SHA-256 of the roll's root and the code. Whoever knows the root can draw again; no list order matters. */
+/**
+ * Breaks a tie by a draw: the code with the lowest SHA-256 of the roll's root and that code wins. Anyone who knows the
+ * root can repeat it, and list order does not matter.
+ */
 function drawn(tied: readonly string[], rollRoot: string): string {
   const lots = tied.map((code) => ({ code, lot: hash('sha256', `${rollRoot}\n${code}`) }));
   return lots.reduce((least, one) => (one.lot < least.lot ? one : least)).code;
 }
 
-/** What a result would do: nothing, or which. Of two ways to do nothing neither is another. */
+/** A comparable key for a result's effect: what is enacted, or nothing. All ways of failing give the same key. */
 export const doneBy = ({ outcome, election }: { readonly outcome: Outcome; readonly election?: Election }): string =>
   outcome === 'passed' ? `passed ${election?.elected ?? ''}` : 'nothing';

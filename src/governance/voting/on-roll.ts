@@ -1,12 +1,12 @@
-// Who has a vote by a freeze: by the memberships on record, and by what objections have put right before it.
+// Decides who may vote, from the memberships at the freeze and the corrections made by upheld objections.
 import { isOnRoll, type Admission, type FreezePoint, type Membership } from '#community';
 import type { Duration } from '#kernel';
 
-/** What upheld objections have changed. */
+/** The changes to a roll from upheld objections. */
 export interface RollCorrections {
-  /** PersonIds of who was missing. */
+  /** The PersonIds of people who were missing. */
   readonly added: readonly string[];
-  /** Of who was not entitled. */
+  /** The PersonIds of people who were not entitled to vote. */
   readonly struck: readonly string[];
 }
 
@@ -18,7 +18,7 @@ interface Fixed {
 
 type Standing = Pick<Membership, 'admissions' | 'endedAt'>;
 
-/** Whether somebody has left by an own act since the freeze: that takes all admissions before it off the record. */
+/** Whether a person has resigned since the freeze. Resigning removes all their earlier admissions. */
 const hasGivenUp = ({ admissions = [], endedAt = 0 }: Standing, at: FreezePoint): boolean =>
   endedAt >= at.time && admissions.every(({ time }) => time >= endedAt);
 
@@ -31,11 +31,13 @@ export function hasVote(
   return !corrections?.struck.includes(person) && isOnRoll(standing, at, membershipBeforeFreeze);
 }
 
-/** Whether who has a vote casts it on a screen: not who had no identity at the freeze, so that nobody gets one for the sake of a vote that is on its way. */
+/**
+ * Whether a voter may vote online. They need an identity from before the freeze, so that nobody can be given one to
+ * sway a vote under way.
+ */
 export const votesOnScreen = (frozenAt: number, admissions: readonly Admission[] = []): boolean =>
   admissions.every(({ onScreenSince = 0 }) => onScreenSince <= frozenAt);
 
-/** A roll with what was put right. */
 export function corrected(persons: readonly string[], corrections: RollCorrections | undefined): readonly string[] {
   if (!corrections) return persons;
   const struck = new Set([...corrections.struck, ...corrections.added]);

@@ -1,16 +1,16 @@
-// The outlook of an open vote: what it would come to now, and what it needs to pass. Pure.
+// The outlook of an open vote: its outcome if it closed now, and what it needs to pass.
 import { outcomeOf, type Counts, type DecisionRule, type Outcome } from '#community';
 
 export interface Outlook {
-  /** If the vote closed now. */
+  /** The outcome if the vote closed now. */
   readonly outcome: Outcome;
-  /** Persons on the roll without a ballot. */
+  /** The number of people on the roll who have not voted. */
   readonly outstanding: number;
-  /** Least number of further ballots, all of them yes, with which it passes; null when not even all that are outstanding would do. */
+  /** The fewest extra yes ballots that would pass it; null if all the remaining voters would not be enough. */
   readonly yesNeeded: number | null;
 }
 
-/** Persons on the roll without a ballot. */
+/** The number of people on the roll who have not voted. */
 export const outstandingOf = (roll: number, cast: number): number => Math.max(0, roll - cast);
 
 export function outlookOf(rule: DecisionRule, counts: Counts): Outlook {
@@ -18,7 +18,7 @@ export function outlookOf(rule: DecisionRule, counts: Counts): Outlook {
   const passesWith = (more: number): boolean => outcomeOf(rule, { ...counts, yes: counts.yes + more }) === 'passed';
   const outcome = outcomeOf(rule, counts);
   if (!passesWith(outstanding)) return { outcome, outstanding, yesNeeded: null };
-  // One more yes never makes fail what passes: the least number is found by halving.
+  // An extra yes can never make a passing vote fail, so a binary search finds the minimum.
   let [low, high] = [0, outstanding];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);

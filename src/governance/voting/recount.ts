@@ -1,4 +1,5 @@
-// A recount: ballots and roll counted once more from the log alone, held against the certificate, and judged by another rule or method if one is asked for.
+// Recounts a vote's ballots and roll from the log and compares them with the certificate. It can also try another rule
+// or method.
 import type { DecisionRule, Outcome } from '#community';
 import { contentHash, defineRejections } from '#kernel';
 import type { Inquiry } from '#runtime';
@@ -25,15 +26,15 @@ export const recountRejections = defineRejections({
 
 export interface RecountAsked {
   readonly proposal: string;
-  /** Parts of a rule that take the place of those that decided. */
+  /** Overrides for parts of the decision rule. */
   readonly under: Partial<DecisionRule>;
-  /** Method that takes the place of the one that ballots were cast for. */
+  /** A counting method to use instead of the one that the ballots were cast for. */
   readonly method?: ElectionMethod;
-  /** The service's key of secret ballots, which no other vote needs. */
+  /** The service's ballot key. Only a secret vote needs it. */
   readonly key?: Uint8Array;
 }
 
-/** What everybody may know of a recount. */
+/** The public part of a recount. */
 export type RecountedVote = Counted & {
   readonly roll: number;
   readonly delegation?: DelegatedVotes;
@@ -45,11 +46,14 @@ export type RecountedVote = Counted & {
 };
 
 export type Recounted = RecountedVote & {
-  /** SHA-256 over a line `voter choice position` for each ballot that counts, as they are on record, in the order of positions: who holds the same ballots gets the same hash. */
+  /**
+   * The SHA-256 of one line, `voter choice position`, per counted ballot as stored, in log order. Anyone with the same
+   * ballots gets the same hash.
+   */
   readonly ballotsHash: string;
 };
 
-/** What it would have been by another rule or method. */
+/** The result under another rule or method. */
 export interface Otherwise {
   readonly rule: DecisionRule;
   readonly outcome: Outcome;
@@ -62,16 +66,19 @@ export interface Recount {
   readonly certificate: Certificate;
   /** Content hash of the certificate. */
   readonly certificateHash: string;
-  /** What the log says, by the certificate's rule. */
+  /** The result recounted from the log, under the certificate's rule. */
   readonly recounted: Recounted;
-  /** Whether counts, roll and outcome are those of the certificate. */
+  /** Whether the counts, roll and outcome match the certificate. */
   readonly agrees: boolean;
-  /** PersonIds of voters whose ballots were left out as spoiled although the keys on record open them; they are in the recount. Absent where there are none. */
+  /**
+   * The voters, if any, whose ballots were recorded as spoiled although the released keys open them. The recount
+   * includes those ballots.
+   */
   readonly leftOut?: readonly string[];
   readonly otherwise?: Otherwise;
 }
 
-/** Which counts, of how many, with what outcome: what a certificate and a recount have in common. */
+/** The fields on which a certificate and a recount are compared. */
 function found(result: Recounted | Certificate): object {
   const { roll, outcome, delegation = null, paper = null, hands = null, provisional = null, spoiled = null } = result;
   if ('unopened' in result) return { unopened: result.unopened, roll, outcome };
@@ -110,7 +117,7 @@ export const recount: Inquiry<RecountAsked, Promise<Recount>> = {
     if (!vote) throw recountRejections.NotCertified({ phase: state.status });
     const { certificate, frozen, round, election } = vote;
     if (method !== undefined && !election) throw recountRejections.NotAnElection({ method });
-    // Another method puts marks together that no certificate does: of few ballots that tells too much.
+    // Another method publishes totals that the certificate does not, which could expose secret ballots in a small vote.
     if (method !== undefined && frozen.privacy === 'secret')
       throw privacyRejections.CountsNotTold({ privacy: frozen.privacy });
     const rule = ruleUnder(certificate.rule, under);

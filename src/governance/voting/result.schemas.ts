@@ -1,4 +1,4 @@
-// What results of votes look like in answers: counts, elections, certificates.
+// Response schemas for the results of votes: counts, elections and certificates.
 import { OUTCOMES } from '#community';
 import { objectOf } from '#http';
 import type { MarkedCounts, UnreadCounts } from '../proposals/queries.ts';
@@ -16,7 +16,7 @@ import {
   type ShowOfHands,
 } from './certificate.ts';
 
-/** As the founding states them. */
+/** The same schemas as in the command that founds a community. */
 export const rule = { $ref: '#/components/schemas/StatedDecisionRule' };
 export const duration = { $ref: '#/components/schemas/StatedDuration' };
 export const count = { type: 'integer', minimum: 0 };
@@ -190,7 +190,7 @@ const certified = objectOf<
   },
 );
 
-/** With the counts of either kind of vote. */
+/** Extends a schema with the counts of each kind of vote. */
 export const withCounts = (rest: { readonly properties: object; readonly required: readonly string[] }) => ({
   oneOf: [plainCounts, electionCounts, unopenedCount].map(({ type, properties, required }) => ({
     type,

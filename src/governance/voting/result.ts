@@ -1,4 +1,4 @@
-// From a tally to the result of a vote.
+// Turns a tally into the result of a vote.
 import { outcomeOf, type DecisionRule, type Outcome } from '#community';
 import { elect, type Election, type ElectionCount } from './election.ts';
 import type { ChooseOne } from '../proposals/measure.ts';
@@ -13,36 +13,39 @@ import type {
   ShowOfHands,
 } from './certificate.ts';
 
-/** What ballots add up to, by the method of the vote. */
+/** A vote's totals. Their shape depends on the kind of vote. */
 export type Count = PlainCounts | ElectionCount | UnopenedCount;
 
-/** Ballots as of the close of the polls. */
+/** A vote's totals at the close of the polls, with the details that its certificate needs. */
 export type Tally = Count & {
-  /** Positions of ballots that the log stamped at or after the closing time. */
+  /** The log positions of ballots timestamped at or after the closing time. */
   readonly stampedLater: readonly number[];
-  /** Votes that delegates carry are in the counts; absent where none can be. */
+  /** Delegated votes, which are included in the counts. Unset if delegation does not apply. */
   readonly delegation?: DelegatedVotes;
-  /** Sealed ballots that say nothing; absent where none were sealed. */
+  /** The number of spoiled ballots. Set only for a sealed vote. */
   readonly spoiled?: number;
-  /** Votes on paper are in the counts; absent where there was no polling station. */
+  /** Paper votes, which are included in the counts. Unset if there was no polling station. */
   readonly paper?: PaperVotes;
   readonly hands?: ShowOfHands;
-  /** Provisional ballots: those that were upheld are in the counts; absent where there were none. */
+  /** Provisional ballots, if any. Upheld ones are included in the counts. */
   readonly provisional?: ProvisionalVotes;
 };
 
-/** What a vote is judged by. */
+/** The rule and roll that turn a tally into an outcome. */
 export interface Judged {
-  /** Absent where the vote is of yes and no. */
+  /** Unset for a yes/no vote. */
   readonly election?: ChooseOne | undefined;
   readonly rule: DecisionRule;
-  /** Persons on the roll, and its root. */
+  /** The number of people on the roll, and its Merkle root. */
   readonly roll: number;
   readonly rollRoot: string;
   readonly equalLinks?: EqualLinks | undefined;
 }
 
-/** What ballots come to: the outcome, with an election's result where there are options. @throws Error a tally of another kind than the vote */
+/**
+ * The outcome of a tally, with the detailed result if it is an election.
+ * @throws Error if the tally is for a different kind of vote
+ */
 export function resultOf(
   { election, ...judging }: Judged,
   tally: Count,
@@ -54,7 +57,7 @@ export function resultOf(
   return { outcome: outcomeOf(judging.rule, { yes, no, abstain, roll: judging.roll }) };
 }
 
-/** A tally and what it comes to, as a certificate states them. */
+/** The counts and outcome in the form that a certificate records. */
 export function certifiedCounts(vote: Judged, count: Count): Counted & { readonly outcome: Outcome } {
   const { outcome, election } = resultOf(vote, count);
   if ('unopened' in count) return { unopened: count.unopened, outcome };

@@ -1,4 +1,4 @@
-// Voters' own entries on sealed rolls, proven. A roll is read and hashed once, in a thread of its own, and kept for all who check their entries.
+// Proves a voter's entry on a sealed roll. Each roll is hashed once, in a worker thread, and cached for other voters.
 import { defineRejections } from '#kernel';
 import { RecentlyUsed, type Asking, type Inquiry } from '#runtime';
 import { ballotRejections } from './ballot.ts';
@@ -14,7 +14,7 @@ export const rollEntryRejections = defineRejections({
   ],
 });
 
-/** As of the freeze. */
+/** Builds the roll's Merkle tree. Run it as of the freeze. */
 export const rollTree: Inquiry<RollSealAsked, RollTree> = {
   name: 'roll-tree',
   answer(log, { proposal, key }) {
@@ -23,13 +23,13 @@ export const rollTree: Inquiry<RollSealAsked, RollTree> = {
   },
 };
 
-/** Bytes of rolls that are kept: of four towns with 200,000 voters, or of very many villages. */
+/** The cache size: enough for four towns of 200,000 voters, or many villages. */
 const KEPT = 64 * 1024 * 1024;
 
 export interface SealedRoll {
   readonly proposal: string;
   readonly frozenAt: number;
-  /** What was sealed. */
+  /** The Merkle root recorded when the roll was sealed. */
   readonly root: string;
 }
 
@@ -39,14 +39,17 @@ interface Inquires {
 
 export class RollEntries {
   private readonly inquiries: Inquires;
-  /** By what was sealed. */
+  /** Cached trees, keyed by sealed root. */
   private readonly kept = new RecentlyUsed<{ readonly tree: RollTree; bytes: number }>(KEPT);
 
   constructor(inquiries: Inquires) {
     this.inquiries = inquiries;
   }
 
-  /** `key`: the service's roll key. @throws Rejection NotOnRoll, RollDiffers, and what an inquiry throws */
+  /**
+   * A person's entry on the roll, with its proof. `key` is the service's roll key.
+   * @throws Rejection NotOnRoll, RollDiffers, or any rejection from the inquiry
+   */
   async of(person: string, roll: SealedRoll, key: Uint8Array): Promise<RollEntry> {
     const tree = await this.treeOf(roll, key, person);
     const entry = entryOf(key, tree, person);
@@ -59,7 +62,7 @@ export class RollEntries {
     const kept = this.kept.get(root);
     if (kept) return kept.tree;
     const tree = await this.inquiries.answer(rollTree, { proposal, key }, { by, asOf: frozenAt });
-    // Whoever else has waited for it may have kept it already.
+    // Another request waiting for the same tree may have cached it already.
     if (!this.kept.get(root))
       this.kept.put(root, { tree, bytes: tree.levels.reduce((sum, { length }) => sum + length, tree.persons.length) });
     return tree;

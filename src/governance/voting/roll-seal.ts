@@ -1,4 +1,4 @@
-// The seal of a large roll, made from the log alone in a thread of its own: hashing so many entries would hold up everybody else.
+// Seals a large roll in a worker thread, from the log alone. Hashing that many entries would block other requests.
 import type { Inquiry, WholeLog } from '#runtime';
 import { voteKey } from '../proposals/ballots-on-record.ts';
 import { proposal as proposalFold, proposalStream, type PresentProposal } from '../proposals/proposal.ts';
@@ -6,16 +6,19 @@ import { proposalRejections } from '../proposals/rejections.ts';
 import { rollAt, sealOf } from './roll.ts';
 import type { RollSummary } from './voting.ts';
 
-/** Members from which on a roll is sealed so. */
+/** The number of members at which sealing moves to a worker thread. */
 export const LARGE_ROLL = 10_000;
 
 export interface RollSealAsked {
   readonly proposal: string;
-  /** The service's roll key: salts are derived from it. */
+  /** The service's roll key, from which the salts are derived. */
   readonly key: Uint8Array;
 }
 
-/** A proposal with its freeze. @throws Rejection NoSuchProposal where there is none */
+/**
+ * Reads a frozen proposal from the log.
+ * @throws Rejection NoSuchProposal if it does not exist or is not frozen
+ */
 export function frozenIn(
   log: WholeLog,
   proposal: string,
@@ -25,7 +28,7 @@ export function frozenIn(
   return { ...state, frozen: state.frozen };
 }
 
-/** The same as from the view. */
+/** Gives the same seal as the one computed from the view for a small roll. */
 export const rollSeal: Inquiry<RollSealAsked, RollSummary> = {
   name: 'roll-seal',
   answer(log, { proposal, key }) {

@@ -1,5 +1,5 @@
-// The roll: who is on it by the log, and its seal, a Merkle root (RFC 6962, section 2.1) over salted entries, so that each voter can prove the own entry and nobody
-// can read the list from it.
+// Builds a vote's roll from the log and seals it. The seal is a Merkle root (RFC 6962, section 2.1) over salted
+// entries, so each voter can prove their own entry but nobody can recover the list.
 import { HASH_BYTES, hmacOf, leafHash, levelAbove, merkleRoot, rootOfPath } from '#kernel';
 import {
   admissionsAfter,
@@ -14,7 +14,10 @@ import { presentAt } from '../sessions/present.ts';
 import { corrected } from './on-roll.ts';
 import type { PresentProposal } from '../proposals/proposal.ts';
 
-/** Salt of one entry: HMAC-SHA-256 under the service's roll key, so it can be given to the voter alone. `vote` is a `voteKey`. */
+/**
+ * One entry's salt: an HMAC-SHA-256 under the service's roll key, so only that voter need be told it. `vote` is a
+ * `voteKey`.
+ */
 export const saltOf = (key: Uint8Array, vote: string, person: string): Buffer =>
   Buffer.from(hmacOf(key, `${vote}\n${person}`, 'hex'), 'hex');
 
@@ -22,7 +25,7 @@ export const saltOf = (key: Uint8Array, vote: string, person: string): Buffer =>
 const leafOf = (key: Uint8Array, vote: string, person: string): Buffer =>
   leafHash(saltOf(key, vote, person), Buffer.from(person));
 
-/** Persons on the roll of a freeze, by the memberships on record at its own position. */
+/** The people on a vote's roll, from the memberships in the log at the freeze. */
 export function rollAt(
   { at, membershipBeforeFreeze, corrections, emergency }: NonNullable<PresentProposal['frozen']>,
   log: WholeLog,
@@ -49,21 +52,21 @@ export function rollAt(
   return present ? eligible.filter((person) => present.has(person)) : eligible;
 }
 
-/** Entries in the order of PersonIds. */
+/** The leaf hashes, sorted by PersonId. */
 const leavesOf = (key: Uint8Array, vote: string, persons: readonly string[]): Buffer[] =>
   persons.toSorted().map((person) => leafOf(key, vote, person));
 
-/** Seals a roll. */
+/** Computes a roll's size and Merkle root. */
 export function sealOf(key: Uint8Array, vote: string, persons: readonly string[]): { size: number; root: string } {
   const leaves = leavesOf(key, vote, persons);
   return { size: leaves.length, root: merkleRoot(leaves).toString('hex') };
 }
 
-/** Proof that a person is on a sealed roll, for that person alone. Hashes and salt are hexadecimal. */
+/** Proof that a person is on a sealed roll, given only to that person. Hashes and salt are in hexadecimal. */
 export interface RollEntry {
   readonly person: string;
   readonly salt: string;
-  /** Place of the entry on the roll, from 0. */
+  /** The entry's index on the roll, from 0. */
   readonly index: number;
   readonly size: number;
   /** Siblings from the entry upwards (RFC 6962, section 2.1.1). */
@@ -71,14 +74,17 @@ export interface RollEntry {
   readonly root: string;
 }
 
-/** A roll with its hashes, from which every entry can be proven at once. Leaves are not kept: who is on the roll gives them. */
+/**
+ * A roll's Merkle tree, from which any entry can be proved quickly. Leaves are not stored, but recomputed from
+ * `persons`.
+ */
 export interface RollTree {
   readonly vote: string;
   readonly size: number;
   readonly root: string;
-  /** PersonIds in their order, one after the other: all are of one length. */
+  /** The sorted PersonIds, concatenated. All have the same length. */
   readonly persons: string;
-  /** Hashes above the leaves, one after the other, from the lowest level to the root. */
+  /** The concatenated hashes of each level above the leaves, from the lowest level to the root. */
   readonly levels: readonly Uint8Array[];
 }
 
@@ -93,7 +99,7 @@ export function treeOf(key: Uint8Array, vote: string, persons: readonly string[]
   return { vote, size, root: merkleRoot(level).toString('hex'), persons: persons.toSorted().join(''), levels };
 }
 
-/** Where a person stands in a list in order; undefined for who is not in it. */
+/** Binary search for a person in a sorted list; undefined if they are not in it. */
 function placeOf(person: string, size: number, at: (index: number) => string): number | undefined {
   let [from, to] = [0, size];
   while (from < to) {
@@ -104,7 +110,7 @@ function placeOf(person: string, size: number, at: (index: number) => string): n
   return from < size && at(from) === person ? from : undefined;
 }
 
-/** undefined for who is not on the roll. */
+/** A person's entry with its Merkle proof; undefined if they are not on the roll. */
 export function entryOf(
   key: Uint8Array,
   { vote, size, root, persons, levels }: RollTree,
@@ -123,7 +129,10 @@ export function entryOf(
   return { person, salt: saltOf(key, vote, person).toString('hex'), index, size, path, root };
 }
 
-/** The root that an entry leads to (RFC 9162, section 2.1.3.2); undefined where the path is not one of such a roll. */
+/**
+ * Computes the root from an entry's proof (RFC 9162, section 2.1.3.2); undefined if the path does not fit the roll's
+ * size.
+ */
 export function rootOf({ person, salt, index, size, path }: Omit<RollEntry, 'root'>): string | undefined {
   const leaf = leafHash(Buffer.from(salt, 'hex'), Buffer.from(person));
   const siblings = path.map((sibling) => Buffer.from(sibling, 'hex'));

@@ -1,4 +1,4 @@
-// Parts of a decision rule in a query: what would have been under another rule.
+// Query parameters for trying a vote under a different decision rule.
 import { IsIn, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
 import { ELECTION_METHODS, type ElectionMethod } from '../proposals/measure.ts';

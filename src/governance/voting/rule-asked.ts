@@ -1,8 +1,8 @@
-// Parts of a decision rule as people write them, in a query or on a command line.
+// Parses parts of a decision rule as people write them in a query or on the command line.
 import { communityRejections, faultOf, type DecisionRule, type Fraction } from '#community';
 
 export const FRACTION = /^(0|[1-9]\d{0,6})\/([1-9]\d{0,6})$/;
-/** `>` for more than, `>=` or nothing for at least. */
+/** `>` means "more than". `>=`, or no sign, means "at least". */
 export const THRESHOLD = /^(>=?)?(0|[1-9]\d{0,6})\/([1-9]\d{0,6})$/;
 
 export interface RuleParts {
@@ -17,7 +17,7 @@ function fraction(text: string): Fraction {
   return { n: Number(n), d: Number(d) };
 }
 
-/** The parts that are given, as a rule has them. They have the form of the patterns above. */
+/** Parses the parts that are given. They must already match the patterns above. */
 export const partsOf = ({ quorum, turnout, threshold, floor }: RuleParts): Partial<DecisionRule> => ({
   ...(quorum === undefined ? {} : { quorum: fraction(quorum) }),
   ...(turnout === undefined ? {} : { turnout: fraction(turnout) }),
@@ -25,7 +25,10 @@ export const partsOf = ({ quorum, turnout, threshold, floor }: RuleParts): Parti
   ...(floor === undefined ? {} : { floor: fraction(floor) }),
 });
 
-/** A rule with parts of another in the place of its own. @throws Rejection InvalidRules one that could not decide every vote */
+/**
+ * Overrides parts of a decision rule.
+ * @throws Rejection InvalidRules if the resulting rule could not decide every vote
+ */
 export function ruleUnder(decided: DecisionRule, under: Partial<DecisionRule>): DecisionRule {
   const rule = { ...decided, ...under };
   const fault = faultOf(rule);

@@ -1,35 +1,36 @@
-// The Schulze method: from a pairwise matrix to strongest paths and the order that they give. Pure; knows no quorum, threshold or status quo.
-// Source: M. Schulze, “A new monotonic, clone-independent, reversal symmetric, and Condorcet-consistent single-winner election method”,
-// Social Choice and Welfare 36 (2011), sections 2.1 to 2.3; strength of a link by winning votes: by its support, and of equal support by less opposition.
+// The Schulze method: turns a pairwise matrix into strongest paths and an order of options. It knows nothing of quorum,
+// threshold or status quo. A link's strength is its winning votes; with equal support, less opposition is stronger.
+// Source: M. Schulze, “A new monotonic, clone-independent, reversal symmetric, and Condorcet-consistent single-winner
+// election method”, Social Choice and Welfare 36 (2011), sections 2.1 to 2.3.
 
-/** `[i][j]`: voters who put i above j. */
+/** `[i][j]` is the number of voters who rank option i above option j. */
 export type Matrix = readonly (readonly number[])[];
 
-/** How links of equal support are told apart. Votes that were frozen without it count as alike what has equal support. */
+/** The tie-break between links with equal support. Votes frozen without it treat such links as equal. */
 export type EqualLinks = 'less-opposed';
 
 export interface SchulzeResult {
   /** `[i][j]`: support of the weakest link on the strongest path from i to j; 0 where there is no path. */
   readonly paths: Matrix;
-  /** `[i][j]`: opposition to that link; absent where support alone counts. */
+  /** `[i][j]`: the opposition to that link. Unset if only support counts. */
   readonly opposed?: Matrix;
-  /** `[i][j]`: both in one number, the higher the stronger. */
+  /** `[i][j]`: support and opposition combined in one number. Higher is stronger. */
   readonly strengths: Matrix;
-  /** Options by index, best first; those in one group are not beaten by each other nor by any of a later group. */
+  /** Groups of option indexes, best first. No option is beaten by one in its own or a later group. */
   readonly order: readonly (readonly number[])[];
 }
 
-/** Whether i is above j: by stronger paths. A strict partial order (ibid., section 4.1). */
+/** Whether option i beats option j by strongest paths. This is a strict partial order (Schulze, section 4.1). */
 export const beats = (strengths: Matrix, i: number, j: number): boolean =>
   (strengths[i]?.[j] ?? 0) > (strengths[j]?.[i] ?? 0);
 
-/** Those of some options that none of them beats. */
+/** The options in `among` that no other option in it beats. */
 export const unbeaten = (strengths: Matrix, among: readonly number[]): number[] =>
   among.filter((i) => !among.some((j) => beats(strengths, j, i)));
 
-/** Square matrix of whole numbers ≥ 0; its diagonal is not looked at. Takes time in the cube of the number of options. */
+/** Takes a square matrix of non-negative integers and ignores its diagonal. Runs in cubic time. */
 export function schulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResult {
-  // More support is always stronger, whatever the opposition: it weighs less than one vote of support.
+  // Scale support so that one extra supporting vote outweighs any amount of opposition.
   const scale = equalLinks === undefined ? 1 : 1 + Math.max(0, ...pairwise.flat());
   const strengths = strongestPaths(pairwise, (support, opposition) =>
     equalLinks === undefined ? support : support * scale + scale - 1 - opposition,
@@ -45,7 +46,7 @@ export function schulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResul
   return { paths, ...(equalLinks === undefined ? {} : { opposed }), strengths, order };
 }
 
-/** Widest paths by Floyd and Warshall's recurrence. */
+/** Finds the widest paths with the Floyd–Warshall algorithm. */
 function strongestPaths(pairwise: Matrix, strengthOf: (support: number, opposition: number) => number): number[][] {
   const strength = pairwise.map((row, i) =>
     row.map((votes, j) => {

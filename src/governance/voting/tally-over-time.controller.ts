@@ -1,4 +1,4 @@
-// How the tally of a vote grew, for those who may read it.
+// The route that shows how a vote's tally changed over time.
 import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
@@ -96,7 +96,7 @@ export class TallyOverTimeController {
       timeOf: timeOfPosition(this.log),
       positionAt: (time) => this.log.positionAt(time),
       tablesAt: async (asOf) => (await this.views.read(protocolStatus, { asOf })).tables,
-      // As of the last of them: once the polls are closed, whoever asks asks the same.
+      // Read as of the last point, so that all requests after the close become identical inquiries.
       growth: (positions) =>
         this.inquiries.answer(
           growth,

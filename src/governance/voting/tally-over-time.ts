@@ -1,4 +1,4 @@
-// The tally over time: what the ballots of a vote added up to at moments from its opening to its close, from the rows as they were then.
+// Samples a vote's tally from opening to close, by reading the view as of past positions.
 import { instantOf, msOf, type Instant } from '#kernel';
 import type { DecisionRule } from '#community';
 import type { ChooseOne } from '../proposals/measure.ts';
@@ -18,10 +18,10 @@ import type { Count } from './result.ts';
 
 export interface TallyPoint {
   readonly at: Instant;
-  /** The counts are as of this position of the log. */
+  /** The log position at which the counts were taken. */
   readonly position: number;
   readonly counts: BallotCounts;
-  /** Between options: what it would have come to, with the votes that delegates carried. */
+  /** In an election, the result at that time, including delegated votes. */
   readonly election?: Election;
 }
 
@@ -29,25 +29,31 @@ export interface TallyOverTime {
   readonly proposal: string;
   readonly round: number;
   readonly closesAt: Instant;
-  /** Evenly spread over time, the first at the opening and the last at the close, or now. */
+  /** Evenly spaced in time, from the opening to the close, or to now if the vote is still open. */
   readonly points: readonly TallyPoint[];
 }
 
-/** Where the log is asked. */
+/** Functions for reading the log and the view at past positions. */
 export interface Moments {
-  /** Log time of the event at a position, ms. */
+  /** The log time of the event at a position, in milliseconds. */
   readonly timeOf: (position: number) => number;
-  /** Last position whose log time is not later than an instant in ms. */
+  /** The last log position at or before a time in milliseconds. */
   readonly positionAt: (time: number) => number;
   readonly tablesAt: (position: number) => Promise<GovernanceTables>;
-  /** What the ballots add up to at each of some positions: what options got, and what delegates carried, is in no row. */
+  /**
+   * Tallies the ballots at each position from the log, since the view holds neither per-option counts nor delegated
+   * votes.
+   */
   readonly growth: (positions: readonly number[]) => Promise<readonly Count[]>;
 }
 
-/** Each point of a vote between options has all their comparisons. */
+/** An election gets fewer points, because each point holds all its pairwise comparisons. */
 const MOST_BETWEEN_OPTIONS = 20;
 
-/** The row's vote as it went up to a position; undefined before it was opened. At most `asked` points, two or more. */
+/**
+ * Samples the current vote's tally up to a position, at `asked` points at most (two or more). Undefined if the vote has
+ * not opened.
+ */
 export async function tallyOverTime(
   tables: GovernanceTables,
   row: ProposalRow,
@@ -65,7 +71,7 @@ export async function tallyOverTime(
     const time = n === most - 1 ? to : Math.floor(from + ((to - from) * n) / (most - 1));
     const position = n === most - 1 ? end : Math.min(moments.positionAt(time), end);
     const tally = (await moments.tablesAt(position)).tally.get(vote);
-    // A service that was down when the vote was to open has opened it later.
+    // There is no tally yet if an outage made the vote open late.
     if (tally) points.push({ at: instantOf(time), position, counts: countsIn(row, tally) });
   }
   const grown = isBetweenOptions(row) || row.delegation !== null ? await fromLog(row, points, moments) : points;
@@ -78,7 +84,7 @@ export async function tallyOverTime(
   };
 }
 
-/** What it came to in the end: papers are counted, and claims decided, after the close. */
+/** The last point comes from the certificate, because papers are counted and claims decided after the close. */
 const ending = (at: Instant, certificate: Certificate): TallyPoint => ({
   at,
   position: certificate.canvassedAt ?? certificate.pollsClosedAt,

@@ -1,4 +1,4 @@
-// When the deadlines of a vote are extended or start again.
+// Rules for extending a vote, and for restarting its deadlines after an outage.
 import { after, instantOf, msOf, type Instant } from '#kernel';
 import type { Extended, Extension, Frozen } from './certificate.ts';
 
@@ -7,27 +7,27 @@ interface Timing {
   readonly again?: boolean;
 }
 
-/** The time in which a swing is late, before another close than the one that it was fixed for. */
+/** Moves the late-swing window to a new closing time, keeping its length. */
 export function swingBefore(closesAt: Instant, { lateSwing }: Pick<Frozen, 'lateSwing'>): Pick<Frozen, 'lateSwing'> {
   if (!lateSwing) return {};
   const window = (msOf(lateSwing.until) - msOf(lateSwing.from)) / 2;
   return { lateSwing: { from: instantOf(msOf(closesAt) - window), until: instantOf(msOf(closesAt) + window) } };
 }
 
-/** What the opening of a vote says where an outage would extend it. */
+/** The `watched` flag for an event that opens a vote. It is set if an outage would extend the vote. */
 export const watchedAs = ({ frozen }: Timing): { readonly watched?: true } => (frozen?.outage ? { watched: true } : {});
 
 /**
- * Whether people have a time that is over once more, in full: the service comes back to it later than the vote bears, so that nobody can tell how much of it
- * they could use. No time comes a third time.
+ * Whether a period should start again in full. It does if the service reaches its deadline later than the vote's outage
+ * limit, since nobody can tell how much of the period was usable. A period restarts only once.
  */
 export const comesAnew = ({ frozen, again = false }: Timing, until: Instant, now: Instant): boolean =>
   !again && frozen?.outage !== undefined && now > after(until, frozen.outage);
 
-/** Whether a vote was extended for this already: each extends it once. */
+/** Whether a vote has already been extended for this reason. Each reason extends it once. */
 export const wasExtended = (extended: Extended | null | undefined, by: Extension): boolean =>
   extended === by || extended === 'Both';
 
-/** Why a vote was extended, with one more reason. */
+/** Adds a reason to the record of why a vote was extended. */
 export const extendedBy = (before: Extended | null | undefined, reason: Extension): Extended =>
   before && before !== reason ? 'Both' : reason;

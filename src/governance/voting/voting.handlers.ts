@@ -88,7 +88,10 @@ function standingAt(position: number, state: PresentProposal, load: Load): Promi
 const sealedBallots = ({ proposal: id, round, pollsClosedAt }: PresentProposal, load: Load): Promise<number> =>
   load.closedSet(protocolStatus, pollsClosedAt as number, ({ tally }) => tally.get(voteKey(id, round))?.marked ?? 0);
 
-/** The count of sealed ballots once all are opened, or just their number if keys are missing. Until then undefined. */
+/**
+ * The tally of a sealed vote once all its ballots are open, or just their number if keys are missing. Undefined while
+ * they are being opened.
+ */
 async function unsealedTally(state: PresentProposal, load: Load): Promise<Tally | undefined> {
   const { proposal: id, round } = state;
   const opened = load(unsealing, unsealingStream(id));
@@ -97,12 +100,12 @@ async function unsealedTally(state: PresentProposal, load: Load): Promise<Tally 
   return { unopened: await sealedBallots(state, load), stampedLater: [] };
 }
 
-/** Encrypts a secret vote's choices for the log. Undefined for other votes. */
+/** Returns the function that encrypts a secret vote's choices for the log. Undefined for other votes. */
 function concealing(voted: Proposal, load: Load, once: string): ((choice: string) => string) | undefined {
   return voted.status === 'absent' || voted.frozen?.privacy !== 'secret' ? undefined : concealedIn(voted, load, once);
 }
 
-/** The parts of the canvass that the final count needs. */
+/** Whether the vote needs a canvass, and whether anything is left to do in it. */
 async function canvassOf(state: PresentProposal, load: Load): Promise<Closing['canvass']> {
   if (stationsIn(load(polling, pollingStream(state.proposal)), state.round).length > 0) return 'open';
   const claimed = state.frozen?.canvass === undefined ? 0 : await claimsOn(state, load);
@@ -118,7 +121,7 @@ async function swingOf(state: PresentProposal, load: Load): Promise<Swing | unde
       standingAt(position, state, load),
     ),
   );
-  // A vote that was not open yet by then had no ballots.
+  // If the vote had not opened when the late-swing period began, compare with an empty tally.
   return now && { before: before ?? tallyOf(electionIn(state), { ballots: new Ballots() }), now };
 }
 
@@ -149,7 +152,10 @@ export class CastBallotHandler extends DeciderHandler(ballot, CastBallot, ownBal
 @CommandHandler(WithdrawBallot)
 export class WithdrawBallotHandler extends DeciderHandler(ballot, WithdrawBallot, ownBallot) {}
 
-/** Reads each voter's own stream, so that a ballot changed at the last moment makes the close be decided again. */
+/**
+ * Loads every voter's ballot, or undefined if one is missing. Reading each voter's stream guards it, so a last-moment
+ * change makes the close retry.
+ */
 async function everyBallot(state: Proposal, load: Load): Promise<LastBallot[] | undefined> {
   if (state.status === 'absent' || !state.frozen?.earlyClose) return undefined;
   const ballots: LastBallot[] = [];

@@ -1,4 +1,5 @@
-// What a frozen proposal is owed: its roll, its vote, its close, its count, its enactment, and the end of what it put in force for a time.
+// The processes that move a frozen proposal along: sealing the roll, opening and closing the vote, certifying the
+// result, enacting it, and ending it when it expires.
 import type { CharterEvent, MembershipEvent, PartyEvent } from '#community';
 import { owes, process, type Process } from '#runtime';
 import type {
@@ -70,7 +71,7 @@ export const certification = process<ProposalEvent | TrusteeEvent | UnsealingEve
   opens: {
     VotingClosed: (event) => (event.data.canvassUntil === undefined ? atOnce(event) : undefined),
     CanvassClosed: atOnce,
-    // Sealed ballots are opened before they are counted; where trustees do not do it, their time is awaited.
+    // Sealed ballots must be opened before the count. If the trustees do not open them, certify at their deadline.
     UnsealingBegan: (event) =>
       event.data.until === undefined ? undefined : { key: proposalIdOf(event), due: event.data.until },
     BallotsUnsealed: (event) => (event.data.complete ? atOnce(event) : undefined),
@@ -91,7 +92,7 @@ export const enacting = process<ProposalEvent | CharterEvent>()({
     ProposalReleased: atOnce,
   },
   discharges: {
-    // What stands between the certificate and this comes in the same append.
+    // These two are appended together with the certificate, so they cancel the task before it can run.
     ProposalContestable: proposalIdOf,
     ProposalTimelocked: proposalIdOf,
     ProtocolEnacted: proposalIdOf,
@@ -111,11 +112,11 @@ export const enacting = process<ProposalEvent | CharterEvent>()({
   run: ({ key }) => owes<EnactMeasure>('EnactMeasure', { proposal: key }),
 });
 
-/** A party is registered by a vote, or by a steward. */
+/** The event's proposal id, if it has one. A party can also be registered by a steward, without a vote. */
 const itsIfAny = ({ data }: { readonly data: { readonly proposal?: string } }): readonly string[] =>
   data.proposal === undefined ? [] : [data.proposal];
 
-/** What was ordered about a person or a party is done on the stream of theirs, or given up. */
+/** Carries out a vote's order on the stream of the person or party, until it succeeds or is abandoned. */
 export const carryingOut = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
   name: 'carrying-out',
   version: 3,
@@ -151,7 +152,7 @@ export const concluding = process<ProposalEvent | CharterEvent | MembershipEvent
     RulesChanged: atOnce,
     ResolutionAdopted: atOnce,
     EnactmentRefused: atOnce,
-    // What a guardian orders no proposal waits for.
+    // A barrier ordered by a guardian has no proposal to conclude.
     BarrierRaised: (event) => (event.data.by === undefined ? atOnce(event) : undefined),
     BarrierLifted: atOnce,
     RallyMandated: atOnce,
@@ -159,7 +160,7 @@ export const concluding = process<ProposalEvent | CharterEvent | MembershipEvent
     SuspensionRatified: atOnce,
     HoldRepeated: atOnce,
     MeasureRefused: atOnce,
-    // Ordered: it may turn out at once that it cannot be done. Done: it is concluded.
+    // Check when the order is made, in case it is already impossible, and again once it has been carried out.
     MeasureOrdered: atOnce,
     RoleGranted: atOnce,
     RoleRecalled: atOnce,

@@ -1,4 +1,5 @@
-// From freeze to certificate: the roll, the opening, the two steps of the close, and the count.
+// Takes a proposal from freeze to certificate: seals the roll, opens the vote, closes it in two steps and certifies the
+// count.
 import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { afterCertified } from '../enactment/contest.ts';
 import { isInForce, isShareOf, type Charter } from '#community';
@@ -14,25 +15,28 @@ import { resultOf, certifiedCounts, type Tally, type Judged } from './result.ts'
 import { comesAnew, wasExtended, watchedAs } from './vote.ts';
 import { isForTrustees } from '../privacy/sealing.ts';
 
-/** Sealed roll of a freeze: how many, and the Merkle root over the salted entries. */
+/** A sealed roll's size, and the Merkle root over its salted entries. */
 export interface RollSummary {
   readonly size: number;
   readonly root: string;
-  /** Of a roll of those present: all who could vote ordinarily. */
+  /** In an emergency vote, the number of people who could vote in an ordinary one. */
   readonly eligible?: number;
 }
 
-/** Ballots as of the moment from which a swing is late, and as of the close. */
+/** The tallies at the start of the late-swing period and at the close. */
 export interface Swing {
   readonly before: Tally;
   readonly now: Tally;
 }
 
-/** What a vote is closed with. */
+/** The context for deciding whether to close or extend a vote. */
 export interface Closing {
   readonly swing: Swing | undefined;
   readonly missed?: readonly Missed[] | undefined;
-  /** Papers wait to be counted, or claims to be decided; complete: all claims are, and there are no papers. Absent where there were neither. */
+  /**
+   * `open`: papers need counting or claims need deciding. `complete`: all claims are decided and there are no papers.
+   * Unset if there were neither.
+   */
   readonly canvass?: 'open' | 'complete' | undefined;
 }
 
@@ -43,7 +47,7 @@ const judged = (state: PresentProposal): Judged => {
   return { election: electionIn(state), rule, roll: size, rollRoot: root, equalLinks };
 };
 
-/** Trustees have their time; the service needs none. */
+/** Builds the event that starts unsealing. Trustees get a deadline; the service needs none. */
 function unsealingBegins({ proposal: id, round, frozen }: PresentProposal, now: Instant, again = false): ProposalEvent {
   const { trustees = [], release = {} } = frozen?.sealing ?? {};
   return {
@@ -92,7 +96,8 @@ export const voting = decider<ProposalEvent, Proposal>()({
         if (roll.size === 0) return accept({ type: 'ProposalLapsed', data: { proposal: id, reason: 'EmptyRoll' } });
         if (now >= closesAt)
           return accept({ type: 'ProposalReturned', data: { proposal: id, reason: 'NotOpenedInTime' } });
-        // Nobody is asked to vote on what could not be enacted any more; of several options another one may be elected.
+        // Do not open a vote on a measure that can no longer be enacted. An election goes ahead, because another option
+        // may win.
         const { measure } = present.text;
         const overtaken =
           charter && isInForce(charter) && !isElection(measure)
@@ -126,7 +131,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
         const { proposal: id, pollsClosedAt, frozen, extended, closedEarly } = closing;
         const { lateSwing, closesAt, canvass } = frozen as Frozen;
         const closed = { proposal: id, pollsClosedAt: pollsClosedAt as number };
-        // Whenever this comes about, everybody has the whole of the time to vote, or to answer.
+        // Count the extension from now if the close is handled late, so that voters get all of it.
         const goesOn = (ms: number) => ({
           closesAt: instantOf(Math.max(msOf(closesAt), msOf(present)) + ms),
           ...watchedAs(closing),
@@ -171,7 +176,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
         const { rule, at, emergency } = frozen as NonNullable<typeof frozen>;
         const { size, root, eligible = size } = roll as RollSummary;
         const { stampedLater, delegation, paper, hands, provisional, spoiled } = tally;
-        // Whose claim was upheld should have been on the roll.
+        // Voters whose claims were upheld should have been on the roll, so add them to its size.
         const voters = size + (provisional?.upheld ?? 0);
         const { outcome, ...counts } = certifiedCounts({ ...judged(present), roll: voters }, tally);
         const certificate: Certificate = {
@@ -194,7 +199,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
           outcome,
         };
         const certified: ProposalEvent = { type: 'ProposalCertified', data: { proposal: id, ...certificate } };
-        // What those present do not agree to is still everybody's to decide.
+        // A proposal that fails in an emergency session can still go to an ordinary vote.
         if (emergency && outcome !== 'passed')
           return accept<ProposalEvent>(certified, {
             type: 'ProposalReturned',

@@ -1,4 +1,4 @@
-// What worker threads need for case files.
+// Registers the inquiries for case files, for worker threads.
 import type { Registered } from '#runtime';
 import { caseFileCheck } from './check.ts';
 import { caseFileEntries } from './choose.ts';

@@ -1,4 +1,4 @@
-// Checking a case file with nothing but a community's public key.
+// Verifies a case file using only the community's public key.
 import { runInNewContext } from 'node:vm';
 import { Rejection, type EventCatalogue, type Recorded } from '#kernel';
 import { keyIn, NotProven, openExcerpt, type EntryEvent, type Flaw, type ProvenExcerpt } from '../proofs/index.ts';
@@ -7,9 +7,9 @@ import { contradictionIn, findingsOf, type Findings } from './findings.ts';
 import { blockIn, type Cover } from './format.ts';
 import { caseFileRejections as rejections, MOST_ENTRIES } from './rejections.ts';
 
-/** All that is said about a file, in its own text and by a verifier. */
+/** The summary of a case file. The file's own page and the verifier both display it. */
 export interface Summary extends Cover {
-  /** How many entries it shows. */
+  /** The number of log entries in the file. */
   readonly shown: number;
   readonly findings: Findings;
 }
@@ -22,7 +22,9 @@ const REFUSALS: Readonly<Record<Flaw, () => Rejection>> = {
   'not-in-history': rejections.CaseFileNotInHistory,
 };
 
-/** Anybody can make a key and sign nonsense with it, so any error while reading a file is a fault of the file. */
+/**
+ * Turns any error from `read` into a rejection of the file, since anybody can generate a key and sign nonsense with it.
+ */
 export function refusingNonsense<R>(read: () => R): R {
   try {
     return read();
@@ -38,7 +40,11 @@ function recordedIn(catalogue: EventCatalogue, event: EntryEvent, last: number):
   return recorded;
 }
 
-/** @param key as the person who checks has typed it; never one from the file @throws Rejection with the reason */
+/**
+ * Verifies the file's signature and proofs, and recomputes its findings.
+ * @param key the public key that the user entered, never one taken from the file
+ * @throws Rejection with the reason
+ */
 export const checkFile = (file: Buffer, key: string, catalogue: EventCatalogue) =>
   refusingNonsense((): { readonly summary: Summary; readonly excerpt: ProvenExcerpt } => {
     const verifier = keyIn(key);
@@ -53,10 +59,13 @@ export const checkFile = (file: Buffer, key: string, catalogue: EventCatalogue) 
     return { summary: { ...cover, shown: events.length, findings }, excerpt };
   });
 
-/** The largest real file takes about a second. A crafted one must not keep a thread from counting votes. */
+/**
+ * The largest real file takes about a second to check. This timeout stops a crafted file from blocking a thread that
+ * also counts votes.
+ */
 const LONGEST_CHECK_MS = 10_000;
 
-/** For uploads, off the thread that serves. It reads nothing of this community's log. `file` is in base64. */
+/** Checks an uploaded file in a worker thread, without reading this community's log. `file` is base64. */
 export const caseFileCheck: Inquiry<{ readonly file: string; readonly key: string }, Summary> = {
   name: 'case-file-check',
   answer({ catalogue }, { file, key }) {

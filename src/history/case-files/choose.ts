@@ -1,4 +1,5 @@
-// Choosing a file's entries: those that tell what happened and those that the outcome rests on, as far as the reader may see them.
+// Selects the log entries for a case file: those that tell the story and those that support the outcome. Entries that
+// the reader may not see are left out.
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
 import type { Inquiry } from '#runtime';
@@ -20,13 +21,19 @@ export interface Selection {
   readonly findings: Findings;
 }
 
-/** A file is made to be passed on, so it never has more than any member sees: nothing for officers, and nothing of the reader's own. */
+/**
+ * Case files get passed on, so the viewer's rights are capped at an ordinary member's. Entries for officers only, or
+ * for this member only, are left out.
+ */
 function readerOf({ person, linked, member, roles, parties }: Viewer): Viewer {
   if (member || roles.includes('auditor')) return { linked, member: true, roles: [], parties: [] };
   return { ...defined({ person }), linked, member, roles: [], parties };
 }
 
-/** An entry is shown whole or not at all. A withheld field, such as a trustee's key, would open replaced ballots. */
+/**
+ * An entry is included whole or not at all. Entries with a withheld field are left out: a trustee's key, for example,
+ * could decrypt replaced ballots.
+ */
 function isShownTo(reader: Viewer, catalogue: EventCatalogue, event: Recorded): boolean {
   const { withheld = [] } = catalogue.describe(event.type);
   return maySee(reader, catalogue.audienceOf(event)) && !withheld.some((name) => name in (event.data as object));
@@ -51,7 +58,7 @@ function choose({ kind, id, lot = '' }: Subject, choosing: Choosing): Chosen {
   }
 }
 
-/** undefined if there is no such subject, or the reader may see nothing of it. */
+/** Selects a case file's entries. Returns undefined if the subject does not exist or the reader may see none of it. */
 export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly viewer: Viewer }, Selection | undefined> = {
   name: 'case-file-entries',
   answer(whole, { subject, viewer }) {

@@ -1,4 +1,4 @@
-// What a file's entries add up to. The service writes this into the file's text, and a verifier works it out again.
+// Derives the findings from a case file's entries. The service prints them in the file, and a verifier recomputes them.
 import { caseFold, caseStream } from '../cases/index.ts';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
@@ -24,7 +24,7 @@ export function subjectOfCase(log: WholeLog, id: string): Subject | undefined {
     : { kind: state.about, id: state.subject, ...defined({ lot: state.lot }) };
 }
 
-/** `entries` are in log order. */
+/** `entries` must be in log order. */
 export function findingsOf(
   catalogue: EventCatalogue,
   entries: readonly Recorded[],
@@ -51,7 +51,7 @@ export function findingsOf(
   return about(subject);
 }
 
-/** The first part of the findings that the entries contradict. */
+/** Describes the first finding that the entries contradict, if there is one. */
 export function contradictionIn({ votes, lot, handover, rulings }: Findings): string | undefined {
   if (votes?.some(({ agrees }) => !agrees)) return 'the ballots and the roll do not give the certified result';
   if (lot?.agrees === false) return 'the lot’s history does not give the stated amount, owner and holder';

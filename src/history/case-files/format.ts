@@ -1,18 +1,18 @@
-// The stored form of a case file: a page, a block of data at its end, and a signature over both. docs/formats.md describes it.
+// The case file format: an HTML page, a JSON block at its end, and a signature over both.
 import { hash } from 'node:crypto';
 import { isUuid, type Instant } from '#kernel';
 import { openNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
 import { FILE_KINDS, type Stated, type Subject } from './matter.ts';
 import { caseFileRejections as rejections, LARGEST_FILE } from './rejections.ts';
 
-/** What a file says about itself. All of it is the service's word. */
+/** A case file's metadata. The service asserts these values; the log does not prove them. */
 export interface Cover extends Subject {
   readonly title: string;
-  /** The moment that the file describes. It shows no later entry. */
+  /** The log position that the file describes. The file contains no later entries. */
   readonly position: number;
   readonly at: Instant;
   readonly timeZone: string;
-  /** By id or code: the parties and materials of the outcome. People are never named. */
+  /** Names of the parties and materials in the outcome, by id or code. People are never named. */
   readonly names: Readonly<Record<string, string>>;
   /** How many entries about the subject are left out because the reader may not see them. */
   readonly hidden: number;
@@ -26,12 +26,18 @@ const START = `<!doctype html><!-- ${FORMAT} -->\n`;
 const BLOCK_START = '\n<script type="application/json" id="case-file">';
 const BLOCK_END = '</script>\n';
 const [NOTE_START, NOTE_END] = ['<!--\n', '-->\n'];
-/** Exactly one signature: a note may carry others, but here a second line could end the comment and add to the page. */
+/**
+ * Allows exactly one signature line. Signed notes can have several, but here an extra line could close the HTML comment
+ * and inject content.
+ */
 const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 
 const textFor = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
 
-/** `page` is HTML without a doctype. @throws Rejection TooMuchForOneFile */
+/**
+ * Assembles and signs a case file. `page` is HTML without a doctype.
+ * @throws Rejection TooMuchForOneFile
+ */
 export function sealedFile(page: string, block: Block, signedNote: (text: string) => string): string {
   const signed = `${START}${page}${BLOCK_START}${JSON.stringify(block).replaceAll('<', '\\u003c')}${BLOCK_END}`;
   const file = `${signed}${NOTE_START}${signedNote(textFor(signed))}${NOTE_END}`;
@@ -48,7 +54,8 @@ function isCover(value: Partial<Cover> | null): boolean {
 }
 
 /**
- * The data of a file that this key signed. Nothing is parsed before the signature holds. The excerpt in it is not checked yet.
+ * Verifies the file's signature with `key`, and only then parses and returns its JSON block. Does not verify the log
+ * excerpt in the block.
  * @throws Rejection, NotProven, SyntaxError
  */
 export function blockIn(file: Buffer, key: VerifierKey): Block {

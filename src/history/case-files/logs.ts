@@ -1,4 +1,4 @@
-// Parts of a log that folds and counts can read as if they were all of it.
+// Wraps a subset of the log as a `WholeLog`, so that folds and vote counts can run on it.
 import type { Event, EventCatalogue, Fold, Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 
@@ -32,7 +32,7 @@ export const only = (log: WholeLog, keep: (event: Recorded) => boolean): WholeLo
 
 export const until = (log: WholeLog, last: number): WholeLog => only(log, ({ position }) => position <= last);
 
-/** `events` are in log order. */
+/** `events` must be in log order. */
 export function logOf(catalogue: EventCatalogue, events: readonly Recorded[]): WholeLog {
   const streams = new Map<string, Recorded[]>();
   for (const event of events)

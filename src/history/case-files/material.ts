@@ -1,4 +1,4 @@
-// The files of a lot, of one handover, and of a refusal.
+// Entries and findings for case files about a lot, a handover or a refusal.
 import {
   attemptStream,
   correctionStream,
@@ -24,7 +24,10 @@ const isSame = (a: object | undefined, b: object | undefined) => contentHash(a ?
 const holdingOf = (lot: Lot): Holding | undefined =>
   lot.status === 'held' ? { quantity: lot.quantity, owner: lot.owner, custodian: lot.custodian } : undefined;
 
-/** A booking only names its correction. Who asked for it, and why, is in the correction's own stream. */
+/**
+ * Adds the events of any corrections. A booking holds only the correction's id; who asked for it, and why, is in the
+ * correction's own stream.
+ */
 const withCorrections = (log: WholeLog, events: readonly OnLot[]): Recorded[] => [
   ...events,
   ...ofType(events, 'QuantityBooked')
@@ -35,7 +38,7 @@ const withCorrections = (log: WholeLog, events: readonly OnLot[]): Recorded[] =>
 ];
 
 export interface LotFound {
-  /** Absent if the file shows only part of the lot's history, which is never folded. */
+  /** Omitted if the file has only part of the lot's history, because a partial history cannot be folded. */
   readonly held?: Holding & { readonly material: string };
   readonly agrees: boolean;
 }
@@ -65,16 +68,16 @@ export interface HandoverFound {
   readonly from: string;
   readonly to: string;
   readonly offered: Quantity;
-  /** `entered`: a keeper recorded it, and the receiver confirmed nothing. */
+  /** `entered` means that a keeper recorded the handover without the receiver confirming it. */
   readonly state: 'offered' | 'entered' | (typeof ENDS)[keyof typeof ENDS];
-  /** What the receiver found, as last corrected, and what they refused of it. */
+  /** The amount that arrived, after any corrections, and the part of it that the receiver refused. */
   readonly arrived?: Quantity;
   readonly refused?: Quantity;
-  /** What was on record as having arrived, if that was corrected later. */
+  /** The amount first recorded as arrived. Set only if it was corrected later. */
   readonly firstRecorded?: Quantity;
-  /** The giver's answer to a difference. */
+  /** The giver's response to a difference between the amounts offered and received. */
   readonly answer?: 'agreed' | 'disputed';
-  /** Whether the lot's history up to the offer is in the file, and gives the amount offered. */
+  /** Whether the file has the lot's history up to the offer, so that the offered amount could be checked. */
   readonly isOfferChecked: boolean;
   readonly agrees: boolean;
 }
@@ -88,7 +91,7 @@ function isOfHandover(transfer: string, event: Recorded): boolean {
 const offeredIn = (log: WholeLog, { data, position }: OnLot): Quantity | undefined =>
   holdingOf(lotIn(until(log, position), data.lot))?.quantity;
 
-/** A weight can be corrected after the load went into a heap. The booking is then on the heap. */
+/** Yields the lot and every lot it was merged into. A weight corrected after a merge is booked on the merged lot. */
 function* lotAndSuccessors(log: WholeLog, lot: string): Generator<string> {
   const lots = new Set([lot]);
   for (const id of lots) {
@@ -144,13 +147,13 @@ export function handoverIn(
 }
 
 export interface RefusalFound {
-  /** Who was kept from getting the material. */
+  /** The party that was refused the material. */
   readonly party: string;
   readonly material: string;
   readonly quantity: Quantity;
-  /** The clauses and barriers that forbade it, in the words on record. */
+  /** The recorded wording of the clauses and barriers that forbade the transfer. */
   readonly grounds: readonly string[];
-  /** Whether the rules in the file forbid it on these grounds. */
+  /** Whether re-running the rules in the file gives the same refusal on the same grounds. */
   readonly isChecked: boolean;
 }
 
@@ -159,7 +162,10 @@ const refusalEventIn = (log: WholeLog, attempt: string): Recorded<AttemptEvent> 
     ({ type }) => type === 'SiphonAttempted' || type === 'OfferDenied',
   );
 
-/** Only members see all of a lot's history, so for anybody else the act is judged without it. */
+/**
+ * Re-runs the check behind a refusal. Only members see a lot's full history, so other readers' files are checked
+ * without it.
+ */
 function isForbidden(refusal: Recorded<AttemptEvent>, before: WholeLog, view: Stated['view']): boolean {
   const { lot } = refusal.data;
   return isDeniedAgain(refusal, view === 'member' && lot !== undefined ? lotIn(before, lot) : lotFold.initial, before);

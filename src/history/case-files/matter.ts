@@ -1,4 +1,4 @@
-// What a case file is about, and what the service states beside the entries. docs/formats.md has the stored form.
+// Types for a case file's subject, and for the facts that the service states alongside the log entries.
 import type { Quantity, Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
 
@@ -7,9 +7,9 @@ export type FileKind = (typeof FILE_KINDS)[number];
 
 export interface Subject {
   readonly kind: FileKind;
-  /** Of the proposal, lot, transfer, refused attempt or case. */
+  /** The id of the proposal, lot, transfer, refused attempt or case. */
   readonly id: string;
-  /** Of a handover: its lot. */
+  /** The lot's id. Set only for a handover. */
   readonly lot?: string;
 }
 
@@ -20,23 +20,33 @@ export interface Holding {
 }
 
 export interface Stated {
-  /** `member`: the file has every entry that members need to work out the outcome. `limited`: it was made for somebody else. */
+  /**
+   * A `member` file has every entry that members need to recompute the outcome. A `limited` file was made for a
+   * non-member.
+   */
   readonly view: 'member' | 'limited';
-  /** By the position of a certificate: how many votes each delegate carried. Delegations themselves are private. */
+  /**
+   * How many votes each delegate carried, keyed by the certificate's log position. The delegations themselves are
+   * private.
+   */
   readonly loads?: Readonly<Record<string, readonly (readonly [delegate: string, votes: number])[]>>;
-  /** How a lot stands. Absent if the file shows only part of its history. */
+  /** The lot's current quantity, owner and custodian. Omitted if the file has only part of the lot's history. */
   readonly holding?: Holding;
-  /** The amount on offer in a handover. An offer's entry does not say; only the lot's history does. */
+  /**
+   * The amount offered in a handover. It is not in the offer's event, and can only be derived from the lot's history.
+   */
   readonly offered?: Quantity;
 }
 
-/** What a kind of subject has to work with when its entries are chosen. */
+/** The context passed to each function that selects a case file's entries. */
 export interface Choosing {
-  /** Everything, whoever may see it. Reading it puts nothing into the file. */
+  /** The full log, regardless of the reader's rights. Reading from it adds nothing to the file. */
   readonly whole: WholeLog;
   readonly view: Stated['view'];
   readonly maySee: (event: Recorded) => boolean;
-  /** Adds the entries that `work` reads. It gets only those that the reader may see and that `concerns` keeps. */
+  /**
+   * Runs `work` on the entries that the reader may see and that pass `concerns`, and adds those it reads to the file.
+   */
   readonly support: (work: (log: WholeLog) => unknown, concerns: (event: Recorded) => boolean) => void;
 }
 

@@ -1,4 +1,4 @@
-// Why a case file cannot be made, or does not pass the check.
+// Size limits for case files, and the reasons why one cannot be created or fails verification.
 import { defineRejections } from '#kernel';
 
 export const MOST_ENTRIES = 20_000;

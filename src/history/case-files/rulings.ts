@@ -1,4 +1,4 @@
-// How complaints ended, held against the opinions of those who judged them.
+// Finds the rulings on disputes and cases, and checks them against the judges' opinions.
 import { caseFold, caseStream, verdictOf, type CaseEvent, type CaseState } from '../cases/index.ts';
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
@@ -8,12 +8,15 @@ import type { Stated } from './matter.ts';
 
 export interface RulingFound {
   readonly status: CaseState;
-  /** How many judges were for and against the complaint. Absent without a ruling. */
+  /** How many judges were for and against the complaint. Omitted if there is no ruling. */
   readonly votes?: { readonly for: number; readonly against: number };
   /** Whether the file shows the opinions behind a ruling. */
   readonly isChecked: boolean;
   readonly agrees: boolean;
-  /** Of a dispute about a vote: its first entry in the file, what it asked for and why, and what the service's recount gave. */
+  /**
+   * For a dispute about a vote only: the position of its first entry, the remedy sought, the ground, and the recount's
+   * result.
+   */
   readonly position?: number;
   readonly remedy?: Remedy;
   readonly ground?: Irregularity;

@@ -1,4 +1,4 @@
-// Case files, and checking them.
+// Texts for case files and for checking them.
 import { count } from '#web/words/en/grammar.ts';
 
 export const caseFiles = {

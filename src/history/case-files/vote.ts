@@ -1,4 +1,5 @@
-// The file of a vote: every certified round of a proposal, counted again as far as the reader may see the ballots.
+// Entries and findings for case files about a vote. Each certified round is recounted, as far as the reader may see the
+// ballots.
 import { outcomeOf, ROLL_EVENTS } from '#community';
 import {
   boxOf,
@@ -23,14 +24,17 @@ import { eventsOf, ofType, until } from './logs.ts';
 import type { Choosing, Chosen, Stated } from './matter.ts';
 
 export interface VoteFound {
-  /** Where and when it was certified. */
+  /** The certificate's log position and time. */
   readonly position: number;
   readonly time: number;
   readonly certificate: Certificate;
-  /** The title of the option that won, where the file has it. */
+  /** The title of the winning option, if the file contains it. */
   readonly elected?: string;
   readonly isAnnulled: boolean;
-  /** `turnout`: the ballots cannot be read, only counted. `certificate`: the file has no ballots. */
+  /**
+   * What could be checked. `turnout` means that the ballots can be counted but not read; `certificate` means that the
+   * file has no ballots.
+   */
   readonly checked: 'ballots' | 'turnout' | 'certificate';
   readonly agrees: boolean;
 }
@@ -39,7 +43,7 @@ type Loads = NonNullable<Stated['loads']>[string];
 
 const certificatesIn = (events: readonly Recorded<ProposalEvent>[]) => ofType(events, 'ProposalCertified');
 
-/** `log` ends with the certificate, since a proposal remembers only its latest vote. */
+/** `log` must end at the certificate, because a proposal's state holds only its latest vote. */
 function voteIn(log: WholeLog, proposal: string): CertifiedVote | undefined {
   const state = log.fold(proposalFold, proposalStream(proposal));
   return state.status === 'absent' ? undefined : certifiedVote(state);
@@ -48,7 +52,10 @@ function voteIn(log: WholeLog, proposal: string): CertifiedVote | undefined {
 const boxIn = (log: WholeLog, proposal: string, vote: CertifiedVote): Box =>
   boxOf(proposal, { ...vote, canvassedAt: vote.certificate.canvassedAt }, vote.certificate.pollsClosedAt, log);
 
-/** Early versions stored the service's key with the last opened ballots. No file shows that entry. */
+/**
+ * Whether the ballots' choices can be read. Early versions stored the service's key in the final unsealing entry; files
+ * never include such an entry.
+ */
 function isReadable(log: WholeLog, proposal: string, { frozen, round }: CertifiedVote): boolean {
   if (!frozen.sealing) return !frozen.privacy;
   const unsealed = [...log.events<UnsealingEvent>(['BallotsUnsealed'], frozen.at.position, Infinity)];
@@ -57,7 +64,7 @@ function isReadable(log: WholeLog, proposal: string, { frozen, round }: Certifie
 
 const isSame = (a: object, b: object): boolean => contentHash(a) === contentHash(b);
 
-/** Whether the certificate has each of these properties with the same value. */
+/** Whether every property of `found` has the same value in the certificate. */
 const certifies = (certificate: Certificate, found: object): boolean =>
   isSame(found, Object.fromEntries(Object.entries(certificate).filter(([name]) => name in found)));
 
@@ -111,7 +118,10 @@ export function votesIn(log: WholeLog, proposal: string, { view, loads = {} }: S
 
 const OF_THE_ROLL: ReadonlySet<string> = new Set([...ROLL_EVENTS, 'MembersEntered']);
 
-/** A count reads past the ballots of other proposals, and the attendance at other sessions. */
+/**
+ * Whether an event matters to this vote. Counting also scans other proposals' ballots and other sessions' attendance,
+ * which do not belong in the file.
+ */
 function concerns(proposal: string, { frozen }: CertifiedVote, { type, data }: Recorded): boolean {
   const of = data as { readonly proposal?: string; readonly session?: string };
   if (OF_THE_ROLL.has(type) || of.proposal === proposal) return true;
@@ -131,7 +141,7 @@ export function chooseVote(proposal: string, { whole, view, support }: Choosing)
       (event) => event.position <= position && concerns(proposal, vote, event),
     );
     const carried = vote.frozen.delegation && boxIn(then, proposal, vote).carried;
-    // The order in which they were found would hint at who delegated.
+    // Sort by delegate, because the original order could hint at who delegated.
     if (carried) loads[position] = [...carried].toSorted(([a], [b]) => (a < b ? -1 : 1));
   }
   return { story, stated: { loads } };

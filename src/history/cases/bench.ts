@@ -12,7 +12,7 @@ import { BENCHES, type Bench } from '#governance';
 import type { Instant } from '#kernel';
 import { holdersOf } from './sides.ts';
 
-/** A charter can switch off disputes about votes, but a buyer must still be heard. */
+/** The fallback rule. A charter can switch off disputes about votes, but a buyer's complaint must still be heard. */
 const WITHOUT_A_RULE: DisputeRule = { arbiters: 3, ruling: { days: 7 } };
 
 export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
@@ -26,15 +26,15 @@ export const officeHolders = (people: Pick<CommunityTables, 'role'>): OfficeHold
 });
 
 /**
- * Members who are parties, and the parties' representatives. Holding an office in the community bars nobody: otherwise a
- * small community could never judge a buyer's complaint.
+ * The members who are parties to the case, plus the parties' representatives. Holding a community office does not
+ * disqualify a judge, or a small community could never judge a buyer's complaint.
  */
 export const partisansOf = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
   parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]);
 
 export interface Eligible {
   readonly office: Bench;
-  /** Sorted. Empty if everybody is barred. */
+  /** Sorted. Empty if every office holder is disqualified. */
   readonly candidates: readonly string[];
 }
 

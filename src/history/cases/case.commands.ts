@@ -1,4 +1,4 @@
-// Commands on cases. Statements are personal, so they are encrypted before they are decided on.
+// Commands for cases. Statements are personal data, so they are encrypted before they reach the decider.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { FileEvidence } from '#defence/sabotage/commands';
 import { FINDINGS, type Finding } from '#governance';
@@ -65,5 +65,5 @@ export class DrawCaseJudges extends OnCase {}
 
 export class LapseCase extends OnCase {}
 
-/** Unlike other evidence, it may come from a representative who is not a member. */
+/** Unlike other evidence, case evidence may be filed by a representative who is not a member. */
 export class FileCaseEvidence extends FileEvidence {}

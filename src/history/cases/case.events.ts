@@ -7,13 +7,13 @@ import type { Sealed } from '#runtime';
 
 export const caseStream = (id: string): string => `case-${id}`;
 
-/** Opening and closing a case touch this stream, which keeps a subject to one case at a time. */
+/** Opening and closing a case also touch this stream, so that a subject can have only one open case at a time. */
 export const docketStream = (subject: string): string => `docket-${subject}`;
 
 export const SUBJECT_KINDS = ['handover', 'lot', 'refusal'] as const;
 export type SubjectKind = (typeof SUBJECT_KINDS)[number];
 
-/** In every event, so that each one says by itself whom it concerns. */
+/** Fields included in every case event, so that its audience can be determined from the event alone. */
 export interface OfCase {
   readonly case: string;
   /** Id of the transfer, the lot or the refused attempt. */
@@ -24,7 +24,7 @@ export interface OfCase {
 interface Said {
   readonly by: string;
   readonly statement: Sealed;
-  /** Hashes of files. */
+  /** SHA-256 hashes of the attached files. */
   readonly evidence: readonly string[];
 }
 
@@ -34,21 +34,28 @@ export type CaseEvent =
       OfCase &
         Said & {
           readonly about: SubjectKind;
-          /** Absent if a request for an amount of a material was refused. */
+          /**
+           * Omitted if the case is about a refused request for an amount of material, rather than for a specific lot.
+           */
           readonly lot?: string;
           readonly material: string;
           /** The party that complains. */
           readonly party: PartyId;
-          /** Of a handover: who acted in it. A lot's list would reveal entries that an outside party may not see. */
+          /**
+           * The people who acted in the handover. Not stored for a lot, where the list would reveal entries that
+           * outside parties may not see.
+           */
           readonly acted?: readonly string[];
-          /** How many judges are to be drawn, and their deadline. */
+          /** The number of judges to draw, and their deadline. */
           readonly panel: number;
           readonly until: Instant;
         }
     >
-  /** Without `party`, it comes from somebody who acted in the matter but speaks for no side. */
+  /** `party` is omitted if the author acted in the matter but represents neither side. */
   | Event<'CaseStatementAdded', OfCase & Said & { readonly party?: PartyId }>
-  /** `seed` and `candidates` let anybody repeat the draw. `judges` is empty if everybody is barred. */
+  /**
+   * Anybody can repeat the draw from `seed` and `candidates`. `judges` is empty if every office holder is disqualified.
+   */
   | Event<
       'CaseJudgesDrawn',
       OfCase & {

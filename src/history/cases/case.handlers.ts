@@ -1,4 +1,4 @@
-// The streams that each command on a case reads and writes.
+// Command handlers for cases.
 import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, communityView, evidenceStream, membership, memberStream, viewerOf } from '#community';
 import { secretOf } from '#governance';
@@ -24,7 +24,7 @@ import { oursInLog, sideOf } from './sides.ts';
 
 const stream = (command: { readonly case: string }): string => caseStream(command.case);
 
-/** An event can only touch a stream that its append is guarded on. */
+/** Loads the docket stream so that the append is guarded on it. An event may only touch guarded streams. */
 function guardDocket(state: Case, load: Load): object {
   if (state.status !== 'absent') load(docket, docketStream(state.subject));
   return {};

@@ -1,4 +1,4 @@
-// What happens to a case by itself: its judges are drawn, and it lapses at its deadline.
+// The automatic steps of a case: drawing its judges, and letting it lapse at its deadline.
 import { owes, process } from '#runtime';
 import type { DrawCaseJudges, LapseCase } from './case.commands.ts';
 import type { CaseEvent, OfCase } from './case.events.ts';

@@ -1,4 +1,4 @@
-// A case as its events leave it, and what its judges' opinions add up to.
+// The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
 import type { Bench, Finding } from '#governance';
 import { defined, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
@@ -12,16 +12,16 @@ export interface KnownCase extends OfCase {
   readonly lot?: string;
   /** The party that complains. */
   readonly party: string;
-  /** The position from which office holders are drawn. */
+  /** The log position at which the case was opened. Judges are drawn from the office holders at that position. */
   readonly openedAt: number;
   readonly panel: number;
   readonly until: Instant;
   readonly answerBy: Instant;
   /** The parties that have given a statement. */
   readonly heard: readonly string[];
-  /** The author of each statement, the complaint first. */
+  /** The author of each statement, in order. The first is the complainant. */
   readonly speakers: readonly string[];
-  /** Absent until the draw. */
+  /** Undefined until the judges are drawn. */
   readonly bench?: { readonly office: Bench; readonly judges: readonly string[] };
   /** Each judge's latest finding. */
   readonly opinions: Readonly<Record<string, Finding>>;
@@ -29,10 +29,15 @@ export interface KnownCase extends OfCase {
 
 export type Case = { readonly status: 'absent' } | KnownCase;
 
-/** The other side has the first half of a case's time to answer. The judges keep the second half. */
+/**
+ * The deadline for the other side's answer: halfway to the case's deadline, which leaves the judges the second half.
+ */
 export const answerDue = (opened: number, until: Instant): Instant => instantOf(Math.floor((opened + msOf(until)) / 2));
 
-/** The parties that the judges must still wait for. A refusal needs no answer: its grounds are on record. */
+/**
+ * The parties whose statements the judges must still wait for. A refusal needs no answer, because its grounds are on
+ * record.
+ */
 export const awaitedIn = (
   { about, parties, heard }: Pick<KnownCase, 'about' | 'parties' | 'heard'>,
   answerBy: Instant,
@@ -69,7 +74,10 @@ function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>
 
 export const caseFold: Fold<CaseEvent, Case> = { name: 'case', initial: { status: 'absent' }, evolve };
 
-/** A subject's latest case, unless it was withdrawn or lapsed. `ruledAt` is a position, and absent while it is open. */
+/**
+ * A subject's latest case, or null if there is none or it was withdrawn or lapsed. `ruledAt` is the ruling's log
+ * position, if there is a ruling.
+ */
 export type Docket = { readonly case: string; readonly ruledAt?: number } | null;
 
 export const docket: Fold<CaseEvent, Docket> = {

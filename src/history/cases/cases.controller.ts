@@ -91,7 +91,7 @@ export class CasesController {
     @Acting() acting: Acting,
     @Viewing() viewer: Viewer,
   ): Promise<FiledEvidence> {
-    // Before a byte is stored. The decision checks again.
+    // Check before storing the upload. The decider checks again.
     if (!mayFileForCases(viewer)) throw caseRejections.MayNotFileCaseEvidence();
     return this.files.fileWith(new FileCaseEvidence(), file, acting);
   }

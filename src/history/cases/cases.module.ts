@@ -1,4 +1,4 @@
-// The wiring for cases.
+// The Nest module for cases.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import {

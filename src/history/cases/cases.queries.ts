@@ -1,4 +1,4 @@
-// Reading cases. Members see them all; others see those of a party that they represent.
+// Queries on cases. Members see all cases; other people see those of the parties they represent.
 import { paging, visiblePage, type PageOf } from '#community';
 import { membersAnd } from '#custody';
 import type { Bench } from '#governance';
@@ -22,7 +22,7 @@ export type CaseRow = RowIn<'case'> & {
 };
 
 export type StatementRow = Omit<RowIn<'statement'>, 'statement' | 'evidence'> & {
-  /** null if its author's key was destroyed. */
+  /** Null if the author's encryption key was destroyed. */
   readonly statement: string | null;
   readonly evidence: readonly string[];
 };
@@ -36,7 +36,7 @@ export function caseById(tables: CaseTables, viewer: Viewer, id: string): CaseRo
   return row && maySee(viewer, audienceOf(row)) ? row : undefined;
 }
 
-/** Newest first. */
+/** A page of the cases that the viewer may see, newest first. */
 export const casesWhere = (
   tables: CaseTables,
   viewer: Viewer,
@@ -49,7 +49,7 @@ export const casesWhere = (
     (later) => tables.case.find({ where, order: 'newest', ...paging(asked, later) }) as Page<CaseRow>,
   );
 
-/** Oldest first, so the complaint leads. */
+/** A case's statements, decrypted, oldest first. The first one is the complaint. */
 export const statementsIn = (
   tables: CaseTables,
   { key }: CaseRow,

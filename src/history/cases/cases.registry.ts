@@ -1,4 +1,4 @@
-// What worker threads need for cases.
+// Registers the events, view and processes of cases, for worker threads.
 import type { Registered } from '#runtime';
 import { caseEvents } from './case.events.ts';
 import { caseDeadline, caseDraw } from './case.process.ts';

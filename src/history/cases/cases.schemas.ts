@@ -1,4 +1,4 @@
-// Cases as the API describes them.
+// Response schemas for cases.
 import { BENCHES, FINDINGS } from '#governance';
 import { objectOf, rowOf, withProperties } from '#http';
 import { SUBJECT_KINDS } from './case.events.ts';

@@ -1,4 +1,4 @@
-// Cases with their statements, judges and outcomes.
+// The view of cases, with their statements, judges and outcomes.
 import type { Finding } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
@@ -35,7 +35,7 @@ const tables = {
     },
     [['subject'], ['lot'], ['state']],
   ),
-  /** By position. The text is encrypted. */
+  /** Keyed by log position. The statement's text is encrypted. */
   statement: temporal(
     { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: 'json', at: 'instant' },
     [['case']],

@@ -1,4 +1,4 @@
-// What other modules may use of cases.
+// Public exports of cases.
 export * from './case.events.ts';
 export * from './case.ts';
 export * from './cases.queries.ts';

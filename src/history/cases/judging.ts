@@ -1,4 +1,5 @@
-// The judges' part in a case: the draw, their opinions, and the deadline. A ruling moves no material.
+// Deciders for judging a case: drawing the judges, giving opinions, and lapsing at the deadline. A ruling moves no
+// material.
 import { holdsRole, lotOf, type Membership } from '#community';
 import { placesFor } from '#governance';
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
@@ -10,11 +11,11 @@ import { ofCase, whileOpen } from './pleading.ts';
 import { caseRejections as rejections } from './rejections.ts';
 
 interface DrawContext extends Act {
-  /** When the case was opened. */
+  /** The office holders at the time the case was opened. */
   readonly holders: OfficeHolders;
   /** Everybody who acted in the matter, is a party or represents one. */
   readonly barred: readonly string[];
-  /** Depends on the subject alone, so that withdrawing a case and opening it again brings the same judges. */
+  /** Depends only on the subject, so that withdrawing and reopening a case draws the same judges. */
   readonly seed: string;
 }
 

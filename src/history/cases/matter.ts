@@ -1,10 +1,10 @@
-// What a case is about, read from the log: the parties to it, and the people who acted in it.
+// Loads the subject of a case from the log, with its parties and the people who acted in it.
 import { charter, CHARTER_STREAM, type LoadNow, type PartyId } from '#community';
 import { attemptStream, lotFold, lotStream, type AnyLotEvent, type AttemptEvent } from '#custody';
 import { defined, type Fold } from '#kernel';
 import type { SubjectKind } from './case.events.ts';
 
-/** A lot; a lot and one of its transfers; or a refusal. */
+/** Identifies a subject by one of: `lot` alone, `lot` with `transfer`, or `refusal` alone. */
 export interface NamedSubject {
   readonly lot?: string | undefined;
   readonly transfer?: string | undefined;
@@ -18,10 +18,10 @@ export interface Matter {
   readonly material: string;
   /** The parties that may open a case. */
   readonly entitled: readonly PartyId[];
-  /** Those, and the community if there is nobody else to answer. */
+  /** The entitled parties, plus the community if there would otherwise be nobody to answer the complaint. */
   readonly parties: readonly PartyId[];
   readonly acted: readonly string[];
-  /** Of a lot: the position of its latest entry. */
+  /** The log position of the lot's latest event. Set only for a case about a lot. */
   readonly changedAt?: number;
 }
 
@@ -29,7 +29,10 @@ type Facts = Omit<Matter, 'parties'>;
 
 const including = (list: readonly string[], one: string) => (list.includes(one) ? list : [...list, one]);
 
-/** Offering, confirming, answering, explaining a difference and correcting the weight all name the transfer. */
+/**
+ * The transfer that a lot event belongs to, if any. Offers, confirmations, answers, explained differences and weight
+ * corrections all have one.
+ */
 function transferIn({ data }: AnyLotEvent): string | undefined {
   if ('transfer' in data) return data.transfer;
   return 'reweighed' in data ? data.reweighed?.transfer : undefined;
@@ -71,7 +74,7 @@ function factsOf({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Facts
   if (refusal !== undefined) return load(refusalOnRecord, attemptStream(refusal)) ?? undefined;
   if (lot === undefined) return undefined;
   if (transfer !== undefined) {
-    // The offer of a part is in the stream of the lot that it was split from, too.
+    // An offer of part of a lot also appears in the parent lot's stream, so check which lot it belongs to.
     const handover = load(handovers, lotStream(lot))[transfer];
     return handover?.lot === lot ? handover : undefined;
   }
@@ -89,7 +92,7 @@ export function loadMatter(named: NamedSubject, load: LoadNow): Matter | undefin
   return { ...facts, parties: entitled.length > 1 ? entitled : including(entitled, ours.community) };
 }
 
-/** How a case names its subject. */
+/** Converts a case's subject to the ids that `loadMatter` takes. */
 export const namedBy = (of: {
   readonly about: string;
   readonly subject: string;

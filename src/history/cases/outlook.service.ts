@@ -1,4 +1,4 @@
-// Tells somebody who is about to open a case who would judge it.
+// Previews who would judge a case, for somebody who is about to open one.
 import { Injectable } from '@nestjs/common';
 import { charter, CHARTER_STREAM, type CommunityTables, type LoadNow } from '#community';
 import { placesFor, type Bench } from '#governance';
@@ -10,7 +10,7 @@ import { loadMatter, type Matter, type NamedSubject } from './matter.ts';
 export interface CaseOutlook {
   readonly matter: Matter;
   readonly office: Bench;
-  /** How many would be drawn; 0 if everybody is barred. */
+  /** How many judges would be drawn; 0 if every office holder is disqualified. */
   readonly judges: number;
   readonly until: Instant;
 }
@@ -19,7 +19,7 @@ export interface CaseOutlook {
 export class CaseOutlooks {
   constructor(private readonly executor: CommandExecutor) {}
 
-  /** undefined if there is no such subject. */
+  /** Returns undefined if the subject does not exist. */
   of(named: NamedSubject, opener: string, people: CommunityTables, now: Instant): CaseOutlook | undefined {
     const load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
     const [matter, ours] = [loadMatter(named, load), load(charter, CHARTER_STREAM)];

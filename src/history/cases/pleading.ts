@@ -1,4 +1,4 @@
-// The parties' part in a case: opening it, giving statements with evidence, and withdrawing it.
+// Deciders for the parties to a case: opening it, giving statements, filing evidence and withdrawing it.
 import {
   evidence as evidenceFold,
   evidenceRejections,
@@ -32,7 +32,7 @@ export interface Speaker {
   /** The party that the actor speaks for. */
   readonly side: PartyId | undefined;
   readonly isMember: boolean;
-  /** Who first filed each file that the command names; null if nobody has. */
+  /** For each attached file, the person who first filed it, or null if it has not been filed. */
   readonly filers: readonly (string | null)[];
 }
 
@@ -52,14 +52,20 @@ export const filer: Fold<EvidenceEvent, string | null> = {
   evolve: (by, { type, data }) => (type === 'EvidenceFiled' ? data.by : by),
 };
 
-/** Attaching a file shows it to the parties. So an outsider who merely knows its hash must not be able to attach it. */
+/**
+ * Attaching a file reveals it to the parties, so non-members may attach only files that they filed themselves. Knowing
+ * the hash is not enough.
+ */
 function faultOfEvidence(hashes: readonly string[], { filers, isMember, actor }: Speaker & Act): Rejection | undefined {
   const missing = hashes.filter((_, index) => !filers[index]);
   if (missing.length > 0) return evidenceRejections.EvidenceNotFiled({ missing });
   return isMember || filers.every((by) => by === actor) ? undefined : rejections.EvidenceOfAnother();
 }
 
-/** There are no appeals. But a lot can be in use for years, so whatever happens to it after a ruling is a new matter. */
+/**
+ * A subject gets only one case, as there are no appeals. A lot can be in use for years, so it may get a new case if it
+ * has changed since the ruling.
+ */
 function faultOfRepeating({ changedAt = 0 }: Matter, earlier: Docket): Rejection | undefined {
   if (!earlier) return undefined;
   if (earlier.ruledAt === undefined) return rejections.CaseOpenAlready({ case: earlier.case });

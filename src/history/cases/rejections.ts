@@ -1,7 +1,7 @@
 // Why a command on a case is refused.
 import { defineRejections } from '#kernel';
 
-/** By one person in one case. */
+/** The maximum number of statements per person in one case. */
 export const MOST_STATEMENTS = 20;
 
 export const caseRejections = defineRejections({

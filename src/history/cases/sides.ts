@@ -30,7 +30,10 @@ export const oursInView =
   (id) =>
     communityShown(people)?.community === id || people.party.get(id)?.kind === 'facility';
 
-/** The party that somebody speaks for. An officer who has a stake of their own speaks for that. */
+/**
+ * The party that the viewer speaks for. An officer with a personal stake in the case speaks for that party, not for the
+ * community.
+ */
 export function sideOf(viewer: Viewer, parties: readonly PartyId[], isOurs: IsOurs): PartyId | undefined {
   const own = parties.filter((one) => one === viewer.person || viewer.parties.includes(one));
   const isOfficer = OFFICERS.some((role) => viewer.roles.includes(role));
@@ -40,7 +43,7 @@ export function sideOf(viewer: Viewer, parties: readonly PartyId[], isOurs: IsOu
 export const holdersOf = ({ role: held }: Pick<CommunityTables, 'role'>, role: string): string[] =>
   [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
 
-/** Everybody who speaks for a party. Nobody does for an outside party without an account. */
+/** Everybody who speaks for a party. Empty for an outside party that has no representative with an account. */
 export function speakersOf(id: PartyId, people: CommunityTables, now: Instant): string[] {
   if (people.person.get(id)) return [id];
   const appointed = [...people.representative.scan({ party: id })].filter(({ until }) => until > now);

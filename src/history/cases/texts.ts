@@ -1,4 +1,4 @@
-// Cases about a handover, a lot or a refusal.
+// Texts for cases about a handover, a lot or a refusal.
 const named = (names: string): string => (names === '' ? '' : `: ${names}`);
 
 export const cases = {

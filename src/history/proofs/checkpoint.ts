@@ -1,10 +1,11 @@
-// Checkpoints (c2sp.org/tlog-checkpoint): a community's signed statement of how long its log is, and of the root over it.
+// Checkpoints (c2sp.org/tlog-checkpoint). A checkpoint is a community's signed statement of its log's size and Merkle
+// root.
 import { base64, countIn, hashIn } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 import { openNote, signedNote, type Signer, type VerifierKey } from './note.ts';
 
 export interface TreeHead {
-  /** Entries in the log, which is the position of the last one. */
+  /** The number of entries in the log, which equals the position of the last one. */
   readonly size: number;
   readonly root: Buffer;
 }

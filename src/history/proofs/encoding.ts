@@ -1,10 +1,14 @@
-// Bytes and numbers in proofs. Each has exactly one spelling, so that no altered text passes for the original.
+// Strict encodings for bytes and numbers in proofs. Each value has exactly one encoding, so altered text cannot pass as
+// the original.
 import { HASH_BYTES } from '#kernel';
 import { NotProven } from './not-proven.ts';
 
 export const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 
-/** Standard base64 with padding; undefined for anything else, which `Buffer.from` alone would skip over. */
+/**
+ * Decodes standard base64 with padding. Returns undefined for anything else, whereas `Buffer.from` would skip invalid
+ * characters.
+ */
 export function bytesIn(text: unknown): Buffer | undefined {
   if (typeof text !== 'string') return undefined;
   const bytes = Buffer.from(text, 'base64');

@@ -1,4 +1,5 @@
-// The proof that one entry is in the log (c2sp.org/tlog-proof). Its `extra` is the leaf, then salt and text if the entry is shown.
+// The proof that one entry is in the log (c2sp.org/tlog-proof). Its `extra` field holds the leaf, followed by the salt
+// and text if the entry is disclosed.
 import { HASH_BYTES, leafHash, rootOfPath } from '#kernel';
 import { openCheckpoint, type TreeHead } from './checkpoint.ts';
 import { base64, bytesIn, countIn, hashIn } from './encoding.ts';
@@ -13,11 +14,11 @@ export interface ProvenEntry extends TreeHead {
   readonly position: number;
   /** The entry's chain hash, in hexadecimal. */
   readonly chain: string;
-  /** Absent if the proof keeps the entry's contents to itself. */
+  /** Omitted if the proof does not disclose the entry's contents. */
   readonly event?: EntryEvent;
 }
 
-/** @param proven an entry, to show what it says; or only its leaf */
+/** @param proven the entry, to disclose its contents, or just its leaf, to hide them */
 export function proofText(
   proven: Entry | Buffer,
   position: number,

@@ -1,18 +1,19 @@
-// A row of the log as a leaf of the tree. docs/formats.md has the format, which must never change.
+// Encodes a log row as a leaf of the Merkle tree. This format is published and must never change.
 import type { EventMetadata, StoredEvent, StoredRow } from '#event-log';
 import { sha256 } from '#kernel';
 import { base64, hashIn } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 
-/** All it takes to show one row: its chain hash and salt in base64, and its text. */
+/** Everything needed to disclose one row: its chain hash and salt in base64, and its text. */
 export type Entry = readonly [chain: string, salt: string, text: string];
 
-/** An entry leaves out the attempt, the index and the time of recording; folds need none of them. */
+/** An entry omits `attempt`, `index` and `recordedAt`, which folds do not need. */
 export type EntryEvent = Omit<StoredEvent, 'attempt' | 'index' | 'recordedAt'>;
 
 /**
- * The stored metadata goes into the salt, and is never shown. It holds a keyed hash that all events of an append share. Without that
- * secret, the hashes around a private entry would let anyone test guesses at its contents.
+ * The salt is derived from the stored metadata, which is never disclosed and contains a keyed hash shared by all events
+ * of an append. Without that secret, anyone could use the surrounding hashes to test guesses at a private entry's
+ * contents.
  */
 const saltOf = ({ chain, metadata }: StoredRow): Buffer => sha256(chain, Buffer.from(metadata));
 
@@ -28,7 +29,7 @@ const leafOf = (chain: Uint8Array, salt: Buffer, text: string): Buffer =>
 
 export const entryOf = (row: StoredRow): Entry => [base64(row.chain), base64(saltOf(row)), textOf(row)];
 
-/** 64 bytes that say nothing about the row. */
+/** The row's 64-byte leaf, which reveals nothing about its contents. */
 export const leafOfRow = (row: StoredRow): Buffer => leafOf(row.chain, saltOf(row), textOf(row));
 
 /** @throws NotProven */
@@ -37,7 +38,7 @@ export const leafOfEntry = ([chain, salt, text]: Entry): Buffer => leafOf(hashIn
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** Half characters would all be hashed as the same replacement character. */
+/** Rejects lone surrogates, which would all be hashed as the same replacement character. */
 export const isEntry = (value: unknown): value is Entry =>
   Array.isArray(value) && value.length === 3 && value.every((part) => isText(part) && part.isWellFormed());
 
@@ -50,7 +51,10 @@ function fieldsIn(text: string): unknown[] {
   }
 }
 
-/** What an entry says. This checks its form, not that it is in any log. @throws NotProven */
+/**
+ * Parses an entry's event. This checks only its format, not that it is in any log.
+ * @throws NotProven
+ */
 export function eventIn([, , text]: Entry): EntryEvent {
   const fields = fieldsIn(text);
   const [position, stream, revision, type, commandId, time, isVoid, actor, onBehalfOf, touches, data] = fields;

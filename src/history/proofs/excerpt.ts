@@ -8,27 +8,30 @@ import { NotProven } from './not-proven.ts';
 import type { VerifierKey } from './note.ts';
 import { hiddenSpans, inclusionSpans, PartialTree, type Span } from './tree.ts';
 
-/** Plain JSON. */
+/** An excerpt as it is serialised to JSON. */
 export interface Excerpt {
   readonly checkpoint: string;
   /** In log order. */
   readonly entries: readonly Entry[];
-  /** Roots of the largest subtrees with no entry shown, from left to right, in base64. */
+  /** The roots of the largest subtrees that contain no disclosed entry, from left to right, in base64. */
   readonly hashes: readonly string[];
 }
 
 export interface ProvenExcerpt extends TreeHead {
   /** In log order. */
   readonly events: readonly EntryEvent[];
-  /** The root that the log had when it ended with a shown entry; undefined for other positions. */
+  /** The log's root as of a disclosed entry. Undefined for other positions. */
   rootAt(position: number): Buffer | undefined;
-  /** The chain hash of a shown entry, in hexadecimal; undefined for other positions. */
+  /** The chain hash of a disclosed entry, in hexadecimal. Undefined for other positions. */
   chainAt(position: number): string | undefined;
-  /** The `.tlog-proof` of a shown entry; undefined for other positions. */
+  /** The `.tlog-proof` of a disclosed entry. Undefined for other positions. */
   proofOf(position: number): string | undefined;
 }
 
-/** Checks the form, the signature and the root of what claims to be an excerpt. @throws NotProven */
+/**
+ * Verifies an untrusted excerpt's format, signature and Merkle root.
+ * @throws NotProven
+ */
 export function openExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, key: VerifierKey): ProvenExcerpt {
   const { checkpoint, entries, hashes } = claimed;
   if (typeof checkpoint !== 'string' || !Array.isArray(hashes) || !Array.isArray(entries) || !entries.every(isEntry))
@@ -49,7 +52,8 @@ export function openExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, ke
   if (used < hashes.length || !tree.rootOf([0, size])?.equals(root)) throw notInHistory();
 
   const shown = new Map(events.map(({ position }, at) => [position, entries[at] as Entry]));
-  // Every subtree beside or to the left of a shown leaf is made up of known ones.
+  // Never undefined here, because every sibling of a disclosed leaf, and every subtree to its left, consists of known
+  // subtrees.
   const rootOf = (span: Span) => tree.rootOf(span) as Buffer;
   return {
     size,

@@ -1,4 +1,4 @@
-// What other modules may use of proofs of the log. The service that makes them is in services/.
+// Public exports for verifying proofs of the log. The `Proofs` service, which creates them, is exported separately.
 export * from './checkpoint.ts';
 export * from './entry.ts';
 export * from './entry-proof.ts';

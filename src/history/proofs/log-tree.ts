@@ -1,13 +1,16 @@
-// The tree over a log. It keeps one root for each block of rows, and recomputes what lies below from the log.
+// The Merkle tree over the log. It stores one root per block of rows, and recomputes the lower levels from the log.
 import { LogUnavailable, type Checkpoint, type StoredRow } from '#event-log';
 import { HASH_BYTES, leafHash, levelAbove, nodeHash } from '#kernel';
 import { RecentlyUsed } from '#runtime';
 import { leafOfRow } from './entry.ts';
 import { middleOf, type Span } from './tree.ts';
 
-/** A proof hashes its entry's whole block again, so larger blocks slow down case files. Smaller ones take more memory. */
+/**
+ * Rows per block. A proof rehashes its entry's whole block, so larger blocks slow down case files, while smaller ones
+ * use more memory.
+ */
 export const BLOCK = 16;
-/** Memory for the hashes inside recently used blocks, of 1 kB each. */
+/** The cache size for the inner hashes of recently used blocks. Each block takes 1 kB. */
 const RECENT_BYTES = 4 * 1024 * 1024;
 
 export interface Rows {
@@ -15,25 +18,25 @@ export interface Rows {
   chainAt(position: number): string | undefined;
 }
 
-/** The roots of all blocks up to a position, and the chain hash there, which says whose history they are. */
+/** The roots of all blocks up to a position, plus the chain hash there, which identifies the log they came from. */
 export interface BlockRoots extends Checkpoint {
   readonly roots: readonly Buffer[];
 }
 
 interface Block {
-  /** Each level's hashes in a row, from the leaves up. */
+  /** One buffer of concatenated hashes per level, from the leaves up. */
   levels: readonly Buffer[];
   bytes: number;
 }
 
 const hashAt = (level: Buffer, index: number): Buffer => level.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
-/** A hash that is kept for good must not hold on to a slab of the shared buffer pool. */
+/** Copies a long-lived hash into its own buffer, so that it does not pin a slab of Node's shared buffer pool. */
 const lasting = (hash: Buffer): Buffer => Buffer.alloc(HASH_BYTES, hash);
 const sizeOf = ({ levels: [leaves] }: Block): number => (leaves?.length ?? 0) / HASH_BYTES;
 
 export class LogTree {
   private readonly roots: Buffer[];
-  /** The furthest row that anything here was computed from. */
+  /** The position and chain hash of the last row that has been hashed. */
   private seen: Checkpoint;
   private readonly above = new Map<string, Buffer>();
   private readonly recent = new RecentlyUsed<Block>(RECENT_BYTES);
@@ -43,12 +46,12 @@ export class LogTree {
     this.seen = seen;
   }
 
-  /** False for a log that was replaced, or restored to an earlier point. */
+  /** Whether this tree was built from the given log. False if the log was replaced, or restored to an earlier point. */
   isOf(log: Rows): boolean {
     return this.seen.position === 0 || log.chainAt(this.seen.position) === this.seen.chain;
   }
 
-  /** Rows in whole blocks so far. */
+  /** The number of rows in the complete blocks hashed so far. */
   get covered(): number {
     return this.roots.length * BLOCK;
   }
@@ -57,7 +60,7 @@ export class LogTree {
     return { position: this.covered, chain: log.chainAt(this.covered) ?? '', roots: this.roots };
   }
 
-  /** Takes in every whole block among the first `size` rows. */
+  /** Hashes every complete block within the first `size` rows. */
   grow(log: Rows, size: number): void {
     while (this.covered + BLOCK <= size) {
       const { levels } = this.block(log, this.roots.length, BLOCK);
@@ -65,7 +68,10 @@ export class LogTree {
     }
   }
 
-  /** The root of a subtree, once the tree has grown that far. @throws LogUnavailable the log is damaged */
+  /**
+   * The root of a subtree. Call `grow` first, so that the tree covers the span.
+   * @throws LogUnavailable if the log is damaged
+   */
   rootOf(log: Rows, span: Span): Buffer {
     const [from, to] = span;
     const width = to - from;
@@ -83,7 +89,7 @@ export class LogTree {
     return hashAt(levels[Math.log2(width)] as Buffer, offset / width);
   }
 
-  /** A block with at least `size` of its rows. Only rows that are new to it are read. */
+  /** Returns a block with at least `size` rows hashed, reading only the rows that are not cached yet. */
   private block(log: Rows, number: number, size: number): Block {
     const key = String(number);
     const known = this.recent.get(key);

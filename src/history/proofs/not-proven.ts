@@ -1,7 +1,7 @@
-// Why a proof is refused. The message is for a terminal; pages translate the reason.
+// The error for a proof that fails verification. Its message is for the command line; pages translate its `flaw`.
 
 export type Flaw =
-  /** The key that the checker was given is not a key. */
+  /** The public key supplied for the check is not a valid key. */
   | 'no-key'
   | 'malformed'
   /** Signed, but not with the given key. */

@@ -1,4 +1,4 @@
-// Signed notes (c2sp.org/signed-note) with Ed25519, and the text form of the key that checks them.
+// Signed notes (c2sp.org/signed-note) using Ed25519, and the text format of their public keys.
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import { sha256 } from '#kernel';
 import { base64, bytesIn } from './encoding.ts';
@@ -38,11 +38,14 @@ export function isSignedBy(publicKey: Uint8Array, message: Uint8Array, signature
   return verify(null, message, key, signature);
 }
 
-/** `name+id+key`, as other tools for signed notes read it. */
+/** Formats a key as `name+id+key`, which other signed-note tools can read. */
 export const keyText = (key: VerifierKey): string =>
   `${key.name}+${idOf(key).toString('hex')}+${base64(Buffer.concat([ED25519, key.publicKey]))}`;
 
-/** Ignores white space, since keys are copied from paper. The id catches typing mistakes. @throws NotProven */
+/**
+ * Parses a public key. White space is ignored, since keys are copied from paper, and the embedded id catches typos.
+ * @throws NotProven
+ */
 export function keyIn(typed: string): VerifierKey {
   const text = typed.replaceAll(/\s/g, '');
   const [, name, encoded] = /^([^+]+)\+[0-9a-f]{8}\+(.{44})$/.exec(text) ?? [];
@@ -59,7 +62,11 @@ export function signedNote(text: string, signer: Signer): string {
   return `${text}\n— ${signer.name} ${base64(signature)}\n`;
 }
 
-/** The text of a note that this key signed, with its last newline. Other keys' signatures are ignored. @throws NotProven */
+/**
+ * Verifies that `key` signed the note, and returns its text including the final newline. Signatures by other keys are
+ * ignored.
+ * @throws NotProven
+ */
 export function openNote(note: string, key: VerifierKey): string {
   const blank = note.lastIndexOf('\n\n');
   if (note.length > LONGEST_NOTE || blank < 0 || !note.endsWith('\n') || !isPlainText(note))
@@ -77,7 +84,7 @@ export function openNote(note: string, key: VerifierKey): string {
   return text;
 }
 
-/** No ASCII control character but the newline. */
+/** Allows no ASCII control characters except newline. */
 const isPlainText = (note: string): boolean => note.isWellFormed() && !/[^\n -\u{10ffff}]/u.test(note);
 
 function signatureIn(line: string): { name: string; bytes: Buffer } {

@@ -1,4 +1,4 @@
-// The routes of the community's key, its checkpoints and proofs.
+// Routes for the community's public key, checkpoints and proofs.
 import { Controller, Get, Res } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
@@ -102,7 +102,7 @@ export class ProofsController {
   async consistency(@Listing(Sizes) { from, to }: Sizes, @Reading() at: Reading) {
     if (from > to)
       throw edgeRejections.MalformedRequest({ problems: [{ property: 'from', problem: 'from must not exceed to' }] });
-    // Witnesses take a refusal to mean that entries were lost, so a replica must not refuse merely for being behind.
+    // A replica must catch up first, because witnesses treat a refusal as proof that entries were lost.
     if (to > (await this.sizeAt(at))) await this.log.catchUp();
     return timedAnswer(to, { from, to, hashes: await this.proofs.consistency(from, to) });
   }

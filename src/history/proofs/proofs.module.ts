@@ -1,4 +1,4 @@
-// The wiring for proofs of the log. They have no events and no views.
+// The Nest module for proofs of the log. It has no events or views.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ProofsController } from './proofs.controller.ts';

@@ -1,4 +1,4 @@
-// Signs checkpoints and makes proofs. It proves whatever it is asked to: callers decide who may see an entry.
+// Signs checkpoints and creates proofs. It does no access control, so callers must check who may see an entry.
 import { Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { charter, CHARTER_STREAM, communityRejections } from '#community';
 import { LogReader, Secrets } from '#http';
@@ -13,11 +13,16 @@ import { signedReceipt, type Receipt, type Statement } from './receipt.ts';
 import { consistencySpans, hiddenSpans, inclusionSpans, type Span } from './tree.ts';
 import { TreeThread } from './tree-thread.ts';
 
-/** The tree catches up unasked once it is this many rows behind, which take about a third of a second to hash. */
+/**
+ * The tree catches up in the background once it is this many rows behind. Hashing them takes about a third of a second.
+ */
 const MOST_BEHIND = 16_384;
 const LOOK_EVERY_MS = 60_000;
 
-/** Every method but the hooks throws CommunityNotFounded while there is no community to name the key after. */
+/**
+ * All methods except the lifecycle hooks throw CommunityNotFounded until the community exists, because the key is named
+ * after it.
+ */
 @Injectable()
 export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
   private readonly tree: TreeThread;
@@ -34,7 +39,7 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
   }
 
   onApplicationBootstrap(): void {
-    // Whoever next asks for a proof meets the same failure, and is told.
+    // Ignore errors here. The next request for a proof will hit the same error and report it.
     const look = () => this.catchUp().catch(() => {});
     this.looking = setInterval(look, LOOK_EVERY_MS).unref();
     void look();
@@ -45,13 +50,13 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
     return this.tree.close();
   }
 
-  /** The community's public key. `keyText` writes it out. */
+  /** The community's public key. Use `formatPublicKey` to display it. */
   key(): VerifierKey {
     const { name, publicKey } = this.signer();
     return { name, publicKey };
   }
 
-  /** A signed note. Its first line must name a format of its own, so that it cannot pass for a checkpoint. */
+  /** Signs a note. Its first line must name its own format, so that it cannot be mistaken for a checkpoint. */
   note(text: string): string {
     return signedNote(text, this.signer());
   }
@@ -61,7 +66,7 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
     return (await this.ask(size, [], [])).checkpoint;
   }
 
-  /** These entries, in log order and each once, tied to the checkpoint at `size`. */
+  /** An excerpt with these entries, deduplicated and in log order, proven against the checkpoint at `size`. */
   async excerpt(positions: Iterable<number>, size = this.log.head().position): Promise<Excerpt> {
     const shown = [...new Set(positions)].sort((a, b) => a - b);
     const indexes = shown.map((position) => position - 1);
@@ -81,7 +86,7 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
     return proofText(contents === 'shown' ? entry : leafOfEntry(entry), position, hashes.map(hashIn), checkpoint);
   }
 
-  /** Its proof is for the log that ends with the entry, so a receipt is the same whenever it is fetched. */
+  /** The receipt's proof uses the log up to that entry only, so the receipt is the same whenever it is fetched. */
   async receipt(statement: Statement): Promise<Receipt> {
     const proof = await this.proof(statement.position, statement.position, 'hidden');
     return { ...signedReceipt(statement, this.signer()), proof };

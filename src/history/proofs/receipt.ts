@@ -1,5 +1,5 @@
-// Receipts: the service's signed word that somebody's entry is in the log, without its contents. A ballot's receipt proves that a person
-// voted, but not how.
+// A receipt is the service's signed statement that an entry is in the log, without its contents. A ballot's receipt
+// proves that a person voted, but not how.
 import { canonicalJson, INSTANT, isUuid, type Instant } from '#kernel';
 import { originOf } from './checkpoint.ts';
 import { openProof } from './entry-proof.ts';
@@ -11,9 +11,9 @@ export interface Statement {
   readonly format: 'biolithic-receipt-1';
   /** Id of the community. */
   readonly community: string;
-  /** Of the entry in its log. */
+  /** The entry's position in the log. */
   readonly position: number;
-  /** Chain hash of the log at that position: over the entry and all before it. */
+  /** The log's chain hash at that position, which covers the entry and all earlier ones. */
   readonly hash: string;
   /** Log time of the entry. */
   readonly time: Instant;
@@ -25,7 +25,7 @@ export interface Receipt {
   readonly key: string;
   /** Ed25519 signature over the canonical JSON (RFC 8785) of the statement, base64url. */
   readonly signature: string;
-  /** The entry's `.tlog-proof` in the log that ends with it. Older receipts have none. */
+  /** The entry's `.tlog-proof` against the log up to that entry. Older receipts have none. */
   readonly proof?: string;
 }
 
@@ -42,11 +42,11 @@ export const signedReceipt = (statement: Statement, signer: Signer): Receipt => 
   signature: signer.sign(bytesOf(statement)).toString('base64url'),
 });
 
-/** Whether the receipt's own key signed the statement. Whose key that is, is another question. */
+/** Whether the key in the receipt signed its statement. This does not check who owns that key. */
 export const isSigned = ({ statement, key, signature }: Receipt): boolean =>
   isSignedBy(Buffer.from(key, 'base64url'), bytesOf(statement), Buffer.from(signature, 'base64url'));
 
-/** undefined if the text is not a receipt. */
+/** Returns undefined if the text is not a receipt. */
 export function receiptIn(text: string): Receipt | undefined {
   let read: unknown;
   try {
@@ -64,7 +64,10 @@ export function receiptIn(text: string): Receipt | undefined {
   return typeof proof === 'string' ? { ...receipt, proof } : undefined;
 }
 
-/** Checks that this key signed the receipt. Gives the root of the log up to its entry, if it has a proof. @throws NotProven */
+/**
+ * Verifies that `key` signed the receipt. If the receipt has a proof, returns the log's root as of its entry.
+ * @throws NotProven
+ */
 export function openReceipt(receipt: Receipt, key: VerifierKey): Buffer | undefined {
   const { statement, proof } = receipt;
   if (receipt.key !== key.publicKey.toString('base64url') || originOf(statement.community) !== key.name)
@@ -78,16 +81,19 @@ export function openReceipt(receipt: Receipt, key: VerifierKey): Buffer | undefi
 }
 
 export type ReceiptFinding =
-  /** The entry is shown, and nothing up to it has changed since the receipt was issued. */
+  /** The excerpt contains the entry, and the history up to it is unchanged since the receipt was issued. */
   | 'same-history'
-  /** The entry is shown with the receipt's hash. An older receipt has no proof that could say more. */
+  /** The excerpt's entry has the receipt's hash. This is all that an older receipt without a proof can show. */
   | 'same-hash'
-  /** The excerpt does not show that entry. */
+  /** The excerpt does not contain the entry. */
   | 'not-shown'
   /** The same key has signed two different histories. */
   | 'rewritten';
 
-/** @throws NotProven the receipt itself is not valid under this key */
+/**
+ * Compares a receipt with an excerpt of the log.
+ * @throws NotProven if the receipt itself is not valid for this key
+ */
 export function receiptAgainst(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey): ReceiptFinding {
   const root = openReceipt(receipt, key);
   const { position, hash } = receipt.statement;

@@ -1,9 +1,9 @@
-// Another service's log, as a witness reaches it over HTTP. It follows no redirect, and limits how long and how much it reads.
+// An HTTP client for witnessing another service's log. It follows no redirects, and has a timeout and a size limit.
 import { hashIn } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 import type { WitnessedLog } from './witness.ts';
 
-/** Says nothing about the log's history: try again later. */
+/** A connection or HTTP error. It says nothing about the log's history, so try again later. */
 export class LogNotReached extends Error {
   constructor(url: string, why: string) {
     super(`${url} ${why}`);
@@ -20,11 +20,14 @@ interface Reply {
   readonly text: string;
 }
 
-/** @param address where the service is, such as `https://commons.example` @param patience for each request, in ms */
+/**
+ * @param address the service's URL, such as `https://commons.example`
+ * @param timeoutMs the timeout for each request
+ */
 export const remoteLog = (address: string, patience = PATIENCE_MS): WitnessedLog =>
   logReadWith((url) => get(url, patience), address);
 
-/** The same through requests of the caller's own. What they throw is passed on. */
+/** Like `remoteLog`, but with the caller's own function for requests. Its errors are passed through. */
 export function logReadWith(read: (url: string) => Promise<Reply>, address: string): WitnessedLog {
   const base = address.replace(/\/+$/, '');
   return {

@@ -1,4 +1,4 @@
-// Checkpoints and proofs.
+// Texts for checkpoints and proofs.
 export const proofs = {
   link: 'Check that this record has not been rewritten',
   download: 'Download proof',

@@ -1,5 +1,5 @@
-// The file that saves hashing the whole log after every start. It may be deleted at any time.
-// It holds the chain hash at the end of the last block, each block's root, and a SHA-256 of all that.
+// A cache file that avoids rehashing the whole log after every start. It can be deleted at any time. It holds the chain
+// hash at the end of the last block, each block's root, and a SHA-256 checksum.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { HASH_BYTES, sha256 } from '#kernel';
 import { BLOCK, type BlockRoots } from './log-tree.ts';
@@ -31,7 +31,7 @@ export function writeCache(file: string, { chain, roots }: BlockRoots): void {
     writeFileSync(`${file}.new`, Buffer.concat([body, sha256(FORMAT, body)]), { mode: 0o600 });
     renameSync(`${file}.new`, file);
   } catch (error) {
-    // A full disk only makes the next start hash more rows. Proofs must not fail because of it.
+    // Ignore file errors such as a full disk. They only make the next start hash more rows, and must not fail a proof.
     if (!isFileError(error)) throw error;
   }
 }

@@ -1,10 +1,10 @@
-// Asks the tree's thread, which starts with the first question. Neither startup nor a command ever waits for it.
+// Sends requests to the Merkle tree's worker thread, which starts on first use. Startup and commands never wait for it.
 import { Worker } from 'node:worker_threads';
 import { LogUnavailable, type LogLocation } from '#event-log';
 import { runtimeRejections } from '#runtime';
 import type { FromTree, TreeAnswer, TreeQuestion } from './tree-worker.ts';
 
-/** More questions than this are turned away, as happens while a long log is hashed for the first time. */
+/** Requests beyond this many are rejected. That can happen while a long log is being hashed for the first time. */
 const MOST_WAITING = 256;
 
 export class TreeThread {

@@ -1,4 +1,4 @@
-// The thread that holds the log's tree, and answers one question after the other.
+// The worker thread that holds the log's Merkle tree. It answers requests one at a time.
 import { dirname, join } from 'node:path';
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { LogError, openLogReader, type LogLocation } from '#event-log';
@@ -9,24 +9,24 @@ import type { Span } from './tree.ts';
 import { readCache, writeCache } from './tree-cache.ts';
 
 export interface TreeQuestion {
-  /** No span or position lies beyond it, and the log has that many rows. */
+  /** The tree size to use. The log must have at least this many rows, and no span or position may exceed it. */
   readonly size: number;
   readonly spans: readonly Span[];
   readonly positions: readonly number[];
 }
 
 export interface TreeAnswer {
-  /** For each span, in base64. */
+  /** One root per span, in base64. */
   readonly roots: readonly string[];
-  /** For each position. */
+  /** One entry per position. */
   readonly entries: readonly Entry[];
 }
 
 export type FromTree = TreeAnswer | { readonly unreadable: string };
 
-/** A long build is saved after this many rows, so that a restart loses about a second of it. */
+/** During a long build the cache is saved every this many rows, so that a restart loses only about a second of work. */
 const SAVED_EVERY = 65_536;
-/** Fewer new rows are quicker to hash again than to save. */
+/** The cache is not saved for fewer new rows than this, because rehashing them is quicker. */
 const WORTH_SAVING = 256;
 
 const port = parentPort as MessagePort;
@@ -58,7 +58,7 @@ function answerTo(question: TreeQuestion): FromTree {
       log.close();
     }
   } catch (error) {
-    // Errors lose their class on the way to another thread.
+    // Send the message instead of the error, because errors lose their class between threads.
     if (error instanceof LogError) return { unreadable: error.message };
     throw error;
   }

@@ -1,11 +1,14 @@
-// Which subtrees each kind of proof consists of (RFC 6962, section 2.1). Leaves are counted from 0: index = position − 1.
+// Computes the subtrees that make up each kind of proof (RFC 6962, section 2.1). Leaves are counted from 0, so index =
+// position − 1.
 import { nodeHash } from '#kernel';
 import type { TreeHead } from './checkpoint.ts';
 
 /** The leaves with from ≤ index < to. */
 export type Span = readonly [from: number, to: number];
 
-/** Where a span of two or more leaves divides: its left part is the largest power of two that is smaller than it. */
+/**
+ * Where a span of two or more leaves splits. The left part's size is the largest power of two below the span's size.
+ */
 export function middleOf([from, to]: Span): number {
   let left = 1;
   while (left * 2 < to - from) left *= 2;
@@ -32,11 +35,14 @@ export function consistencySpans(earlier: number, size: number): Span[] {
     spans.unshift(earlier <= middle ? [middle, to] : [from, middle]);
     [from, to] = earlier <= middle ? [from, middle] : [middle, to];
   }
-  // A subtree that starts at 0 is the earlier tree itself, whose root the verifier has.
+  // Omit a subtree that starts at 0. It is the earlier tree itself, whose root the verifier already has.
   return from === 0 ? spans : [[from, to], ...spans];
 }
 
-/** The largest subtrees that hold none of these leaves, from left to right. `indexes` rise, and are below `size`. */
+/**
+ * The largest subtrees that contain none of these leaves, from left to right. `indexes` must be ascending and below
+ * `size`.
+ */
 export function* hiddenSpans(indexes: readonly number[], size: number): Generator<Span> {
   let next = 0;
   function* within([from, to]: Span): Generator<Span> {
@@ -59,7 +65,7 @@ export class PartialTree {
     this.roots.set(span.join(), root);
   }
 
-  /** undefined unless known subtrees make up the span. */
+  /** Returns undefined unless the span consists entirely of known subtrees. */
   rootOf(span: Span): Buffer | undefined {
     const [from, to] = span;
     const known = this.roots.get(span.join());

@@ -1,4 +1,4 @@
-// The route that searches the log by thing, person and time.
+// The route that searches the log by subject, person and time.
 import { Controller, Get } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import {
@@ -46,7 +46,7 @@ class RecordFilter extends Paging {
 
 const PAGE = 50;
 
-/** A cursor is the position of the last row, so it tells nothing that the row does not. */
+/** A cursor is just the position of the last row, so it reveals nothing beyond that row. */
 function positionBefore(cursor: string): number {
   if (!/^[1-9]\d{0,14}$/.test(cursor)) throw cursorRejections.InvalidCursor();
   return Number(cursor) - 1;

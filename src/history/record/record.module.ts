@@ -1,4 +1,4 @@
-// The wiring for the record.
+// The Nest module for the record.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { RecordController } from './record.controller.ts';

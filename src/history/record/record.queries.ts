@@ -1,4 +1,5 @@
-// Finds a page of the record in its index. With one filter, the work depends on the size of the page; with two, at worst on the shorter list.
+// Finds a page of the record in its index. With one filter, the cost depends on the page size. With two, it depends at
+// worst on the shorter of their match lists.
 import { defined, maySee, type Viewer } from '#kernel';
 import type { ReaderOf, Seek } from '#runtime';
 import { actedBy, ANYTHING, meantFor, REACHES, type Reach, type recordView } from './record.view.ts';
@@ -14,28 +15,28 @@ export interface RecordAsked {
   /** Only positions after this one. */
   readonly after?: number | undefined;
   readonly upTo: number;
-  /** A page holds 400 entries at most. */
+  /** Capped at 400. */
   readonly limit: number;
-  /** Whether each ballot is an entry. Otherwise ballots are summed up as runs. */
+  /** If true, each ballot is its own entry. Otherwise consecutive ballots are collapsed into runs. */
   readonly eachBallot?: boolean;
 }
 
-/** Ballots that were cast between two entries. */
+/** The ballots cast between two other entries. */
 export interface BallotRun {
-  /** Of the last ballot. */
+  /** The position of the last ballot. */
   readonly position: number;
-  /** Of the entry before the first ballot. */
+  /** The position of the entry before the first ballot. */
   readonly after: number;
   readonly proposals: readonly string[];
   readonly count: number;
-  /** Whether there are more than were counted. */
+  /** True if the run has more ballots than `count`, which is capped. */
   readonly isCut: boolean;
 }
 
 export interface Found {
   /** Newest first. */
   readonly positions: readonly number[];
-  /** Whether the viewer may see older entries that fit. */
+  /** Whether there are older matching entries that the viewer may see. */
   readonly hasOlder: boolean;
 }
 
@@ -46,7 +47,7 @@ const seesBallots = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
 const seesAllOf = (viewer: Viewer, reach: Reach): boolean => maySee(viewer, reach === 'confidential' ? [] : [reach]);
 
-/** The entries that have all of the tags, and that `maySee` grants the viewer. */
+/** Returns a seek function over the entries that have all the tags and that the viewer may see. */
 function entriesWith({ entry }: RecordTables, viewer: Viewer, tags: readonly string[], direction: Direction): Seek {
   const { person, roles, parties } = viewer;
   const names = [...roles, ...parties, ...(person === undefined ? [] : [person])].map(meantFor);
@@ -67,7 +68,7 @@ function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordAsked
     .slice(0, limit);
 }
 
-/** `tables`: as of `upTo`. */
+/** `tables` must be read as of `upTo`. */
 export function positionsIn(tables: RecordTables, viewer: Viewer, asked: RecordAsked): Found {
   const { about, by, after = 0, upTo, eachBallot = false } = asked;
   const limit = Math.min(asked.limit, MOST_ENTRIES);
@@ -81,7 +82,7 @@ export function positionsIn(tables: RecordTables, viewer: Viewer, asked: RecordA
   return { positions: all.toSorted((a, b) => b - a).slice(0, limit), hasOlder: all.length > limit };
 }
 
-/** The runs of ballots above, between and below the entries of a page. */
+/** Finds the runs of ballots before, between and after a page's entries. */
 export async function ballotRuns(
   tablesAt: (position: number) => Promise<RecordTables>,
   viewer: Viewer,
@@ -109,7 +110,7 @@ export async function ballotRuns(
   return runs;
 }
 
-/** The viewer's first entry about a thing after a position. Ballots are passed over. */
+/** The first entry about a subject after `position` that the viewer may see. Ballots are skipped. */
 export const positionAfter = (
   tables: RecordTables,
   viewer: Viewer,

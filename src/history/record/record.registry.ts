@@ -1,4 +1,4 @@
-// What worker threads need for the record.
+// Registers the record's view, for worker threads.
 import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 

@@ -1,4 +1,5 @@
-// Reads pages of the record for a viewer, by today's roles, and records an officer's look at confidential entries.
+// Reads pages of the record, using the viewer's current roles. An officer's access to confidential entries is itself
+// logged.
 import { Injectable } from '@nestjs/common';
 import { LogDisclosures, LogReader, Views } from '#http';
 import { EventCatalogue, maySee, type Recorded, type Viewer } from '#kernel';
@@ -17,7 +18,7 @@ export interface RecordPage {
   /** Newest first, without their withheld properties. */
   readonly entries: readonly Recorded[];
   readonly runs: readonly BallotRun[];
-  /** The position of the last entry, if there are older ones. */
+  /** The cursor for older entries: the position of the last entry on this page. Omitted if there are no more. */
   readonly before?: number;
 }
 
@@ -37,7 +38,7 @@ export class RecordReader {
     return { entries, runs, ...(found.hasOlder && { before: found.positions.at(-1) as number }) };
   }
 
-  /** The position of the next entry about a thing, up to the present. */
+  /** The position of the next entry about a subject, searching up to the present. */
   async next(viewer: Viewer, about: string, position: number): Promise<number | undefined> {
     return positionAfter((await this.views.read(recordView)).tables, viewer, about, position);
   }
@@ -50,7 +51,7 @@ export class RecordReader {
     const events = positions
       .flatMap((position) => log.readAll(position - 1, 1))
       .flatMap((stored) => recordedOf(catalogue, stored) ?? [])
-      // The index has chosen by audience already, but the catalogue has the last word.
+      // The index has already filtered by audience, but check again because the event catalogue is authoritative.
       .filter((event) => maySee(viewer, catalogue.audienceOf(event)));
     const outOfOffice = { ...viewer, roles: [] };
     if (events.some((event) => !maySee(outOfOffice, catalogue.audienceOf(event))))

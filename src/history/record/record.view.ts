@@ -1,14 +1,16 @@
-// The record's index: the positions of events, by how widely they may be seen, what they are about, who acted and whom they are for.
-// Queries intersect these lists. A list for each combination would make the index three times the size of the log.
+// The record's index: event positions by visibility, subject, actor and audience. Queries intersect these lists,
+// because a list for every combination would make the index three times the size of the log.
 import { isUuid, type Audience, type Event } from '#kernel';
 import { facts, temporal, view } from '#runtime';
 import { isRoutine, thingsIn } from './things.ts';
 
-/** Who sees an event without being named in it. Auditors see all three. */
+/** An event's general visibility, apart from any audience that it names. Auditors see all three levels. */
 export const REACHES = ['public', 'community', 'confidential'] as const;
 export type Reach = (typeof REACHES)[number];
 
-/** Every entry has this tag. The others are the things that it is about, `actedBy` and `meantFor`. */
+/**
+ * Every entry has this tag. Its other tags are its subjects, its actor (`actorTag`) and its audiences (`audienceTag`).
+ */
 export const ANYTHING = '';
 export const actedBy = (person: string): string => `by ${person}`;
 export const meantFor = (roleOrId: string): string => `for ${roleOrId}`;
@@ -24,13 +26,16 @@ function namedIn(audience: Audience): string[] {
 
 export const recordView = view<Event>()({
   name: 'record',
-  // Raise it, too, when an existing event gets another audience.
+  // Also raise the version when an existing event's audience changes.
   version: 3,
   tables: {
     entry: facts({ reach: 'text', tag: 'text' }, [['reach', 'tag']]),
-    /** Kept apart, so that a large vote does not bury everything else. Members see them. */
+    /** Ballots have their own table, so that a large vote does not bury everything else. Only members see them. */
     ballot: facts({ proposal: 'text', by: 'text' }, [['proposal'], ['by']]),
-    /** By case. Only its opening names the lot, but its ruling belongs in the lot's history too. */
+    /**
+     * Each case's lot, keyed by case id. Only the opening event names the lot, but the ruling belongs in the lot's
+     * history too.
+     */
     disputed: temporal({ lot: 'text' }, []),
   },
   project: {

@@ -1,7 +1,11 @@
-// Unions and intersections of lists of positions. Each list is entered by a seek, so long stretches are skipped unread.
+// Unions and intersections of sorted lists of positions. Each list is a seek function, so long stretches are skipped
+// without being read.
 import type { Seek } from '#runtime';
 
-/** 1 goes towards newer positions, -1 towards older ones. A seek made here must be asked in that direction. */
+/**
+ * 1 moves towards newer positions, -1 towards older ones. Successive calls to a combined seek must move in that
+ * direction.
+ */
 export type Direction = 1 | -1;
 
 export function anyOf(seeks: readonly Seek[], direction: Direction): Seek {
@@ -15,7 +19,7 @@ export function anyOf(seeks: readonly Seek[], direction: Direction): Seek {
   };
 }
 
-/** The lists take turns to leap ahead, until they all stand on one position. */
+/** Intersects the lists by advancing each in turn until they all reach the same position. */
 export const allOf =
   (seeks: readonly Seek[]): Seek =>
   (from) => {

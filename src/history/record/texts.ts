@@ -1,4 +1,4 @@
-// The record, told as sentences.
+// Texts for the record, which shows events as sentences.
 import type { Part, Sentence } from '#web/kit/phrase.tsx';
 import { count } from '#web/words/en/grammar.ts';
 import { labels } from '#web/words/en/record-labels.ts';

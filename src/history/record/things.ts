@@ -1,7 +1,10 @@
-// Which events the record tells, and which things an event is about.
+// Decides which events appear in the record, and which subjects an event is about.
 import { isUuid } from '#kernel';
 
-/** Signs of life, sign-ins and the service's own bookkeeping. `/events` has them. */
+/**
+ * Events left out of the record: heartbeats, sign-ins and the service's own bookkeeping. They are still listed at
+ * `/events`.
+ */
 const ROUTINE = new Set([
   'AttemptNoted',
   'AvailabilityConfirmed',
@@ -33,17 +36,20 @@ const ROUTINE = new Set([
 
 export const isRoutine = (type: string): boolean => ROUTINE.has(type);
 
-/** Protocols and materials have codes instead of ids, and one of each may share a code. */
+/**
+ * Protocols and materials have codes instead of ids. The prefix is needed because a protocol and a material may share a
+ * code.
+ */
 export const aboutProtocol = (code: string): string => `protocol:${code}`;
 export const aboutMaterial = (code: string): string => `material:${code}`;
 
 export const codeIn = (thing: string, kind: 'protocol' | 'material'): string | undefined =>
   thing.startsWith(`${kind}:`) ? thing.slice(kind.length + 1) : undefined;
 
-/** An id, a protocol or a material. */
+/** Matches a subject: an id, `protocol:CODE` or `material:CODE`. */
 export const THING = /^([0-9a-f-]{36}|(protocol|material):[\w.-]{1,100})$/;
 
-/** Lists that can be as long as the roll. An event is not about each person in them. */
+/** Properties that can list as many people as the roll. The event is not indexed under each of them. */
 const CROWDS = new Set(['ballots', 'candidates']);
 
 /** Keeps an event with a huge list, such as an imported register, within a view's limit of facts per event. */

@@ -1,4 +1,4 @@
-// Commands by which the service records the sending of an alert. No route takes them.
+// Internal commands that record the sending of an alert. No route accepts them.
 import type { AlertOwed, Delivery } from './alert.ts';
 
 export class TakeAlertRound {
@@ -8,6 +8,6 @@ export class TakeAlertRound {
 export class RecordDeliveries {
   readonly owed!: AlertOwed;
   readonly deliveries!: readonly Delivery[];
-  /** Nothing is left to try. */
+  /** True when no receiver is left to retry. */
   readonly isLast!: boolean;
 }

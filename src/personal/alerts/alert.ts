@@ -1,5 +1,5 @@
-// An alert is sent in rounds. A replica takes a round before it sends, and each round goes to whoever is still waiting.
-// The next round falls due when this one runs out, which covers retries and a replica that crashes halfway.
+// An alert is sent in rounds. A replica claims a round, then sends to every receiver that is still waiting. The next
+// round is due when this one expires, which covers both retries and a replica that crashes halfway.
 import {
   accept,
   decider,
@@ -18,18 +18,18 @@ import type { AlertKind } from './webhook-option/index.ts';
 
 export interface AlertOwed extends NoticeOwed {
   readonly kind: AlertKind;
-  /** The same in every round and on every replica. Webhooks get it as `webhook-id`. */
+  /** The alert's id, the same in every round and on every replica. Webhooks receive it as `webhook-id`. */
   readonly alert: string;
-  /** The key of the obligation that the first round settles. */
+  /** Key of the obligation that the first round discharges. */
   readonly notice: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly round: number;
 }
 
 export const FAILURES = ['NoDevice', 'Gone', 'NotPublic', 'Refused', 'Unavailable', 'Expired'] as const;
 export type Failure = (typeof FAILURES)[number];
 
-/** What a receiver answered. Without a `cause`, it took the alert. */
+/** The result of sending to one receiver. No `cause` means that the alert was accepted. */
 export interface Outcome {
   readonly cause?: Failure;
   /** The HTTP status of a refusal. */
@@ -40,16 +40,16 @@ export interface Delivery extends Outcome {
   /** Id of a subscription or a webhook, or of a person who has no device. */
   readonly receiver: string;
   readonly person?: string;
-  /** The webhook's number. */
+  /** The webhook's position in the operator's list. */
   readonly webhook?: number;
 }
 
 const MINUTE = 60_000;
 
-/** A siren that sounds an hour late does harm. */
+/** When to stop sending an alert, in ms. Alarms expire sooner, because a late siren does harm. */
 export const staleAt = ({ kind, since }: AlertOwed): number => msOf(since) + (kind === 'alarm' ? 15 : 60) * MINUTE;
 
-/** 15 seconds, then twice as long each time, up to five minutes. In ms. */
+/** A round's length in ms: 15 seconds at first, doubling each round up to five minutes. */
 export const lengthOfRound = (round: number): number => Math.min(15_000 * 2 ** (round - 1), 5 * MINUTE);
 
 export const alertStream = (alert: string): string => `alert-${alert}`;
@@ -68,7 +68,8 @@ export type AlertEvent =
 
 export const alertEvents = describeEvents<AlertEvent>({
   AlertRoundTaken: { wire: 'alerts.round-taken.v1', visibility: () => [] },
-  // Members need to know whom an alarm has missed. Who is reminded of a vote has not voted, which is their own business.
+  // Members need to see who missed an alarm. They cannot see other alerts, because a vote reminder reveals who has not
+  // voted.
   AlertSent: { wire: 'alerts.alert-sent.v1', visibility: ({ kind }) => (kind === 'alarm' ? ['community'] : []) },
 });
 
@@ -82,7 +83,7 @@ export const alertRejections = defineRejections({
 
 const FINISHED = Number.MAX_SAFE_INTEGER;
 
-/** The state is the latest round that was taken, or `FINISHED`. */
+/** The state is the number of the latest claimed round, or `FINISHED`. */
 export const sending = decider<AlertEvent, number>()({
   name: 'alerts',
   initial: 0,

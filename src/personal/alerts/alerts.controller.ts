@@ -1,4 +1,4 @@
-// Routes for your push subscriptions, and for what became of alerts.
+// Routes for a person's push subscriptions and for the delivery status of alerts.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
 import { listing, type Somebody } from '#community';

@@ -1,4 +1,4 @@
-// Which alerts are owed: the three notices that cannot wait for somebody to read their mail.
+// Schedules alerts for the three notices that are too urgent for email: alarms, calls for help and closing votes.
 import { hash } from 'node:crypto';
 import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent } from '#governance';
@@ -7,7 +7,7 @@ import { alarmKeys, alarmNotice, callNotice, closingNotice, noticeKey, type Noti
 import { process, type Owed } from '#runtime';
 import type { AlertEvent, AlertOwed } from './alert.ts';
 
-/** The id covers the time too, because a restored log uses positions again. */
+/** The alert's id includes the time, because a log restored from backup reuses positions. */
 function firstRound(notice: Owed, { position }: { readonly position: number }): Owed {
   const owed = notice.data as NoticeOwed;
   const alert = hash('sha256', [notice.key, owed.since, position].join(' ')).slice(0, 32);

@@ -1,4 +1,4 @@
-// What can be asked about alerts. No answer holds an endpoint, a key or a webhook's URL.
+// Queries on alerts. They never expose an endpoint, a key or a webhook's URL.
 import type { Instant } from '#kernel';
 import type { Page } from '#runtime';
 import type { Failure } from './alert.ts';
@@ -13,7 +13,7 @@ export interface Reach {
   readonly webhooks: number;
 }
 
-/** How many took an alert about an incident, a call for help or a proposal. */
+/** Counts the people and webhooks that accepted an alert about an incident, a call for help or a proposal. */
 export const reachOf = ({ reached }: AlertTables, subject: string): Reach => ({
   people: reached.count({ subject, isPerson: true }),
   webhooks: reached.count({ subject, isPerson: false }),
@@ -30,7 +30,7 @@ export interface Undelivered {
   readonly at: Instant;
 }
 
-/** Newest first. People are named only for alarms, where somebody has to call them instead. */
+/** Newest first. People are named only for alarms, so that somebody can phone them instead. */
 export function undelivered(
   { delivery }: AlertTables,
   { subject: about, ...page }: { readonly subject?: string; readonly after?: string; readonly limit?: number },

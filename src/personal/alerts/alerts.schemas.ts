@@ -1,4 +1,4 @@
-// What the routes for alerts answer with.
+// Response schemas of the alert routes.
 import { objectOf } from '#http';
 import { FAILURES } from './alert.ts';
 import type { Reach, Undelivered } from './alerts.queries.ts';

@@ -1,4 +1,4 @@
-// Who has alerts switched on, and what became of each alert at each receiver.
+// View of who has alerts switched on, and of each alert's delivery status per receiver.
 import type { CallEvent } from '#defence/calls-for-help';
 import type { PersonErased, PersonEvent, SignInEvent } from '#community';
 import type { IncidentEvent } from '#defence/incidents';
@@ -12,9 +12,9 @@ export interface Device extends Subscription {
 }
 
 const tables = {
-  /** By person, for those who have any. */
+  /** Keyed by person. Only people with at least one device have a row. */
   subscriber: temporal({ devices: 'json' }),
-  /** By `<alert>/<receiver>`. */
+  /** Keyed by `<alert>/<receiver>`. */
   delivery: temporal(
     {
       kind: 'text',
@@ -29,7 +29,7 @@ const tables = {
     },
     [['isDelivered'], ['subject', 'isDelivered']],
   ),
-  /** Each person and webhook once for a subject, however many devices and alarms there were. */
+  /** One row per subject and person or webhook, however many devices and alarms there were. */
   reached: temporal({ subject: 'text', isPerson: 'boolean' }, [['subject', 'isPerson']]),
   /** Incidents and calls that need no more alerts. */
   ended: temporal({ at: 'instant' }),

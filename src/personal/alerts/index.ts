@@ -1,4 +1,4 @@
-// What other modules may use of push messages and webhooks.
+// Public exports of the alerts module: push messages and webhooks.
 export type { Failure } from './alert.ts';
 export { alerting } from './alerts.process.ts';
 export * from './alerts.queries.ts';

@@ -1,4 +1,5 @@
-// A person's push subscriptions, one for each device. Whoever has one can make that phone ring, so all of it is sealed.
+// A person's push subscriptions, one per device. They are encrypted, because anyone who has one can make that phone
+// ring.
 import { signInRejections, type NoticeLanguage, type SignIns } from '#community';
 import {
   accept,
@@ -27,7 +28,7 @@ export interface Subscription {
 
 export type SubscriptionEvent =
   | Event<'PushSwitchedOn', Subscription & { readonly person: string }>
-  /** `isGone`: the push service no longer knows it. */
+  /** `isGone` is set when the push service reported that the subscription no longer exists. */
   | Event<'PushSwitchedOff', { readonly person: string; readonly subscription: string; readonly isGone?: true }>;
 
 const own = ({ person }: { readonly person: string }) => [{ person }];
@@ -65,7 +66,7 @@ export const subscribing = decider<SubscriptionEvent, Held>()({
         id === undefined || browsers.devices.some((one) => one.signIn === id);
       if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
       const replaced = held.filter((one) => signIn !== undefined && one.signIn === signIn);
-      // Signing out ends a subscription without an event in this stream.
+      // Count only signed-in devices: signing out ends a subscription without an event in this stream.
       if (held.filter((one) => isSignedIn(one.signIn)).length - replaced.length >= MOST)
         return refuse(subscriptionRejections.TooManyAlertDevices());
       return accept<SubscriptionEvent>(

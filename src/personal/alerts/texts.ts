@@ -1,4 +1,4 @@
-// Push messages and webhooks.
+// Texts for push messages and webhooks.
 export const alerts = {
   devices: {
     title: 'Alerts',

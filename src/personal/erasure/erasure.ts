@@ -1,5 +1,5 @@
-// Erasing a person cannot be undone, so it takes two people: one asks, and a steward who did not ask carries it out.
-// Only members themselves can ask while they are members, so no stewards can get rid of a voter in this way.
+// Erasure cannot be undone, so it takes two people: one requests it, and a steward who is not the requester carries it
+// out. Only a member can request their own erasure, so stewards cannot use it to get rid of a voter.
 import {
   belongs,
   communityRejections,
@@ -41,14 +41,14 @@ function evolve(state: Erasure, event: Recorded<Happened>): Erasure {
 }
 
 export interface ErasureContext {
-  /** Who acts. */
+  /** The membership of the person who sends the command. */
   readonly officer: Membership;
   /** Whether the person has ever accepted an invitation. */
   readonly isLinked: boolean;
-  /** Whether the person is a member by a register alone. */
+  /** Whether the person is a member only through a register. */
   readonly isRegistered: boolean;
   readonly representsParty: boolean;
-  /** Roles of the person that too few others hold. */
+  /** The person's roles that would be left with too few holders. */
   readonly indispensable: readonly Office[];
 }
 
@@ -59,7 +59,7 @@ function whyNothingToErase({ standing, isErased }: Erasure, { isLinked, isRegist
   return isLinked || isRegistered || standing.status !== 'none' ? undefined : rejections.NobodyToErase();
 }
 
-/** Why stewards cannot erase somebody yet. */
+/** Stewards cannot erase a current member, applicant or representative. */
 function whyStillHere({ standing }: Erasure, { isRegistered, representsParty }: Context) {
   if (belongs(standing) || isRegistered) return rejections.StillAMember();
   if (standing.status === 'applied') return rejections.StillApplying();
@@ -79,7 +79,7 @@ export const erasing = decider<Happened, Erasure>()({
   initial: { standing: membership.initial },
   evolve,
   decide: {
-    /** A member who asks leaves at the same moment. */
+    /** A member who requests erasure leaves the community at once. */
     RequestErasure({ person }: RequestErasure, state, context: Context): Decision<Happened> {
       const { actor, officer, onBehalfOf } = context;
       const isOwn = actor === person;
@@ -108,7 +108,10 @@ export const erasing = decider<Happened, Erasure>()({
       return accept({ type: 'PersonErased', data: { person, by: actor } });
     },
 
-    /** By the operator, who holds the keys anyway; or by the service, for a key that is gone whatever the charter says. */
+    /**
+     * Sent by the operator, who holds the keys anyway. The service also sends it when a key is already gone, and then
+     * ignores role minimums.
+     */
     OrderErasure({ person }: OrderErasure, state, context: Context): Decision<Happened> {
       const { actor, isRegistered } = context;
       const obstacle =

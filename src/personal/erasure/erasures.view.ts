@@ -1,10 +1,10 @@
-// Where each person's erasure stands.
+// A view of each person's erasure status.
 import type { ErasureEvent, MembershipEvent } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 
 const tables = {
-  /** By person. `state` is requested, dropped or erased; `by` and `at` are of that step. */
+  /** Keyed by person. `state` is requested, dropped or erased. `by` and `at` describe the latest step. */
   erasure: temporal({ state: 'text', by: 'text', at: 'instant' }, [['state']]),
 };
 

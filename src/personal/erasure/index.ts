@@ -1,4 +1,4 @@
-// What other modules may use of erasing a person’s name and personal texts.
+// Public exports of the erasure module.
 export { erasureRegistry } from './erasure.registry.ts';
 export { erasuresView } from './erasures.view.ts';
 export { removeLetters } from './letters.ts';

@@ -1,5 +1,5 @@
-// Without a mail server, letters are files, with the address in the clear. They are found by ids, because another
-// replica may already have destroyed the key that opens the address.
+// Deletes an erased person's emails. Without a mail server, emails are written to files with the address unencrypted.
+// They are found by id, because another replica may already have destroyed the key that decrypts the address.
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ export async function removeLetters(
   }
 }
 
-/** A link that signs in holds the person's id. Mail breaks long lines with `=`. */
+/** A sign-in link contains the person's id. Email encoding breaks long lines with `=`, so join them first. */
 async function signsIn(file: string, people: readonly string[]): Promise<boolean> {
   const text = (await readFile(file, 'latin1')).replaceAll('=\r\n', '');
   return people.some((person) => text.includes(person));

@@ -66,7 +66,7 @@ export class OwnDataController {
       entries: await inTurns(ownEntries(viewer, { log, catalogue, secrets, acts, position })),
     };
     void reply.header('content-disposition', 'attachment; filename="my-data.json"');
-    // With a media type, browsers get the file too, instead of a page about it.
+    // An explicit media type makes browsers download the file instead of getting an HTML page.
     return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');
   }
 }

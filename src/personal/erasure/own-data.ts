@@ -20,10 +20,10 @@ interface Sources {
   readonly position: number;
 }
 
-/** Events read before other requests get a turn. */
+/** How many events to read before yielding to the event loop. */
 const STEP = 100;
 
-/** Somebody could type text that only looks sealed, so it counts as theirs only if it opens. */
+/** Decrypts one of the person's own texts. Typed text could merely look encrypted, so it counts only if it decrypts. */
 function openedFor(person: string, value: unknown, { secrets }: Sources): string | undefined {
   if (typeof value !== 'string' || !value.startsWith(`sealed.1.${person}.`)) return undefined;
   try {
@@ -38,7 +38,7 @@ function entryOf(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEn
   const { catalogue } = sources;
   const event = recordedOf(catalogue, stored);
   if (!event) return undefined;
-  // An office gives no access here, because officers' reads go on record.
+  // Ignore the viewer's roles, because anything read as an officer would have to be recorded as a disclosure.
   const isShown = maySee({ ...viewer, roles: [] }, catalogue.audienceOf(event));
   if (!isShown && event.actor !== viewer.person) return undefined;
   const fields = Object.entries(catalogue.toldOf(event) as object).flatMap(([name, value]: [string, unknown]) => {
@@ -51,7 +51,7 @@ function entryOf(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEn
 
 function* eventsOf(person: string, { log, acts, position }: Sources): Generator<StoredEvent> {
   for (const stream of [personStream(person), memberStream(person)]) yield* log.readStream(stream);
-  // A seeker must not be kept while other requests have their turn.
+  // Create a new seeker each time, because one must not be kept across a yield.
   const firstFrom = (from: number) => acts.act.seeker({ person }, 'oldest')(from);
   for (let at = firstFrom(1); at !== undefined && at <= position; at = firstFrom(at + 1)) yield* log.readAll(at - 1, 1);
 }

@@ -1,4 +1,4 @@
-// Downloading your data, and erasing a person's name and personal texts.
+// Texts for downloading your data, and for erasing a person's name and personal texts.
 export const erasure = {
   title: 'Erase name and personal texts',
   ownTitle: 'Erase your name and personal texts',

@@ -1,4 +1,4 @@
-// Commands on secret addresses of the own calendar.
+// Commands for creating and revoking the secret addresses of a person's calendar.
 import { IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';

@@ -1,4 +1,5 @@
-// Secret addresses of my calendar, for calendar programs, which can send no token: each can be revoked by itself, and only a hash of its code is kept.
+// Secret addresses for a person's calendar, since calendar apps cannot send a token. Each can be revoked separately,
+// and only a hash of its code is stored.
 import { hash, timingSafeEqual } from 'node:crypto';
 import { codeHash, invitationCode, type PersonErased, type PersonEvent } from '#community';
 import {
@@ -17,7 +18,7 @@ import type { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-addr
 export const calendarStream = (person: string): string => `calendar-${person}`;
 
 export type CalendarAddressEvent =
-  /** `label`: what it is for, in the person's words. */
+  /** `label` is the person's own note of what the address is for. */
   | Event<
       'CalendarAddressGiven',
       { readonly person: string; readonly address: string; readonly codeHash: string; readonly label?: Sealed }
@@ -46,10 +47,10 @@ export const calendarRejections = defineRejections({
 
 const MOST = 10;
 
-/** Purpose of the service-wide key that codes are made with. */
+/** Names the service-wide key from which calendar codes are derived. */
 export const CALENDAR_KEY = 'calendar';
 
-/** The code of an address, 43 base64url characters: the same when its giving is answered again. */
+/** An address's secret code: 43 base64url characters. It is derived, so a retry returns the same code. */
 export const calendarCode = invitationCode;
 
 /** The last part of an address's URL. */
@@ -60,7 +61,7 @@ interface Context {
   readonly codeOf: (address: string) => string;
 }
 
-/** Ids of addresses in use. */
+/** Ids of the addresses in use. */
 type Addresses = readonly string[];
 
 export const calendarAddresses = decider<CalendarAddressEvent, Addresses>()({
@@ -92,9 +93,9 @@ export const calendarAddresses = decider<CalendarAddressEvent, Addresses>()({
 });
 
 const tables = {
-  /** Those that are not revoked, by id, with the position at which each was given. The label is sealed. */
+  /** Unrevoked addresses, keyed by id. `given` is the log position of their creation. The label is encrypted. */
   address: temporal({ person: 'text', codeHash: 'text', label: 'text?', given: 'integer' }, [['person']]),
-  /** By person: the position at which another identity took the place of the last one, or they were erased. */
+  /** Keyed by person: the log position at which they were last relinked or erased. Older addresses no longer work. */
   identity: temporal({ replaced: 'integer' }),
 };
 
@@ -116,10 +117,13 @@ export const calendarAddressesView = view<CalendarAddressEvent | PersonErased | 
   },
 });
 
-/** `<id>.<code>`, and what some programs want to see at the end. */
+/** `<id>.<code>`, with the optional `.ics` that some apps expect. */
 const SECRET = /^([0-9a-f-]{36})\.([A-Za-z0-9_-]{43})(?:\.ics)?$/;
 
-/** Whose calendar a secret address opens; undefined for one that is none, or not any more: what was given to an identity ends with it. */
+/**
+ * The owner of a secret address. Undefined if the address is unknown, revoked, or older than the owner's current
+ * identity.
+ */
 export function ownerOf({ address, identity }: ReaderOf<typeof tables>, secret: string): string | undefined {
   const [, id = '', code = ''] = SECRET.exec(secret) ?? [];
   const row = id === '' ? undefined : address.get(id);

@@ -1,9 +1,9 @@
-// What runs out next, in one list: the soonest first, with what happens at zero.
+// Merges upcoming deadlines into one list, soonest first, each with what happens when it passes.
 import { clockOf, endings, type Clock, type ProposalRow, type RunsOut } from '#governance';
 import type { Instant } from '#kernel';
 import type { TransferRow } from '#custody';
 
-/** An offer to the reader, or to whom the reader acts for, that lapses by itself. */
+/** The expiry of an offer made to the viewer or to a party that they represent. */
 type Lapse = Omit<Clock, 'what'> & { readonly what: 'offer-lapses' };
 export type Runs = Clock | Lapse;
 

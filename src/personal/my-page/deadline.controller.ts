@@ -1,4 +1,4 @@
-// The route that lists what runs out next.
+// The route that lists upcoming deadlines.
 import { Controller, Get } from '@nestjs/common';
 import { communityView } from '#community';
 import type { Viewer } from '#kernel';

@@ -1,4 +1,4 @@
-// My page: what waits for a person, and what was done in its name.
+// My page: what needs a person's attention, and what was done in their name.
 export * from './calendar-address.ts';
 export * from './clocks.ts';
 export * from './my-page.ts';

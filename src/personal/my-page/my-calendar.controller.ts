@@ -1,4 +1,4 @@
-// Routes of my calendar: with a token, and for calendar programs by a secret address.
+// Routes for a person's calendar, read either with a token or through a secret address.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import { communityShown, communityView, localeOf, nameOfAnybody, shown, type Somebody } from '#community';
@@ -43,7 +43,7 @@ import { Doc } from '#validation';
 
 type Given = Extract<CalendarAddressEvent, { type: 'CalendarAddressGiven' }>;
 
-/** Of a new address: its URL is told here, and nowhere else. */
+/** The response to creating an address. It is the only response that contains the URL. */
 export class CalendarAddressAnswer extends Acknowledgement {
   @Doc('The URL to subscribe to. Anyone who has it can read the calendar.')
   @IsString()
@@ -134,7 +134,7 @@ export class MyCalendarController {
   )
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   async bySecret(@PathId('secret', 'The last part of the calendar’s secret URL.') secret: string): Promise<Answer> {
-    // As of now: what was revoked opens nothing any more.
+    // Read the latest state, so that a revoked address stops working at once.
     const { position } = this.log.head();
     const { tables } = await this.views.read(calendarAddressesView, { waitFor: position });
     const owner = ownerOf(tables, secret) ?? notFound('calendar', 'of this address');

@@ -1,4 +1,4 @@
-// My calendar: what falls due for a linked person.
+// Collects the deadlines for a person's calendar.
 import { admissionsOf, type Somebody } from '#community';
 import { offersTo } from '#custody';
 import { ballotDeadlines, deadlinesFor, type Deadline } from '#governance';
@@ -6,7 +6,9 @@ import { moversOf, type MyPageTables } from './my-page.ts';
 
 const MOST_OFFERS = 100;
 
-/** What somebody may see of the community's deadlines, until when its ballots are awaited, and when offers to it lapse. */
+/**
+ * The community deadlines that the viewer may see, plus the deadlines of their own ballots and of offers made to them.
+ */
 export function myDeadlines(
   tables: Pick<MyPageTables, 'community' | 'governance' | 'custody'>,
   viewer: Somebody,

@@ -1,4 +1,4 @@
-// Routes of my page.
+// Routes for My page.
 import { Controller, Get, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { actsOf, actsView, communityView, nameOfAnybody, paging, type Somebody } from '#community';

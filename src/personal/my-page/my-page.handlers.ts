@@ -1,4 +1,4 @@
-// Handlers for commands on what is one's own alone.
+// Handlers for the commands on a person's calendar addresses.
 import { handles, type CommandBinding } from '#runtime';
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
 import { calendarAddresses, calendarCode, calendarStream, CALENDAR_KEY } from './calendar-address.ts';

@@ -1,4 +1,4 @@
-// My page's wiring. Its views and rules are those of the modules it is composed of, but for the addresses of calendars.
+// The wiring for My page. Apart from calendar addresses, its views and rules belong to other modules.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { calendarAddressesView } from './calendar-address.ts';

@@ -1,4 +1,5 @@
-// My page: who I am here, what waits for me, and every act done in my name. Composed of the other modules' queries.
+// Builds My page from other modules' queries: a person's status, what needs their attention, and every act done in
+// their name.
 import {
   actsOf,
   admissionsOf,
@@ -82,10 +83,10 @@ import {
 import type { Role, Viewer, Instant } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 
-/** Rows of each kind on the page; the lists behind it have the rest. */
+/** The most rows of each kind. The full lists have the rest. */
 const MOST = 100;
 
-/** The views that the page is made of, all as of one position. */
+/** The views that the page reads, all as of the same log position. */
 export interface MyPageTables {
   readonly community: CommunityTables;
   readonly acts: ActsTables;
@@ -107,81 +108,84 @@ export interface MyParty {
   readonly party: string;
   readonly name: string;
   readonly scope: readonly Scope[];
-  /** null for the community itself, for which its keepers act. */
+  /** Null for the community itself, which its keepers represent. */
   readonly until: Instant | null;
 }
 
 export interface MyPage {
   readonly person: string;
   readonly name: string | null;
-  /** none: linked, but neither member nor applicant. */
+  /** `none` means linked, but neither a member nor an applicant. */
   readonly status: 'none' | MembershipState;
   readonly roles: readonly Role[];
-  /** Of the roles that are held for a time: when they end, the first one first. */
+  /** Roles held for a fixed term, the earliest to end first. */
   readonly terms: readonly Term[];
   readonly parties: readonly MyParty[];
-  /** My suspension, moved or in force: I can appeal until `nextUntil`. */
+  /** My suspension, whether proposed or in force. `nextUntil` is the deadline for the next step, such as my appeal. */
   readonly suspension: OwnSuspension | null;
-  /** Somebody says to be me under another identity: I can stop it until `effectiveAt`. */
+  /** A pending move of my account to a new identity. I can stop it until `effectiveAt`. */
   readonly relinking: RelinkingShown | null;
-  /** When my membership ends, as two stewards say that I am gone: I can stop it until then. */
+  /** When my membership will end, if two stewards have reported me gone. I can stop it until then. */
   readonly endsAt: Instant | null;
   readonly waiting: {
-    /** The charter, to a founder who has a seat and has not accepted it. */
+    /** The charter, if I am a founder and have not accepted it yet. */
     readonly charter: { readonly name: string; readonly charterText: string } | null;
-    /** Votes open for my ballot. */
+    /** Open votes in which I have not voted. */
     readonly ballots: readonly AwaitedBallot[];
-    /** For who may be there: sessions to come, and those in progress where I have not checked in. */
+    /** For members: upcoming sessions, and open ones that I have not checked in to. */
     readonly sessions: readonly AwaitedSession[];
-    /** Sealed votes that I am a trustee of, and that wait for my key. */
+    /** Sealed votes that are waiting for my key as a trustee. */
     readonly keys: readonly AwaitedKey[];
     /** Disputes that I was drawn for as an arbiter, and have not ruled on. */
     readonly disputes: readonly AwaitedDispute[];
-    /** Offers to me, or to whom I act for. */
+    /** Offers to me or to a party that I represent. */
     readonly offers: readonly TransferRow[];
-    /** Requests for lots held by me, or by whom I act for. */
+    /** Requests for lots held by me or by a party that I represent. */
     readonly requests: readonly RequestRow[];
-    /** Lots that should have left who has them: to keepers all of them, to others what they or whom they act for have. */
+    /** Lots held beyond their time limit. Keepers see all. Others see their own and those of parties they represent. */
     readonly overdue: readonly LotRow[];
-    /** What I or whom I act for have to report, by clauses. */
+    /** Reports that clauses require from me or from a party that I represent. */
     readonly reports: readonly DutyRow[];
     /** Reports of sabotage that I could corroborate. */
     readonly sabotage: readonly ReportToCorroborate[];
     /** For stewards: persons who have applied for membership, newest first. */
     readonly applications: readonly string[];
-    /** For stewards: proposals that wait to be admitted, and that they have no part in. Newest first, but the last few of each proposer before the rest. */
+    /**
+     * For stewards: other people's proposals that await admission. Newest first, with each proposer's latest few ahead
+     * of the rest.
+     */
     readonly proposals: readonly TitledProposal[];
     /** For stewards: admitted proposals that wait to be frozen, newest first. */
     readonly freezes: readonly TitledProposal[];
-    /** For members: own proposals that wait for a steward to freeze them, and from when on they may do it themselves. */
+    /** For members: my proposals that are waiting for a steward to freeze them, and when I may do it myself. */
     readonly ownFreezes: readonly OwnFreeze[];
-    /** For stewards: appeals against the hiding of a comment, that they have no part in. */
+    /** For stewards: appeals against hidden comments, except those I am involved in. */
     readonly appeals: readonly AwaitedAppeal[];
-    /** Suspensions that wait for me: as a steward to be confirmed, as a judge to be judged. */
+    /** Suspensions for me to confirm as a steward, or to rule on as a judge. */
     readonly suspensions: readonly AwaitedSuspension[];
     /** For members: protocols that end soon, unless they are renewed by a vote. */
     readonly sunsets: readonly EndingProtocol[];
-    /** For stewards: persons to be recognised, who are to be known by another identity. */
+    /** For stewards: people whose new identity needs confirming. */
     readonly relinkings: readonly string[];
-    /** For stewards: persons who are to be struck off, as another steward says. */
+    /** For stewards: members whom another steward has proposed to strike off. */
     readonly strikings: readonly string[];
-    /** For stewards: registers that another steward has brought in. */
+    /** For stewards: registers that another steward has uploaded. */
     readonly imports: readonly AwaitedImport[];
-    /** For stewards: claims to a place on a roll, to be found on. */
+    /** For stewards: claims to a place on a roll that need a ruling. */
     readonly claims: readonly AwaitedClaim[];
-    /** For stewards: objections to open rolls, to be found on. */
+    /** For stewards: objections to open rolls that need a ruling. */
     readonly objections: readonly AwaitedObjection[];
-    /** For stewards: polling stations, and other officers for them, that another steward has named. */
+    /** For stewards: polling stations, or changes to their officers, that another steward has proposed. */
     readonly stations: readonly AwaitedStation[];
-    /** For officers of polling stations: batches of papers that wait for another count. */
+    /** For polling officers: batches of paper ballots that need another count. */
     readonly batches: readonly AwaitedBatch[];
-    /** For members: own delegations that ended lately, as the delegate is no member any more. */
+    /** For members: my delegations that ended recently because the delegate is no longer a member. */
     readonly delegations: readonly LostDelegation[];
-    /** For members: admitted proposals that can be taken over, as their proposers are no members any more. */
+    /** For members: admitted proposals that I can take over because the proposer is no longer a member. */
     readonly orphans: readonly TitledProposal[];
-    /** Own proposals that wait for a new text: they could not be enacted, or what they change has changed. */
+    /** My proposals that need rewriting, because they could not be enacted or the charter has changed. */
     readonly rebases: readonly TitledProposal[];
-    /** Amendments of own proposals, to be accepted or rejected. */
+    /** Amendments to my proposals, for me to accept or reject. */
     readonly amendments: readonly AwaitedAmendment[];
   };
   /** Newest first. */
@@ -217,19 +221,18 @@ export function myParties({ community }: Pick<MyPageTables, 'community'>, { part
 function charterFor({ community }: Pick<MyPageTables, 'community'>, person: string): MyPage['waiting']['charter'] {
   const self = community.community.get(SELF);
   if (self?.status !== 'forming' || (self.founders as readonly string[]).includes(person)) return null;
-  // A seat that was offered anew is no longer the founder's who took it first.
+  // A founder whose seat was offered to somebody else has lost it.
   if (community.seat.count({ person }) === 0) return null;
   return { name: self.name, charterText: self.charterText };
 }
 
-/** What stewards are waited for. */
 function stewardship(
   { community, governance, comments }: Pick<MyPageTables, 'community' | 'governance' | 'comments'>,
   viewer: Somebody,
 ): Pick<MyPage['waiting'], 'applications' | 'proposals' | 'freezes' | 'appeals'> {
   const { person, roles } = viewer;
   if (!roles.includes('steward')) return { applications: [], proposals: [], freezes: [], appeals: [] };
-  // What nobody takes further stays: newest first, or it would keep stewards from what has come since.
+  // List the newest first. Otherwise abandoned items would pile up and hide the recent ones.
   const applied = community.member.list({ where: { status: 'applied' }, order: 'newest', limit: MOST }).rows;
   const freezes = governance.proposal.list({ where: { state: 'deliberation' }, order: 'newest', limit: MOST }).rows;
   return {
@@ -245,7 +248,7 @@ const titled = ({ key: proposal, title }: { readonly key: string; readonly title
   title,
 });
 
-/** The person, and the parties that it may move material for. */
+/** The viewer's own id, and the ids of the parties that they may transfer material for. */
 export const moversOf = (tables: Pick<MyPageTables, 'community'>, viewer: Somebody): string[] => [
   viewer.person,
   ...myParties(tables, viewer)
@@ -253,7 +256,10 @@ export const moversOf = (tables: Pick<MyPageTables, 'community'>, viewer: Somebo
     .map(({ party }) => party),
 ];
 
-/** What waits for a linked person. `parties` and `roles` are the viewer's of now, rows those of the position read; `now`: when that was. */
+/**
+ * Everything that needs the viewer's attention. `now` is the time of the log position being read. The viewer's roles
+ * and parties are always the current ones.
+ */
 export function waitingFor(tables: Omit<MyPageTables, 'acts'>, viewer: Somebody, now: Instant): MyPage['waiting'] {
   const { person } = viewer;
   const movers = moversOf(tables, viewer);
@@ -297,7 +303,6 @@ export function waitingFor(tables: Omit<MyPageTables, 'acts'>, viewer: Somebody,
   };
 }
 
-/** The page of a linked person. */
 export function myPage(tables: MyPageTables, viewer: Somebody, open: Open, now: Instant): MyPage {
   const { person } = viewer;
   const member = memberShown(tables.community, viewer, open, person);

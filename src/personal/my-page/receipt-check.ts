@@ -1,16 +1,16 @@
-// Checking a receipt: whose signature is on it, and whether the log still says what it said then. What the entry says is told to nobody.
+// Checks a receipt's signature, and whether the log still matches it. The entry's contents are never revealed.
 import type { LogReader } from '#event-log';
 import { NotProven, openReceipt, originOf, type Receipt, type Statement, type VerifierKey } from '#history/proofs';
 
-/** `with-another-key`: as it happens after the service has lost its own; or somebody else has made it. */
+/** `with-another-key` means that the service has since lost its key, or that somebody else made the receipt. */
 export type Signature = 'ours' | 'with-another-key' | 'not-valid';
 
 export interface CheckedReceipt {
   readonly statement: Statement;
   readonly signature: Signature;
-  /** Whether it is about this community's log. */
+  /** Whether the receipt is about this community's log. */
   readonly isFromHere: boolean;
-  /** Whether the log up to the entry is as it was. */
+  /** Whether the log is unchanged up to the receipt's entry. */
   readonly isInLog: boolean;
 }
 

@@ -1,4 +1,4 @@
-// The route of receipts.
+// The route that issues receipts.
 import { Controller, Get } from '@nestjs/common';
 import { communityView, SELF, type Somebody } from '#community';
 import {

@@ -3,7 +3,7 @@ import type { LogReader } from '#event-log';
 import { instantOf } from '#kernel';
 import type { Statement } from '#history/proofs';
 
-/** What is said of an entry to the person who made it; undefined to everybody else. */
+/** The statement to sign for a log entry. Undefined unless this person made the entry. */
 export function statementOf(
   log: Pick<LogReader, 'readAll' | 'chainAt'>,
   community: string,

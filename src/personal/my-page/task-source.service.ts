@@ -1,4 +1,4 @@
-// Tasks have words and links, so the pages module provides them.
+// The source of a person's tasks. The pages module implements it, because tasks have texts and links.
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';
 import type { Waiting } from './my-page.ts';

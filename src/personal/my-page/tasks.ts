@@ -6,14 +6,14 @@ export const URGENCIES = ['alarm', 'high', 'normal', 'low'] as const;
 export type Urgency = (typeof URGENCIES)[number];
 
 export interface Task {
-  /** Programs rely on this name. */
+  /** A stable name that API clients rely on. */
   readonly kind: string;
   readonly urgency: Urgency;
   readonly title: string;
-  /** What its button says. */
+  /** The label of its button. */
   readonly action: string;
   readonly href: string;
-  /** When it is too late. For a session, when it begins. */
+  /** The last moment to act. For a session, when it begins. */
   readonly deadline?: Instant | undefined;
 }
 

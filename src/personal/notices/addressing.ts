@@ -1,4 +1,5 @@
-// Whom a notice is for, and what it says: asked when it is sent, so that nobody is told of what is over, or has done it already.
+// Works out a notice's recipients and contents at the moment of sending, so that nobody is told about something that is
+// over or that they have already done.
 import { judgesOf, speakersOf, type CaseTables } from '#history/cases';
 import { admissionsOf, communityShown, hasSuffrage, type CommunityTables } from '#community';
 import type { CustodyTables } from '#custody';
@@ -23,7 +24,7 @@ import { alertedBy, type IncidentKind } from '#defence/incidents';
 import { after, type Instant } from '#kernel';
 import { isBinding, type NoticeOwed } from './notice.ts';
 
-/** The views that notices are written from, all as of one position. */
+/** The views that notices are built from, all as of the same log position. */
 export interface NoticeTables {
   readonly community: CommunityTables;
   readonly governance: GovernanceTables;
@@ -33,30 +34,30 @@ export interface NoticeTables {
   readonly cases: CaseTables;
 }
 
-/** What a letter is filled in with. */
+/** The values that fill in an email's text. */
 export interface Facts {
-  /** Of a proposal or protocol, the material of an offer, a role, or a party. */
+  /** The title of a proposal or protocol, or the name of a material, role or party. */
   readonly title: string;
-  /** The instant that it is about. */
+  /** The time that the notice is about, such as a deadline. */
   readonly at?: Instant;
-  /** Of a vote that was counted. */
+  /** Set for the result of a vote. */
   readonly certificate?: Certificate;
-  /** The vote is a show of hands, at a session that begins `at`. */
+  /** Set if the vote is a show of hands. `at` is then the start of the session. */
   readonly byHands?: true;
-  /** Of an alarm, whose title is its place. */
+  /** The kind of alarm. `title` is then its place. */
   readonly alarm?: IncidentKind;
-  /** Where to read more: a path of this service. */
+  /** The path of the page with the details. */
   readonly path: string;
 }
 
 export interface Addressed {
-  /** PersonIds; absent: everybody with an address whom it concerns. */
+  /** The recipients' ids. If absent, the notice goes to everybody with an address for whom `concerns` is true. */
   readonly persons?: readonly string[];
   readonly concerns?: (person: string) => boolean;
   readonly facts: Facts;
 }
 
-/** A notice that could not be delivered for so long is of no use any more, unless somebody's rights hang on it. */
+/** An optional notice is dropped if it is still undelivered after this long. Binding notices are not. */
 const USEFUL = { days: 7 };
 
 const MY_PAGE = '/my-page';
@@ -65,7 +66,7 @@ type People = Pick<NoticeTables, 'community'>;
 
 const isMember = ({ community }: People, person: string): boolean => community.member.get(person)?.status === 'member';
 
-/** undefined when it has become pointless. */
+/** Returns undefined if the notice is no longer needed. */
 export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant): Addressed | undefined {
   const { kind, subject, since, persons = [], facts = {} } = owed;
   if (!isBinding(kind) && now > after(since, USEFUL)) return undefined;
@@ -81,7 +82,7 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
     case 'veto':
       return onProposal(subject, tables, ({ proposer }) => [proposer]);
     case 'hearing':
-      // Everybody whose matter it is, but who brought it up.
+      // Notify everybody involved, except the person who filed the dispute.
       return onProposal(facts['proposal'], tables, (row) => partiesTo(row, tables, now), {
         path: `/disputes/${subject}`,
         but: facts['by'],
@@ -94,14 +95,14 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
         { path: `/disputes/${subject}` },
       );
       if (!about) return undefined;
-      // A whole town can have joined: too many to be named in what is still owed.
+      // Use a filter instead of a list: a whole town may have joined, too many to store in the obligation.
       const whom = new Set(about.persons);
       return { facts: about.facts, concerns: (person) => whom.has(person) };
     }
     case 'on-paper':
       return onProposal(facts['proposal'], tables, () => persons);
     case 'objection':
-      // Of a roll that has had its vote nobody needs to hear any more.
+      // Objections to a roll no longer matter once the vote is certified.
       return tables.governance.proposal.get(facts['proposal'] ?? '')?.certificate === null
         ? onProposal(facts['proposal'], tables, () => persons, { path: '/objections' })
         : undefined;
@@ -119,7 +120,7 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
         : { persons, facts: { title, path: MY_PAGE, ...(facts['until'] === undefined ? {} : { at: facts['until'] }) } };
     }
     case 'trustee':
-      // Without enough of their keys the ballots stay closed.
+      // The ballots cannot be opened until enough trustees release their keys.
       return onProposal(
         subject,
         tables,
@@ -151,7 +152,7 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
     case 'session':
     case 'session-off': {
       const { title = '', at = since, until = since } = facts;
-      // Whoever may be there is called, suspended or not.
+      // Invite everybody who could be on a roll, even if they are suspended.
       return until <= now
         ? undefined
         : {
@@ -209,7 +210,7 @@ function onDelegateGone({ subject, facts = {} }: NoticeOwed, tables: NoticeTable
 function onSunset(subject: string, tables: NoticeTables, now: Instant): Addressed | undefined {
   const protocol = tables.governance.protocol.get(subject);
   if (!protocol?.until || protocol.until <= now) return undefined;
-  // Clauses bind parties, too.
+  // Notify representatives too, because clauses also apply to their parties.
   const represents = (person: string): boolean =>
     (protocol.clauses as readonly unknown[]).length > 0 &&
     tables.community.representative.list({ where: { person }, limit: 100 }).rows.some(({ until }) => until > now);
@@ -233,7 +234,7 @@ export function onVote(
       concerns: (person) => isOnItsRoll(row, person, admissionsOf(community, person)),
     };
   if (!row?.closesAt || !isOpen(row) || row.closesAt <= now) return undefined;
-  // After an outage the reminder alone is enough.
+  // If an outage delayed this notice until the vote's last day, the closing reminder is enough.
   const reminded =
     kind === 'vote-opens' &&
     now > after(since, { hours: 12 }) &&
@@ -249,7 +250,7 @@ function onResult(proposal: string, { governance, community }: NoticeTables, now
   const row = governance.proposal.get(proposal);
   if (!row?.certificate || row.state === 'annulled') return undefined;
   const { title, certificate, contestableUntil: until, aftermath } = row;
-  // Without arbiters a contest is no time for disputes.
+  // A result can be disputed only if the charter provides for arbiters.
   const isDisputable = until !== null && now < until && (aftermath as Aftermath | null)?.disputes !== undefined;
   return {
     facts: {
@@ -258,12 +259,12 @@ function onResult(proposal: string, { governance, community }: NoticeTables, now
       path: `/proposals/${proposal}`,
       ...(isDisputable ? { at: until } : {}),
     },
-    // Of a vote in an emergency also who was not there, and can dispute it.
+    // For an emergency vote, this includes those who were absent, because they can dispute it.
     concerns: (person) => isOnItsRoll(row, person, admissionsOf(community, person)),
   };
 }
 
-/** Who proposed it, whom it is about, and who acts for the parties that it is about. */
+/** The proposer, the people that the proposal is about, and the representatives of the parties that it is about. */
 const partiesTo = (
   { proposer, measure }: ProposalRow,
   { community }: NoticeTables,
@@ -296,7 +297,10 @@ function onProposal(
   };
 }
 
-/** Who handles a party's material: the community's keepers, a party's representatives, or the member. */
+/**
+ * The people who handle a party's material: the community's keepers, a party's representatives, or the member
+ * themselves.
+ */
 function actingFor(party: string, community: CommunityTables, now: Instant): readonly string[] {
   if (communityShown(community)?.community === party)
     return [...community.role.scan({ role: 'keeper' })].map(({ person }) => person);
@@ -328,7 +332,7 @@ function onCorrection(
   };
 }
 
-/** The judges get a letter of their own, and whoever opened the case need not be told that they did. */
+/** When a case opens, skip the judges, who get their own notice, and the person who opened it. */
 function onCase(
   { kind, subject }: NoticeOwed,
   { cases, custody, community }: NoticeTables,

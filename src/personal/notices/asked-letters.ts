@@ -1,14 +1,14 @@
-// Letters that somebody asks for: the way back in, and a test. They are no notices: nobody is owed them.
+// Emails sent on request: a sign-in link and a test message. Unlike notices, they are not tracked as obligations.
 import type { NoticeLanguage } from '#community';
 import { defineRejections } from '#kernel';
 import { inOneLine } from './letters.ts';
 
 export interface SignInWords {
   readonly community: string;
-  /** Of who is signed in by it: two may share a mailbox. */
+  /** The name of the person it signs in, because two people may share a mailbox. */
   readonly name: string;
   readonly url: string;
-  /** As it is read there. */
+  /** The expiry, already formatted for the reader. */
   readonly until: string;
 }
 

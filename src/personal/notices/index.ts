@@ -1,4 +1,4 @@
-// Notices: what people are told of, by mail.
+// Notices: the emails that tell people what is happening.
 export * from './addressing.ts';
 export * from './letters.ts';
 export * from './notice.ts';

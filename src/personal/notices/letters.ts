@@ -1,4 +1,4 @@
-// What notices say: plain text, in the reader's language, with nothing in it of other persons.
+// The wording of notices: plain text in the reader's language, with no personal details of other people.
 import type { NoticeLanguage } from '#community';
 import { resultIn } from '#governance';
 import type { IncidentKind } from '#defence/incidents';
@@ -8,13 +8,13 @@ import { GERMAN } from './letters.de.ts';
 import { PORTUGUESE } from './letters.pt.ts';
 import { isBinding, type NoticeKind } from './notice.ts';
 
-/** `title`, `at` and how a vote went as they are said there; `code` proves a new address. */
+/** The values for a notice's text, already formatted in the reader's language. `code` confirms a new address. */
 export interface Words {
   readonly title: string;
   readonly at: string;
   readonly result: string;
   readonly code: string;
-  /** What an alarm is about, and where. */
+  /** The kind of alarm and its place. */
   readonly alarm: string;
 }
 
@@ -22,16 +22,16 @@ type Said = readonly [subject: string, text: string];
 
 export interface Phrases {
   readonly of: Readonly<Record<NoticeKind, (words: Words) => Said>>;
-  /** Takes the place of `vote-opens`. */
+  /** Replaces `vote-opens` for a vote by show of hands. */
   readonly showOfHands: (words: Words) => Said;
   readonly alarms: Readonly<Record<IncidentKind, string>>;
   readonly more: string;
-  /** Why one gets it, and how not to. */
+  /** The next four are footers, which say why the reader got the email and how to stop getting more. */
   readonly binding: string;
   readonly optional: string;
   readonly choose: string;
   readonly unasked: string;
-  /** Where a code can be opened, in the place of being typed. */
+  /** Introduces the link that confirms an address without typing the code. */
   readonly orOpen: string;
 }
 
@@ -187,7 +187,7 @@ const ENGLISH: Phrases = {
 
 const PHRASES: Readonly<Record<NoticeLanguage, Phrases>> = { en: ENGLISH, de: GERMAN, pt: PORTUGUESE };
 
-/** Subjects are one line, and no longer than mail programs show. */
+/** Makes text fit for a subject line: one line, of at most 200 characters. */
 export const inOneLine = (text: string): string =>
   text
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
@@ -206,13 +206,13 @@ const BEGINNINGS: readonly NoticeKind[] = [
 ];
 
 export interface Place {
-  /** IANA name. */
+  /** An IANA time zone name. */
   readonly timeZone: string;
-  /** Without a slash at the end. */
+  /** The service's base URL, without a trailing slash. */
   readonly url: string;
 }
 
-/** A notice's subject and text, without the links that a letter adds. */
+/** A notice's subject and text, without the links and footer that an email adds. */
 export function said(
   kind: NoticeKind,
   { title, at, certificate, byHands, alarm }: Facts,

@@ -1,35 +1,35 @@
-// Whose an address is: the way back in for who has lost their browser. Addresses are sealed, so each is read once, and known by a keyed hash from then on.
+// Finds the people behind an email address, so that they can be sent a sign-in link. Addresses are encrypted, so each
+// is decrypted once and then cached as a keyed hash.
 import { hmacOf } from '#kernel';
 import { inTurns, type ReaderOf } from '#runtime';
 import type { noticesView } from './notices.view.ts';
 
 type Contacts = Pick<ReaderOf<(typeof noticesView)['tables']>, 'contact'>;
 
-/** Rows looked at between two steps. */
+/** How many rows to read before yielding to the event loop. */
 const STEP = 200;
 
-/** Mailboxes do not tell capitals apart, and neither does who types. */
+/** Addresses are compared without regard to case. */
 const written = (address: string): string => address.trim().toLowerCase();
 
 export class Mailboxes {
   private readonly open: (sealed: string) => string | undefined;
   private readonly key: () => Uint8Array;
-  /** Hashes by the id of the address: one that is entered anew has another id. */
+  /** Cached hashes, keyed by contact id. An address gets a new id whenever it is entered, so entries never go stale. */
   private readonly known = new Map<string, string>();
   private reading: Promise<unknown> = Promise.resolve();
 
-  /** `key`: of the purpose `CONTACT_KEY`. */
+  /** `key` returns the service's `CONTACT_KEY`. */
   constructor(open: (sealed: string) => string | undefined, key: () => Uint8Array) {
     this.open = open;
     this.key = key;
   }
 
-  /** What an address is known by. */
   markOf(address: string): string {
     return hmacOf(this.key(), `mailbox ${written(address)}`, 'hex').slice(0, 32);
   }
 
-  /** PersonIds of those who have confirmed the address: several may share one. One search at a time. */
+  /** Ids of the people who have confirmed this address, as several may share one. Searches run one at a time. */
   ownersOf(address: string, tables: Contacts): Promise<readonly string[]> {
     const found = this.reading.then(() => inTurns(this.search(this.markOf(address), tables)));
     this.reading = found.catch(() => undefined);
@@ -42,7 +42,7 @@ export class Mailboxes {
     for (const { key: person, contact: id, address } of contact.scan({ state: 'in-use' })) {
       if (++read % STEP === 0) yield;
       if (id === null || address === null) continue;
-      // Of an address whose key was destroyed nothing is left to be found.
+      // If the key was destroyed, hash the id instead, which matches no address.
       if (!this.known.has(id)) this.known.set(id, this.markOf(this.open(address) ?? id));
       if (this.known.get(id) === mark) owners.push(person);
     }

@@ -1,4 +1,4 @@
-// Commands by which it is put on record what people were told. But for `ReturnLetter`, no route takes them.
+// Commands that record the delivery of notices. Only `ReturnLetter` has a route.
 import { Matches } from 'class-validator';
 import type { Instant } from '#kernel';
 import type { Means, NoticeEvent, NoticeKind } from './notice.ts';
@@ -9,17 +9,17 @@ export class RecordNotice {
   readonly kind!: NoticeKind;
   readonly subject!: string;
   readonly by!: Means;
-  /** Letters that left. */
+  /** How many emails were sent. */
   readonly sent!: number;
-  /** Who was told, by which letter. */
+  /** Each person notified, with the id of their email. */
   readonly served!: readonly { readonly person: string; readonly letter: string }[];
   readonly failed!: readonly { readonly person: string; readonly cause: string; readonly contact?: string }[];
-  /** How many have no address in use, where all are called. */
+  /** For a notice to all members, how many have no working address. */
   readonly unaddressed?: number;
   readonly rest!: Extract<NoticeEvent, { type: 'NoticesSent' }>['data']['rest'];
 }
 
-/** Of a letter that was looked up by its id. */
+/** Records that an email bounced. */
 export class RecordReturn {
   readonly notice!: string;
   readonly kind!: NoticeKind;
@@ -42,7 +42,7 @@ export class ReturnLetter {
 }
 
 export class HoldPost {
-  /** Which run of which replica. */
+  /** Identifies one run of one replica. */
   readonly by!: string;
   readonly until!: Instant;
 }

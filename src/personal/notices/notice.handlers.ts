@@ -1,4 +1,4 @@
-// Handlers for the records of notices.
+// Handlers for the commands that record notices.
 import { contact, contactStream } from '#community';
 import { handles, type CommandBinding } from '#runtime';
 import { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';

@@ -1,4 +1,5 @@
-// Notices on record: what was told to how many, and to whom by name where something's validity hangs on it, or where it did not arrive.
+// The record of notices. It counts how many people were notified, and names a person only if the notice is binding or
+// did not arrive.
 import { hash } from 'node:crypto';
 import { BINDING_NOTICES, type Contact, type OptionalNotice } from '#community';
 import {
@@ -14,29 +15,29 @@ import {
 } from '#kernel';
 import type { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';
 
-/** `confirmation` goes to a new address, and asks whoever reads there to confirm it. */
+/** `confirmation` asks the owner of a new address to confirm it. */
 export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | 'confirmation';
 
-/** What somebody is to be told of. */
+/** A notice that is waiting to be sent. */
 export interface NoticeOwed {
   readonly kind: NoticeKind;
-  /** Id of what it is about: a proposal, a dispute, a transfer, a protocol … */
+  /** Id of the proposal, dispute, transfer or other thing that the notice is about. */
   readonly subject: string;
-  /** When it fell due: who gave an address later is not told any more. */
+  /** When it became due. Addresses confirmed later do not get it, unless it is binding. */
   readonly since: Instant;
-  /** PersonIds; absent: who is to be told follows from the subject. */
+  /** The recipients' ids. If absent, they are worked out from the subject. */
   readonly persons?: readonly string[];
-  /** Facts that only the event had. */
+  /** Details copied from the event that caused the notice. */
   readonly facts?: Readonly<Record<string, string>>;
-  /** Everybody up to here has been told: cursor of the list of addresses. */
+  /** A cursor into the list of addresses. Everybody up to here has been notified. */
   readonly after?: string;
-  /** How often it was put off. */
+  /** How many times sending has been deferred. */
   readonly tries?: number;
 }
 
 export const noticeStream = (notice: string): string => `notice-${notice}`;
 
-/** How a letter left: over SMTP, or into a directory that somebody has to look into. */
+/** How an email was sent: over SMTP, or as a file in a directory that somebody has to check. */
 export type Means = 'smtp' | 'file';
 
 interface Told {
@@ -46,18 +47,21 @@ interface Told {
 }
 
 export type NoticeEvent =
-  /** Only where the validity of something hangs on it. */
+  /** Recorded only for binding notices. */
   | Event<
       'NoticeServed',
       Told & {
         readonly person: string;
         readonly by: Means;
-        /** Id of the letter, by which it can be told that it came back. */ readonly letter?: string;
+        /** The email's id, used to match a bounce. */ readonly letter?: string;
       }
     >
-  /** `cause`: `NoAddress`, or the status that a mail server gave. `contact`: the address that is not written to any more. */
+  /** `cause` is `NoAddress` or the mail server's status. `contact` is set if that address will no longer be used. */
   | Event<'NoticeFailed', Told & { readonly person: string; readonly cause: string; readonly contact?: string }>
-  /** So many letters at one go. `rest`: what is still to be sent, now or when it is due. `unaddressed`: whom it concerned who had no address in use, where all are called. */
+  /**
+   * One batch was sent. `rest` lists what remains to send, now or later. For a notice to all members, `unaddressed`
+   * counts those without a working address.
+   */
   | Event<
       'NoticesSent',
       Told & {
@@ -69,7 +73,7 @@ export type NoticeEvent =
       }
     >;
 
-/** Whom it goes to says who had delegated to whom, which is the owners' to know. */
+/** The recipients of this notice would reveal who had delegated to whom, which is private. */
 export const isConfidential = (kind: NoticeKind): boolean => kind === 'delegate-gone';
 
 const stewards = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 'steward' }] as const));
@@ -77,14 +81,14 @@ const stewards = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 's
 export const noticeEvents = describeEvents<NoticeEvent>({
   NoticeServed: { wire: 'notices.notice-served.v1', visibility: ({ person }) => [{ role: 'steward' }, { person }] },
   NoticeFailed: { wire: 'notices.notice-failed.v1', visibility: ({ person, kind }) => [...stewards(kind), { person }] },
-  // What is left may name persons.
+  // Hidden from members, because `rest` may name people.
   NoticesSent: { wire: 'notices.notices-sent.v1', visibility: ({ kind }) => stewards(kind) },
 });
 
-/** Whether everybody is called, whose validity hangs on that. */
+/** Whether the notice summons every member, so that a decision's validity depends on it. */
 export const isCall = (kind: NoticeKind): boolean => kind === 'emergency';
 
-/** Whether each person is on record by name: not where everybody is told, as that would be more than the log is for. */
+/** Binding notices are recorded per person, except those sent to every member, which would flood the log. */
 export const isByName = (kind: NoticeKind): boolean => isBinding(kind) && !isCall(kind);
 
 export const isBinding = (kind: NoticeKind): boolean => (BINDING_NOTICES as readonly string[]).includes(kind);
@@ -122,15 +126,15 @@ export const recordingNotices = decider<NoticeEvent, null>()({
 });
 
 /**
- * Id of a letter: kind, what it is about, and the address it goes to, in as few characters as a header's line has room for. The same for the same letter
- * sent again.
+ * An email's id, made from its kind, subject and address. It is short enough for a header line, and stays the same if
+ * the email is sent again.
  */
 export const letterOf = (
   { kind, subject, since }: Pick<NoticeOwed, 'kind' | 'subject' | 'since'>,
   contact: string,
 ): string => `${kind}-${hash('sha256', `${subject}\n${since}`).slice(0, 12)}.${contactInLetter(contact)}`;
 
-/** Kind and address of a letter, by its id or its Message-ID. */
+/** Reads the kind and the contact id from an email's id or Message-ID. */
 export function partsOfLetter(id: string): {
   readonly letter: string;
   readonly kind: NoticeKind;
@@ -151,12 +155,15 @@ export const returnRejections = defineRejections({
   ReturnedBefore: [409, 'mail to this address has already been stopped', 'You do not need to do anything else.'],
 });
 
-/** Letters that a mail server took over, and that came back later. Whoever runs the service says so: a steward could keep somebody from hearing what it is up to. */
+/**
+ * Records emails that bounced after the mail server accepted them. Only the operator may report one, because a steward
+ * could abuse it to cut somebody off from notices.
+ */
 export const returning = decider<NoticeEvent, boolean>()({
   name: 'returned-letters',
   initial: false,
   decide: {
-    /** `contact`: of whom the letter was for. */
+    /** The context's `contact` is the recipient's. */
     RecordReturn(
       { notice, kind, subject, person, contact: to, cause, isGone }: RecordReturn,
       isKnown,
@@ -172,7 +179,7 @@ export const returning = decider<NoticeEvent, boolean>()({
   evolve: (isKnown, { type, data }) => isKnown || (type === 'NoticeFailed' && data.contact !== undefined),
 });
 
-/** Of several replicas one sends at a time. */
+/** The stream of the lease that lets only one replica send email at a time. */
 export const POST_STREAM = 'post-self';
 
 export type PostEvent = Event<'PostHeld', { readonly by: string; readonly until: Instant }>;
@@ -206,7 +213,7 @@ export const holdingPost = decider<PostEvent, Post>()({
   evolve: (_, { data: { by, until } }) => ({ by, until }),
 });
 
-/** The last part of a letter's id. */
+/** Encodes a contact id as the last part of an email's id. */
 export function contactInLetter(contact: string): string {
   return Buffer.from(contact.replaceAll('-', ''), 'hex').toString('base64url');
 }

@@ -1,4 +1,4 @@
-// Routes of notices: the own address and wishes, and for stewards whom a notice did not reach.
+// Routes for a person's own address and notice settings, and for stewards to see who was not reached.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { BINDING_NOTICES, listing, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody } from '#community';

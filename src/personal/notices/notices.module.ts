@@ -1,4 +1,4 @@
-// Notices' wiring: routes, the deciders of their records, view and process.
+// The wiring for notices.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { noticeBindings } from './notice.handlers.ts';

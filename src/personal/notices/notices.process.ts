@@ -1,5 +1,5 @@
-// What people are owed to be told, and when. It is settled by having been told, or by becoming pointless: a vote that is over is not announced. What reaches
-// nobody leaves nothing in the log, unless something's validity hangs on it.
+// Schedules notices: which event causes which notice, and when it is due. A notice is discharged when it is sent or
+// becomes obsolete, as when its vote is over. One that reaches nobody leaves no trace in the log, unless it is binding.
 import type { CallEvent } from '#defence/calls-for-help';
 import type { CaseEvent, OfCase } from '#history/cases';
 import type { CharterEvent, ContactEvent, MembershipEvent, PartyEvent, PersonEvent } from '#community';
@@ -36,7 +36,7 @@ function owed(
   return { key: noticeKey(kind, subject), data, ...(due === undefined ? {} : { due }) };
 }
 
-/** Some days before an end, or when a quarter of the time is left, whichever is later. */
+/** When to send a reminder: `days` before the end, or when a quarter of the time is left, whichever is later. */
 const before = ({ time }: Happened, end: Instant, days: number): Instant =>
   instantOf(msOf(end) - Math.min(days * DAY, Math.max(0, Math.floor((msOf(end) - time) / 4))));
 
@@ -45,7 +45,7 @@ export const closingNotice = (event: OfVote): Owed =>
   owed(event, 'vote-closes', event.data.proposal, {}, before(event, event.data.closesAt, 1));
 const vote = (event: OfVote): Owed[] => [owed(event, 'vote-opens', event.data.proposal), closingNotice(event)];
 
-/** One for each kind of alarm, so that an injury is not lost behind the break-in that it joins. */
+/** Each kind of alarm gets its own notice, so that an injury is still reported if it joins an open break-in. */
 export function alarmNotice(event: Happened & { readonly data: Alarm }): Owed {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time) } = event.data;
   const facts = { title: location, alarm: kind, by, contacts: contacts.join(), at: tappedAt };
@@ -136,7 +136,7 @@ export const telling = process<
       }),
     TokenMinted: (event) =>
       event.data.told ? owed(event, 'token', event.data.tokenId, { persons: [event.data.person] }) : undefined,
-    // No vote opens for a show of hands, so everybody on the roll is told of it now.
+    // A show of hands has no opening event, so notify everybody on the roll now.
     ProposalFrozen: (event) => owed(event, event.data.meeting ? 'vote-opens' : 'freeze', event.data.proposal),
     VotingOpened: vote,
     VotingExtended: vote,
@@ -154,7 +154,7 @@ export const telling = process<
         ? owed(event, 'objection', `${proposal}.${person}`, { persons: [person], facts: { proposal } })
         : undefined;
     },
-    // Who was not there can have it struck while the polls are open.
+    // Notify the voter, who can have a false entry removed while the polls are open.
     VoterMarked: (event) => {
       const { proposal, voter, withdrew, linked } = event.data;
       return withdrew || linked
@@ -176,7 +176,7 @@ export const telling = process<
     },
     DisputeRuled: ruling,
     DisputeLapsed: ruling,
-    // After the draw, so that no judge is asked to give their side.
+    // Sent after the draw, so that no judge is asked to give their side.
     CaseJudgesDrawn: (event) => [
       owed(event, 'case-opened', event.data.case),
       owed(event, 'case-judge', event.data.case),
@@ -208,7 +208,7 @@ export const telling = process<
       event.data.judges.length === 0
         ? undefined
         : owed(event, 'judge', event.data.person, { persons: event.data.judges }),
-    // To the address that was the person's before: who has stolen an identity does not hear of it alone.
+    // Sent to the person's existing address, so that they find out if somebody is stealing their identity.
     RelinkingConfirmed: (event) =>
       owed(event, 'relinking', event.data.person, {
         persons: [event.data.person],
@@ -221,7 +221,7 @@ export const telling = process<
       }),
     ApplicationRefused: (event) => owed(event, 'refusal', event.data.person, { persons: [event.data.person] }),
     SunsetAnnounced: (event) => owed(event, 'sunset', event.data.protocol),
-    // With the last part of the list, so that everybody is told once.
+    // Wait for the last part of the list, so that everybody is notified only once.
     UndertakingsListed(event) {
       const { person, endedAt, delegations, next } = event.data;
       return next === undefined && delegations.some(({ to }) => to === person)

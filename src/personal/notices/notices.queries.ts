@@ -1,4 +1,4 @@
-// What is asked of notices: the own address and wishes, and which notices reached whom.
+// Queries on notices: a person's own address and settings, and which notices reached whom.
 import {
   BINDING_NOTICES,
   contactEvents,
@@ -21,11 +21,11 @@ export type ServiceRow = Read<T['service']['columns']>;
 
 export interface ContactShown {
   readonly state: (typeof CONTACT_STATES)[number];
-  /** In the clear; null where there is none. */
+  /** Decrypted. Null if there is none. */
   readonly address: string | null;
-  /** Why nothing is sent there any more, as the mail server said it. */
+  /** The mail server's reason, if sending to this address has stopped. */
   readonly cause: string | null;
-  /** An address that a code was sent to, and until when it can be confirmed. */
+  /** A new address that awaits confirmation, and the deadline. */
   readonly awaiting: { readonly address: string; readonly until: Instant } | null;
 }
 
@@ -55,15 +55,15 @@ export const CONTACT_PROPERTIES: Readonly<Record<keyof ContactShown, object>> = 
 export interface MyNotices extends ContactShown {
   readonly language: NoticeLanguage | null;
   readonly off: readonly OptionalNotice[];
-  /** What can be switched off. */
+  /** The notices that can be switched off. */
   readonly optional: readonly OptionalNotice[];
-  /** What cannot: the validity of something hangs on it. */
+  /** The notices that cannot be switched off, because a decision's validity depends on them. */
   readonly binding: readonly (typeof BINDING_NOTICES)[number][];
-  /** The newest that are on record by name. */
+  /** The latest notices recorded for this person. */
   readonly onRecord: readonly ServiceRow[];
 }
 
-/** The own contact, for its owner alone. */
+/** A person's decrypted contact details. Show them only to that person. */
 export function contactOf({ contact }: NoticesTables, secrets: Pick<Secrets, 'open'>, person: string): ContactShown {
   const row = contact.get(person);
   const clear = (sealed: string | null | undefined): string | null => (sealed ? (secrets.open(sealed) ?? null) : null);
@@ -88,7 +88,7 @@ export function noticesOf(tables: NoticesTables, secrets: Pick<Secrets, 'open'>,
   };
 }
 
-/** Whether the code for an address went only into a file, or has expired: then whoever gave it needs a new one. */
+/** Whether the person needs a new confirmation code, because theirs has expired or was only written to a file. */
 export function needsNewCode(
   log: Pick<LogReader, 'readStream'>,
   person: string,
@@ -107,10 +107,10 @@ export function needsNewCode(
   return wasFiled || awaiting.until <= now;
 }
 
-/** Whether letters go only to files, so that nobody is told of anything, and who asks is to know it. */
+/** Whether to warn a steward that emails are only written to files, and so reach nobody. */
 export const reachNobody = (means: Means, { roles }: Viewer): boolean => means === 'file' && roles.includes('steward');
 
-/** What came back: the letter's id names its kind and the address; whom it was for, and of which notice it was, is looked up. */
+/** Finds the recipient and the notice of a bounced email from its id. */
 export function returned(
   { contact, service }: NoticesTables,
   id: string,
@@ -118,7 +118,7 @@ export function returned(
   const { letter, kind, contact: to } = partsOfLetter(id);
   const person = contact.list({ where: { contact: to }, limit: 1 }).rows[0]?.key;
   if (person === undefined) return undefined;
-  // Only what is on record by name says of which notice it was.
+  // The notice can be identified only if it was recorded per person.
   const row = service
     .list({ where: { person }, order: 'newest', limit: 500 })
     .rows.find((one) => one.letter === letter);
@@ -131,7 +131,7 @@ export function returned(
   };
 }
 
-/** Newest first: served, failed, or both. */
+/** The notices recorded per person, newest first, optionally filtered by delivery status. */
 export const noticesOnRecord = (
   { service }: NoticesTables,
   { state, ...page }: { readonly state?: string; readonly after?: string; readonly limit?: number },

@@ -1,24 +1,24 @@
-// Notices as a view: where each person is written to, what is wanted, and which notices reached whom, or did not.
+// The view of each person's email address and notice settings, and of which notices reached whom.
 import type { ContactEvent, PersonErased } from '#community';
 import { instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import { isConfidential, type NoticeEvent } from './notice.ts';
 
-/** in-use: written to · refused: a mail server did not take a letter, so no more is sent there. */
+/** `refused` means that a mail server rejected an email, so nothing more is sent to the address. */
 export const CONTACT_STATES = ['none', 'in-use', 'refused'] as const;
 export const SERVICE_STATES = ['served', 'failed'] as const;
 
 const tables = {
-  /** By PersonId. Addresses are sealed. */
+  /** Keyed by person. Addresses are encrypted. */
   contact: temporal(
     {
       state: 'text',
       contact: 'text?',
       address: 'text?',
       confirmedAt: 'instant?',
-      /** What the mail server said. */
+      /** The mail server's reason for refusing. */
       cause: 'text?',
-      /** An address that is to be confirmed: its id, itself, and by when. */
+      /** A new address that awaits confirmation: its id, the address and the deadline. */
       awaiting: 'text?',
       awaitingAddress: 'text?',
       awaitingUntil: 'instant?',
@@ -27,7 +27,7 @@ const tables = {
     },
     [['state'], ['contact']],
   ),
-  /** Notices to one person that are on record by name: `<notice>/<person>`. */
+  /** The delivery status of notices that are recorded per person, keyed by `<notice>/<person>`. */
   service: temporal(
     {
       person: 'text',

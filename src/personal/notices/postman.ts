@@ -1,5 +1,5 @@
-// The postman: writes to people what they are owed to be told, and puts on record what became of it. It takes the place of the command executor for a runner
-// of obligations of its own, so that a slow mail server holds up no vote.
+// Sends pending notices by email and records the results. It replaces the command executor in an obligation runner of
+// its own, so that a slow mail server cannot delay a vote.
 import { hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { casesView } from '#history/cases';
@@ -31,26 +31,29 @@ export interface PostmanParts {
   readonly secrets: Pick<Secrets, 'open' | 'key'>;
   readonly mail: Mail;
   readonly clock: Clock;
-  /** Where links lead: a URL without a slash at the end. */
+  /** The base URL for links, without a trailing slash. */
   readonly site: { readonly url: string };
-  /** What became of a letter. */
+  /** Called with the outcome of each email. */
   readonly written?: (outcome: 'sent' | 'refused' | 'deferred' | 'unavailable') => void;
-  /** Id of this run, where other replicas send as well; absent: there are none. */
+  /** Id of this run of the service. Absent if there are no other replicas. */
   readonly replica?: string;
 }
 
-/** Addresses that are looked at together, and letters after which it is put on record how far things are: after a crash, no more of them go out twice. */
+/**
+ * Emails are sent `BATCH` at a time. Progress is recorded after `MAX_PER_ROUND` emails, which limits the duplicates
+ * after a crash.
+ */
 const BATCH = 50;
 const MOST = 250;
-/** … or when this long was spent, ms. */
+/** Progress is also recorded after this long. */
 const LONGEST = 30_000;
-/** What is put off is tried again after these; then it has failed. */
+/** The delays before each retry of a deferred email. After the last one, it counts as failed. */
 const WAITS: readonly Duration[] = [{ minutes: 5 }, { minutes: 30 }, { hours: 3 }, { hours: 12 }];
 const OUTAGE: Duration = { minutes: 1 };
 const HOLDING: Duration = { minutes: 3 };
 const RENEWED_BEFORE = 90_000;
 
-/** Kinds that nothing settles but having been told. */
+/** No other event discharges these kinds, so they must be recorded even when they have become obsolete. */
 const ENDLESS: readonly NoticeKind[] = [
   'result',
   'ruling',
@@ -70,13 +73,13 @@ type Written =
   | { readonly outcome: 'unavailable'; readonly error: MailUnavailable }
   | { readonly outcome: 'nowhere' };
 
-/** What one go has come to. */
+/** The results of one round of sending. */
 interface Round {
   sent: number;
   readonly served: RecordNotice['served'][number][];
   readonly failed: RecordNotice['failed'][number][];
   readonly deferred: string[];
-  /** What is left, from the first one who was not written to. */
+  /** The rest of the notice, starting with the first person not yet emailed. */
   left?: { readonly owed: NoticeOwed; readonly due?: Instant };
 }
 
@@ -93,17 +96,19 @@ export class Postman {
     this.parts = parts;
   }
 
-  /** What a process owes, as it says it. */
+  /** Passes the process's command body through unchanged. */
   readonly commandNamed = (_name: string, body: object): object => body;
 
-  /** Lets what is being written be put on record, and begins nothing more. */
+  /** Lets the current batch finish and be recorded, and starts no more. */
   stop(): void {
     this.stopping = true;
   }
 
   /**
-   * @returns where it is on record; 0 where nobody was to be written to: then it stays owed until it is pointless
-   * @throws MailUnavailable when nothing could be sent; Rejection
+   * @returns the log position of the record. It is 0 if there was nobody to email, and the obligation then stays open
+   * until the notice is obsolete.
+   * @throws MailUnavailable if nothing could be sent
+   * @throws Rejection
    */
   async execute({
     command,
@@ -118,7 +123,7 @@ export class Postman {
       ? await this.write(owed, about, tables)
       : { sent: 0, served: [], failed: [], deferred: [] };
     const isResumed = owed.after !== undefined || owed.tries !== undefined;
-    // A call that reaches nobody is on record as such.
+    // A summons is recorded even if it reaches nobody.
     const unaddressed = about && isCall(owed.kind) && !isResumed ? await unaddressedBy(about, tables) : undefined;
     if (isIdle(round) && !round.left && !isResumed && !unaddressed && (about || !ENDLESS.includes(owed.kind)))
       return { position: 0 };
@@ -208,7 +213,7 @@ export class Postman {
     else if (written.outcome === 'nowhere') {
       if (isByName(kind)) fail(row?.state === 'refused' ? 'AddressRefused' : 'NoAddress');
     } else if (tries < WAITS.length) round.deferred.push(person);
-    // Not the address's fault.
+    // The retries are used up. Keep the address, because it is not at fault.
     else fail(written.outcome === 'deferred' ? written.cause : 'Unavailable');
   }
 
@@ -253,7 +258,10 @@ export class Postman {
     }
   }
 
-  /** undefined where its key was destroyed. One that is missing or damaged must not keep the letters of all others. */
+  /**
+   * Undefined if the key was destroyed. A missing or damaged key is returned as an error, so that it does not block
+   * everybody else's email.
+   */
   private opened(sealed: string): string | undefined | MailUnavailable {
     try {
       return this.parts.secrets.open(sealed);
@@ -262,7 +270,7 @@ export class Postman {
     }
   }
 
-  /** What is still owed of a notice, as obligations of their own. */
+  /** The follow-up obligations: the unsent rest of the notice, and a retry of the deferred emails. */
   private rest(
     notice: string,
     { tries = 0, after: _after, ...owed }: NoticeOwed,
@@ -279,7 +287,7 @@ export class Postman {
     return after(instantOf(this.parts.clock.now()), time);
   }
 
-  /** Where there are other replicas: has the post for a while, or leaves it to who has it. @throws Rejection PostHeldElsewhere */
+  /** Takes or renews the lease on sending email, if there are other replicas. @throws Rejection PostHeldElsewhere */
   private async hold(): Promise<void> {
     const { replica, clock, executor } = this.parts;
     if (replica === undefined || this.heldUntil - clock.now() > RENEWED_BEFORE) return;
@@ -295,7 +303,10 @@ export class Postman {
 
 type ContactRow = NonNullable<ReturnType<Tables['notices']['contact']['get']>>;
 
-/** The sealed address to which a notice goes; undefined where it is not wanted, or there was none when it fell due. */
+/**
+ * The encrypted address to send a notice to. For an optional notice, undefined if it is turned off or the address was
+ * confirmed too late.
+ */
 function addressIn(
   { state, address, confirmedAt, off, awaiting, awaitingAddress }: ContactRow,
   { kind, since, facts }: NoticeOwed,
@@ -306,7 +317,7 @@ function addressIn(
   return confirmedAt <= since && !(off as readonly string[]).includes(kind as OptionalNotice) ? address : undefined;
 }
 
-/** How many it concerns who have no address in use. */
+/** Counts the recipients who have no working address. */
 async function unaddressedBy({ concerns = () => true }: Addressed, { community, notices }: Tables): Promise<number> {
   let [read, number] = [0, 0];
   for (const { key } of community.member.scan()) {
@@ -316,7 +327,7 @@ async function unaddressedBy({ concerns = () => true }: Addressed, { community, 
   return number;
 }
 
-/** Who is to be written to, some at a time, each with what is owed from there on. */
+/** Yields the recipients in batches, each with the pending notice that would resume from that batch. */
 function* batches(
   owed: NoticeOwed,
   { persons: named, concerns = () => true }: Addressed,

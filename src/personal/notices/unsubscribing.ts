@@ -1,4 +1,5 @@
-// Leaving off without a token: each letter that one can do without has an address that ends all of its kind (RFC 8058), for mail programs and for browsers.
+// Unsubscribing without signing in (RFC 8058). Every optional email has a link that turns off all optional notices,
+// from a mail app or a browser.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { NoticeLanguage } from '#community';
 import { partsOfLetter } from './notice.ts';
@@ -6,10 +7,12 @@ import { partsOfLetter } from './notice.ts';
 const macOf = (key: Uint8Array, letter: string): string =>
   createHmac('sha256', key).update(`unsubscribe ${letter}`).digest('base64url').slice(0, 22);
 
-/** What proves that somebody has got a letter. `key`: of the purpose `CONTACT_KEY`. */
+/**
+ * The token in an unsubscribe link, which proves that its holder got the email. `key` is the service's `CONTACT_KEY`.
+ */
 export const receiptOf = (key: Uint8Array, letter: string): string => `${letter}.${macOf(key, letter)}`;
 
-/** Id of the address that a receipt is of; undefined for one that is none. */
+/** The contact id in an unsubscribe token, or undefined if the token is not valid. */
 export function contactOfReceipt(key: Uint8Array, receipt: string): string | undefined {
   const { letter, contact } = partsOfLetter(receipt);
   const [given, own] = [Buffer.from(receipt), Buffer.from(receiptOf(key, letter))];
@@ -42,7 +45,7 @@ const SAID: Readonly<
   },
 };
 
-/** A page for browsers. Opening it changes nothing: links in letters are opened by machines, too. */
+/** Opening this page changes nothing, because software also follows the links in emails. */
 export function leavingPage(language: NoticeLanguage, isDone: boolean): string {
   const { title, ask, button, done } = SAID[language];
   const body = isDone ? `<p>${done}</p>` : `<p>${ask}</p>\n<form method="post"><button>${button}</button></form>`;

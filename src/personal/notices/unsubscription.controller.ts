@@ -1,4 +1,4 @@
-// The routes by which letters are ended without a token.
+// The routes for unsubscribing from notices without signing in.
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import {
   communityShown,
@@ -34,7 +34,7 @@ const PAGE = 'text/html; charset=utf-8';
 interface Reader {
   readonly person: string;
   readonly language: NoticeLanguage;
-  /** Chosen by the person; null: the community's holds. */
+  /** The language that the person chose, or null to use the community's. */
   readonly chosen: NoticeLanguage | null;
   readonly position: number;
 }
@@ -89,7 +89,7 @@ export class UnsubscriptionController {
       this.views.read(communityView, { waitFor: position }),
     ]);
     const contact = contactOfReceipt(this.secrets.key(CONTACT_KEY), receipt) ?? notFound('letter', 'of this address');
-    // An address that is not used any more speaks for nobody.
+    // The link stops working once its address has been replaced or removed.
     const row = tables.contact.list({ where: { contact }, limit: 1 }).rows[0] ?? notFound('letter', 'of this address');
     return {
       person: row.key,

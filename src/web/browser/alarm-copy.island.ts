@@ -1,4 +1,4 @@
-// For pages that lead to the alarm: once a member has seen one, labels open on their phone without a network.
+// Caches the alarm page from pages that link to it, so that alarm labels open offline on the member's phone.
 import { keepAlarm } from './alarm/copy.ts';
 
 void keepAlarm();

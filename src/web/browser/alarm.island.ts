@@ -1,17 +1,17 @@
-// The five buttons on a bad line: shows what to do at once, says that nobody has been told yet, and keeps trying.
+// Makes the alarm buttons work on a bad connection. Shows advice at once, warns that the alarm is not sent yet, and
+// retries.
 import { keepAlarm } from './alarm/copy.ts';
 import { deliver, drop, keep, unsentBy, type Delivery, type Unsent } from './alarm/unsent.ts';
 import { newKey } from './new-key.ts';
 
-/** ms between tries */
 const RETRY = 5_000;
-/** A request that takes longer than this is shown as not sent, ms. */
+/** An alarm whose request takes longer than this is shown as not sent. */
 const SLOW = 3_000;
 
 const all = (selector: string): HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 
 const reader = document.body.dataset['reader'] ?? '';
-/** From the address, because without a network every label opens the same copy. */
+/** The site id is read from the URL, because offline every label opens the same cached page. */
 const site = /^\/alarm\/([0-9a-f-]{36})$/.exec(location.pathname)?.[1];
 
 let unsent = unsentBy(reader);
@@ -39,7 +39,7 @@ function advise({ body }: Unsent): void {
   scrollTo(0, 0);
 }
 
-/** Sends all alarms side by side, so that one that hangs holds up no other. */
+/** Sends all alarms in parallel, so that one hanging request does not delay the others. */
 async function send(): Promise<void> {
   const sending = unsent;
   const slow = setTimeout(() => show('waiting'), SLOW);
@@ -48,7 +48,7 @@ async function send(): Promise<void> {
   const settled = sending.filter((_, index) => ['sent', 'refused'].includes(deliveries[index]?.state ?? ''));
   unsent = unsent.filter((alarm) => !settled.includes(alarm));
   const outcome = deliveries.find(({ state }) => state !== 'sent') ?? deliveries.at(-1);
-  // A later tap is still on its way, and has the last word.
+  // If a later alarm is still being sent, let its result decide what the page shows.
   if (!outcome || (outcome.state === 'sent' && unsent.length > 0)) return;
   show(outcome.state);
   if (outcome.state === 'sent') location.replace(outcome.page);
@@ -80,7 +80,7 @@ if (form) {
   form.addEventListener('submit', tapped);
   const [discard] = all('[data-discard]');
   discard?.addEventListener('click', () => {
-    // It appears where the buttons were, so a double tap could hit it.
+    // Ask first: the discard button appears where the alarm buttons were, so a double tap could hit it.
     if (!confirm(discard.dataset['discard'])) return;
     unsent.forEach(drop);
     location.reload();

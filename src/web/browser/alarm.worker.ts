@@ -1,4 +1,4 @@
-// Opens any alarm label without a network.
+// Service worker that opens the alarm page offline, for any label.
 import { serveCopy } from './serve-copy.ts';
 
 serveCopy('alarm');

@@ -1,7 +1,8 @@
-// While amounts are typed, shows what they come to. The service works that out, so the page and the decision cannot disagree.
+// Previews the outcome of a delivery while the amounts are typed. The server calculates the preview, so it always
+// matches the decision.
 const PAUSE_MS = 250;
 
-/** Our Content-Security-Policy lets no script turn text into HTML, so the browser loads the page as a document. */
+/** Loads a page as a document, because our Content-Security-Policy forbids scripts to parse text as HTML. */
 const pageAt = (url: string) =>
   new Promise<Document | null>((resolve) => {
     const request = new XMLHttpRequest();
@@ -22,7 +23,7 @@ function follow(form: HTMLFormElement): void {
     const asked = amounts();
     const page = await pageAt(`${form.action}?${asked}`);
     if (asked !== amounts()) return;
-    // Without an answer, it is better to show no figures than old ones.
+    // If the request failed, show no figures rather than stale ones.
     for (const part of parts) part.replaceChildren(...(page?.getElementById(part.id)?.childNodes ?? []));
   }
 

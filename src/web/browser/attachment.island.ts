@@ -1,6 +1,7 @@
-// Uploads a file as evidence as soon as it is chosen. Its form waits for the upload, and never leaves the file behind unasked.
+// Uploads an evidence file as soon as it is chosen. The form waits for the upload, and asks before submitting without
+// the file.
 interface Settings {
-  /** Where the file is posted. */
+  /** The upload URL. */
   readonly to: string;
   readonly limit: number;
   readonly types: Readonly<Record<string, string>>;
@@ -8,13 +9,13 @@ interface Settings {
   readonly words: Readonly<Record<'sending' | 'waiting' | 'added' | 'failed' | 'without' | 'tooLarge', string>>;
 }
 
-/** The ending comes first: some browsers know no type for HEIC, and Windows calls a CSV file an Excel workbook. */
+/** Prefers the file extension: some browsers have no MIME type for HEIC, and Windows reports CSV files as Excel. */
 function typeOf({ name, type }: File, types: Settings['types']): string {
   const known = Object.entries(types).find(([ending]) => name.toLowerCase().endsWith(`.${ending}`));
   return known?.[1] ?? (type || 'application/octet-stream');
 }
 
-/** Not `fetch`, which cannot report progress. */
+/** Uses XMLHttpRequest because `fetch` cannot report upload progress. */
 function upload(to: string, file: File, type: string, progress: HTMLProgressElement): XMLHttpRequest {
   const request = new XMLHttpRequest();
   request.open('POST', to);
@@ -35,7 +36,7 @@ function attend(place: HTMLElement, form: HTMLFormElement): void {
   const status = place.querySelector('p') as HTMLElement;
   const remove = place.querySelector('button') as HTMLButtonElement;
   let running: XMLHttpRequest | undefined;
-  /** The press of a button that waits for the upload. */
+  /** The submit event that is postponed until the upload finishes. */
   let held: SubmitEvent | undefined;
   let hasFailed = false;
 
@@ -73,7 +74,7 @@ function attend(place: HTMLElement, form: HTMLFormElement): void {
 
   field.addEventListener('change', () => {
     const file = field.files?.[0];
-    // Some browsers empty the field when the file dialog is cancelled. That removes nothing.
+    // Some browsers empty the field when the file dialog is cancelled. Keep the current attachment in that case.
     if (!file) return;
     if (file.size > limit) return clear(words.tooLarge);
     detach();
@@ -94,7 +95,7 @@ function attend(place: HTMLElement, form: HTMLFormElement): void {
     status.scrollIntoView({ block: 'center' });
   });
 
-  // After going back, a browser may have restored the hash.
+  // The browser may have restored the uploaded file's hash after the user pressed Back.
   if (hash.value !== '') show(words.added);
   place.hidden = false;
 }

@@ -1,11 +1,11 @@
-// Seals a ballot before it is sent: what was chosen never leaves the browser in the clear.
+// Seals a ballot before it is sent, so that the voter's choice never leaves the browser unencrypted.
 import { choiceIn } from '#governance/voting/pages/choice.ts';
 import { seal, type Sealing, type Whose } from './seal.ts';
 
 const form = document.querySelector<HTMLFormElement>('form[data-sealing]');
 const button = form?.querySelector<HTMLButtonElement>('button');
 
-/** Fields that say what was chosen, and none of which may be sent. */
+/** The fields that reveal the voter's choice. They must never be submitted. */
 const CHOSEN = 'input[name="choice"], input[name="method"], input[name="approved[]"], select[name^="rank."]';
 
 async function sealed(of: HTMLFormElement): Promise<string> {
@@ -32,7 +32,7 @@ async function sealed(of: HTMLFormElement): Promise<string> {
   );
 }
 
-/** The fields come back once the form is on its way: who returns to this page can vote anew. */
+/** Submits only the sealed choice, then re-enables the fields so that a voter who comes back can vote again. */
 function send(by: HTMLFormElement, choice: string): void {
   const chosen = by.querySelectorAll<HTMLInputElement>(CHOSEN);
   const hidden = Object.assign(document.createElement('input'), { type: 'hidden', name: 'choice', value: choice });
@@ -48,7 +48,7 @@ function sayCannot(isSaid: boolean): void {
   if (why) why.hidden = !isSaid;
 }
 
-// Browsers encrypt on HTTPS, and on the machine itself.
+// Web Crypto is only available over HTTPS and on localhost.
 if (form && button && 'subtle' in crypto) {
   button.disabled = false;
   form.addEventListener('submit', (event) => {

@@ -1,7 +1,7 @@
-// Links carry their code after the #, where no server on the way sees it: puts it into the form, whose reader then need not see it.
-// It stays in the address, so that a page that a phone has let go comes back whole.
+// Copies a link's secret code from the URL fragment, which servers never see, into the form and hides the field.
+// The code stays in the URL, so that the page still works after a phone unloads and restores the tab.
 const { hash, pathname } = location;
-// Who signs in elsewhere first comes back without the code. This tab keeps it meanwhile.
+// A user who leaves to sign in comes back without the fragment, so the code is kept in session storage.
 const kept = sessionStorage.getItem(pathname);
 if (hash === '' && kept !== null) history.replaceState(null, '', `#${kept}`);
 sessionStorage.removeItem(pathname);

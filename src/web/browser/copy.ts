@@ -1,4 +1,4 @@
-// Copies of the pages that open without a network. Each shows what one member may see, so it goes when they are no longer signed in.
+// Caches pages for offline use. A copy shows one member's data, so it is deleted when that member signs out.
 const PAGES = ['yard', 'alarm'] as const;
 export type OfflinePage = (typeof PAGES)[number];
 
@@ -10,7 +10,7 @@ export async function forgetCopiesExcept(reader: string | undefined): Promise<vo
   await Promise.all(others.map((name) => caches.delete(name)));
 }
 
-/** The page is replaced only once all that it loads is there. `scripts` are those that it loads without naming them. */
+/** Replaces the cached page only after all its assets are cached. `scripts` lists those it loads dynamically. */
 export async function keepCopy(
   page: OfflinePage,
   reader: string,

@@ -1,4 +1,4 @@
-// Counts an incident's countdown down. It starts from the time that the server said was left, since a phone's clock may be wrong.
+// Runs an incident's countdown. It starts from the server's remaining time, since a phone's clock may be wrong.
 const MINUTE = 60_000;
 
 const timer = document.querySelector<HTMLElement>('[role="timer"][data-left]');

@@ -1,4 +1,4 @@
-// Keeps what is typed into a story on this device until the service has saved it, and inserts a quote's marker.
+// Backs up a story draft on this device until the server has saved it. Also inserts quote markers into the text.
 interface Kept {
   readonly values: Record<string, string>;
   readonly isSent: boolean;
@@ -20,7 +20,7 @@ const keptAt = (key: string) => stored((storage) => JSON.parse(storage.getItem(k
 const forget = (key: string) => stored((storage) => storage.removeItem(key));
 
 function watch(form: HTMLFormElement): void {
-  // The version that was edited is kept too, so that restored text cannot overwrite a colleague's unseen change.
+  // Also store the version being edited, so that a restored draft cannot overwrite a colleague's later change.
   const fields = [...form.querySelectorAll<HTMLInputElement>('.f, [name="opened-over"]')];
   const keep = (isSent: boolean): void => {
     const kept: Kept = { values: Object.fromEntries(fields.map(({ name, value }) => [name, value])), isSent };
@@ -34,7 +34,7 @@ function watch(form: HTMLFormElement): void {
     ({ name, type, defaultValue }) => type !== 'hidden' && (values[name] ?? defaultValue) !== defaultValue,
   );
   const notice = form.querySelector<HTMLElement>('[data-restored]');
-  // A refused form has what was typed already.
+  // A rejected form already holds the typed text, so there is nothing to restore.
   if (document.getElementById('mend')) keep(false);
   else if (differs && notice) {
     for (const field of fields) field.value = values[field.name] ?? field.value;

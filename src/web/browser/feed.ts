@@ -1,9 +1,12 @@
-// How far the log is, as the service tells it.
+// Follows the event log's latest position through server-sent events.
 
-/** The wait before connecting anew doubles from the first to the longest, ms. */
+/** The reconnection delay in ms. It doubles after each failure, up to the maximum. */
 const [FIRST_WAIT, LONGEST_WAIT] = [1_000, 15_000];
 
-/** Every new connection starts with the present position, so nothing is missed in between. @returns what ends it */
+/**
+ * Each connection starts with the current position, so a reconnection misses nothing.
+ * @returns a function that closes the feed
+ */
 export function follow(tell: (head: number) => void): () => void {
   let wait = FIRST_WAIT;
   let feed: EventSource;
@@ -14,7 +17,7 @@ export function follow(tell: (head: number) => void): () => void {
       wait = FIRST_WAIT;
       tell(Number(lastEventId));
     };
-    // Browsers go on by themselves after a lost connection, but give up when a proxy answers for a service that restarts.
+    // Browsers reconnect by themselves, but give up when a proxy returns an error while the service restarts.
     feed.onerror = () => {
       if (feed.readyState !== EventSource.CLOSED) return;
       timer = setTimeout(open, wait);

@@ -1,4 +1,4 @@
-// The one feed of a browser, shared by its tabs: tells each how far the log is.
+// Shared worker that holds one feed connection per browser and sends the log's position to every tab.
 import { follow } from './feed.ts';
 
 interface Shared {

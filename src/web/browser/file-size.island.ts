@@ -1,4 +1,4 @@
-// A file that is too large is turned down when it is chosen, not after minutes of uploading.
+// Rejects an oversized file when it is chosen, rather than after minutes of uploading.
 for (const field of document.querySelectorAll<HTMLInputElement>('input[data-limit]'))
   field.addEventListener('change', () => {
     const { limit, tooLarge = '' } = field.dataset;

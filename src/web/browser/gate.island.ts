@@ -18,7 +18,7 @@ function offerScan(button: HTMLButtonElement, note: HTMLElement, field: HTMLInpu
     field.form?.requestSubmit();
   }
   async function scan(): Promise<void> {
-    // The last label's answer must not be taken for this one's.
+    // Remove the previous label's result, so that nobody mistakes it for the new one.
     document.getElementById('answer')?.remove();
     button.hidden = true;
     note.before(video);

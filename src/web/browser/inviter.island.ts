@@ -1,4 +1,4 @@
-// Who invites: told to who has the code of the invitation, and to nobody else.
+// Shows who sent an invitation. The server reveals the name only to someone who has the invitation's code.
 const code = location.hash.slice(1);
 const [unnamed, named, name] = ['[data-unnamed]', '[data-named]', '[data-inviter]'].map((one) =>
   document.querySelector<HTMLElement>(one),

@@ -1,10 +1,9 @@
-// Asks every ten seconds whether a live page has changed, and holds no connection. What is new waits for a tap.
+// Polls a live page for changes every ten seconds, without holding a connection. New lines load when the reader taps.
 interface Report {
   readonly edition: string;
   readonly lines: { readonly rows: readonly { readonly key: string }[]; readonly next?: string };
 }
 
-/** In ms. */
 const PAUSE = 10_000;
 
 const page = document.querySelector<HTMLElement>('.live[data-edition]');
@@ -14,13 +13,13 @@ const shown = [...document.querySelectorAll('.live-lines > li')];
 const status = document.createElement('div');
 const button = document.createElement('button');
 let newLines = 0;
-/** The ETag of the last answer, so that the same one is not sent again. */
+/** The ETag of the last response, so that the server need not resend unchanged data. */
 let known: string | null = null;
 
 function compare({ edition, lines }: Report): void {
   const keys = lines.rows.map(({ key }) => key);
   const isListed = ({ id }: Element): boolean => keys.includes(id);
-  // Below the last line that both have, lines may only have moved on to the page of older ones.
+  // Lines below the last one still listed may just have moved to the next page, so do not mark them as gone.
   const compared = lines.next === undefined ? shown : shown.slice(0, shown.findLastIndex(isListed) + 1);
   for (const line of compared) line.classList.toggle('gone', !isListed(line));
   if (edition === page?.dataset['edition']) return button.remove();
@@ -31,7 +30,7 @@ function compare({ edition, lines }: Report): void {
   if (!button.isConnected) status.append(button);
 }
 
-/** Without a cookie, members too get the copy that everybody shares. */
+/** Sends no cookie, so that members also get the shared, cached response. */
 async function ask(): Promise<void> {
   if (document.hidden) return;
   const headers = { accept: 'application/json', ...(known !== null && { 'if-none-match': known }) };
@@ -42,7 +41,7 @@ async function ask(): Promise<void> {
     compare((await response.json()) as Report);
     known = response.headers.get('etag');
   } catch {
-    // Reception comes and goes in a crowd. The next turn tries again.
+    // Reception is patchy in a crowd. The next poll tries again.
   }
 }
 

@@ -1,4 +1,5 @@
-// Keeps a page up with the log. What is new waits for a tap, since nothing may move under a finger; the wall changes by itself.
+// Offers a reload button when new events arrive, so that nothing moves while the user taps. The wall display reloads
+// itself.
 import { deliver, unsentBy } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { follow } from './feed.ts';
@@ -7,19 +8,19 @@ import { workerAddress } from './worker-address.ts';
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
 const isWall = root.classList.contains('wall');
-/** Where nothing is typed and somebody waits for others, as on the wall, the page changes by itself. */
+/** True on pages where nobody types and the reader is waiting for others, such as the wall display. */
 const turns = isWall || document.querySelector('[data-live="page"]') !== null;
 const isPast = root.classList.contains('then');
 const entry = document.querySelector<HTMLElement>('[data-live="entry"]');
 const number = new Intl.NumberFormat({ de: 'de-DE', pt: 'pt-PT' }[root.lang] ?? 'en-GB');
-/** Entries come in crowds: so long is waited for the next, ms. */
+/** Events arrive in bursts, so wait this long for the next one before updating the page. */
 const CALM = 400;
-/** So old the wall becomes at most, ms. */
+/** The wall display reloads at least this often. */
 const FRESH = 300_000;
 
 let head = shown;
 let button: HTMLButtonElement | undefined;
-/** Whoever is writing loses nothing: the page is loaded anew only when they have sent it. */
+/** Once the user starts typing, no reload is offered, so that their text is not lost. */
 let isWriting = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -46,7 +47,10 @@ function arrived(position: number): void {
   timer = setTimeout(tell, CALM);
 }
 
-/** Browsers open six connections to a service at most: with a feed for each tab, the seventh page would not load. Phones that cannot share one keep it while the page is seen. */
+/**
+ * Tabs share one feed: browsers allow six connections per host, so a feed per tab would block the seventh tab. Without
+ * SharedWorker, a tab connects only while it is visible.
+ */
 function listen(): void {
   if ('SharedWorker' in window) {
     const { port } = new SharedWorker(workerAddress('feed'));
@@ -67,18 +71,19 @@ document.addEventListener('input', () => {
   button?.remove();
 });
 
-// What was refused is read out, and mended from there.
+// Focus the error summary, so that screen readers announce it and the user can start correcting from there.
 document.getElementById('mend')?.focus();
 
-// An error page may not know who is signed in, and then names no reader.
+// An error page may not know who is signed in. It then has no `reader`, and the offline copies are kept.
 if ('reader' in body.dataset) void forgetCopiesExcept(body.dataset['reader']);
 
-// An alarm whose page was closed before the network came back.
+// Send any alarms whose page was closed before the network came back.
 for (const alarm of unsentBy(body.dataset['reader'])) void deliver(alarm);
 
 if (!isPast && shown > 0) listen();
 
-// The wall's clocks go on while nothing happens. A service that does not answer is left alone: the browser's own page of an error would stay for good.
+// Reload the wall display regularly to keep its clocks current. Check first that the service responds, or the browser's
+// error page would stay on screen for good.
 if (isWall)
   setInterval(
     () =>

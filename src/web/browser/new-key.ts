@@ -1,3 +1,3 @@
-// An idempotency key. Not `randomUUID`, which plain HTTP does not have.
+// Generates an idempotency key. `randomUUID` is not available over plain HTTP.
 export const newKey = (): string =>
   [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(36)).join('-');

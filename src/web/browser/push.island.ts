@@ -1,7 +1,7 @@
 // Switches alerts on for this device: asks for permission, subscribes, and sends the subscription with the form.
 import { workerAddress } from './worker-address.ts';
 
-/** Assets are served under any version. A fixed one keeps the worker, and its subscription, across upgrades. */
+/** Assets are served under any version segment. A fixed one keeps the worker and its subscription across upgrades. */
 const SCOPE = new URL('/assets/push/', location.href).href;
 
 type State = 'on' | 'off' | 'blocked' | 'failed' | 'unsupported';
@@ -11,7 +11,7 @@ function show(section: HTMLElement, state: State): void {
     part.hidden = !part.dataset['when']?.split(' ').includes(state);
 }
 
-/** `serviceWorker.ready` would wait for a worker that controls this page. */
+/** Avoids `serviceWorker.ready`, which would wait for a worker that controls this page. */
 async function activeRegistration(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register(workerAddress('push', SCOPE), { scope: SCOPE });
   const worker = registration.installing ?? registration.waiting;
@@ -39,14 +39,14 @@ async function switchOn(section: HTMLElement, form: HTMLFormElement): Promise<vo
   form.submit();
 }
 
-/** The service may think that alerts are on, although the browser has ended them. */
+/** Asks the browser too, because it may have ended a subscription that the server still considers active. */
 async function stateOf(section: HTMLElement): Promise<State> {
   if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window)) return 'unsupported';
   if (Notification.permission === 'denied') return 'blocked';
   if (section.dataset['state'] !== 'on') return 'off';
   const registration = await navigator.serviceWorker.getRegistration(SCOPE);
   if (!(await registration?.pushManager.getSubscription())) return 'off';
-  // No page loads this worker, so nothing else would look for a newer one. Offline, the old one stays.
+  // Check for a newer worker here, since no page load triggers that check. Offline, the old worker stays.
   void registration?.update().catch(() => undefined);
   return 'on';
 }

@@ -1,10 +1,10 @@
-// Reads QR codes from a camera. It is a script of its own, so that the yard opens without waiting for it.
+// Reads QR codes from a camera. It is a separate script, so that the yard app opens without waiting for it.
 import { decodeQR } from 'qr/decode.js';
 
 const canvas = document.createElement('canvas');
 const context = canvas.getContext('2d', { willReadFrequently: true });
 
-/** Looks only at the square in the middle, which is what the screen shows. */
+/** Scans only the central square of the frame, which is the part shown on screen. */
 export function codeIn(video: HTMLVideoElement): string | undefined {
   const { videoWidth: width, videoHeight: height } = video;
   const side = Math.min(width, height);

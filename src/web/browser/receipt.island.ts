@@ -1,9 +1,9 @@
-// A saved receipt is read into the form's field, as if it had been pasted there.
+// Loads a saved receipt file into the form's text field, as if it had been pasted there.
 const place = document.querySelector<HTMLElement>('[data-receipt]');
 const file = place?.querySelector('input');
 const field = document.querySelector<HTMLTextAreaElement>('textarea[name=receipt]');
 
-/** More than any receipt has. */
+/** A read limit that is larger than any real receipt. */
 const LONGEST = 10_000;
 
 if (place && file && field) {

@@ -1,4 +1,5 @@
-// Encrypts a ballot in the voter's browser, in the format given in docs/api.md. The key is forgotten at once: not even the voter can show what it says.
+// Encrypts a ballot in the browser, in the format of the API documentation. The key is discarded at once, so not even
+// the voter can prove how they voted.
 import { Aes256Gcm, CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
 
 export interface Sealing {
@@ -48,7 +49,7 @@ async function derived(contentKey: Bytes, purpose: string, bytes: number): Promi
   );
 }
 
-/** The product in GF(2⁸), in steps that do not depend on the factors. */
+/** Multiplies in GF(2⁸), in constant time. */
 function times(a: number, b: number): number {
   let product = 0;
   for (let bit = 0, factor = a; bit < 8; bit += 1) {
@@ -58,7 +59,7 @@ function times(a: number, b: number): number {
   return product;
 }
 
-/** Shamir's shares of the key, one for each trustee. */
+/** Splits the key with Shamir's secret sharing, one share for each trustee. */
 async function sharesOf(contentKey: Bytes, { threshold, trustees }: Sealing): Promise<Bytes[]> {
   if (threshold === 1) return trustees.map(() => contentKey);
   const coefficients = await derived(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
@@ -74,7 +75,7 @@ async function sharesOf(contentKey: Bytes, { threshold, trustees }: Sealing): Pr
   });
 }
 
-/** Everything in a ballot follows from its content key. */
+/** Deterministic: all the randomness in a sealed ballot is derived from its content key. */
 export async function sealWith(
   contentKey: Bytes,
   sealing: Sealing,
@@ -105,7 +106,10 @@ export async function sealWith(
 
 const ATTEMPTS = 8;
 
-/** WebKit fails now and then. Each attempt has a new content key, since the failure may be down to a key derived from it. */
+/**
+ * Retries because WebKit's crypto fails now and then. Each attempt uses a new content key, in case a derived key caused
+ * the failure.
+ */
 export async function seal(sealing: Sealing, whose: Whose, choice: string): Promise<string> {
   for (let attempt = 1; ; attempt += 1) {
     try {

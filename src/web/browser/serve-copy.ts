@@ -1,4 +1,4 @@
-// What a service worker does: it opens a page without a network, from the copy that the page keeps. It stores and sends nothing itself.
+// Service worker logic that serves a cached page when offline. It only reads the cache; the page itself fills it.
 import type { OfflinePage } from './copy.ts';
 
 interface FetchEvent extends Event {
@@ -8,7 +8,7 @@ interface FetchEvent extends Event {
 
 declare const self: { addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void };
 
-/** A weak signal is worse than none: after this long the copy is shown, ms. */
+/** Show the cached page after this long, because a weak signal can stall a request instead of failing it. */
 const PATIENCE = 4_000;
 
 const kept = (path: string) => caches.match(path, { ignoreVary: true });

@@ -1,8 +1,8 @@
-// A trustee's private key is made here and saved as a file, the same as `biolithic trustee bring` writes.
-// It leaves the browser only when it is released, and only if it is the key for this vote.
+// Generates a trustee's private key and saves it in the same file format as `biolithic trustee bring`.
+// The key leaves the browser only when the trustee releases it, and only if it is the key for this vote.
 import { bytesOf, textOf } from './seal.ts';
 
-/** What PKCS #8 puts before the 32 bytes of an X25519 key (RFC 8410). */
+/** The PKCS #8 prefix for a 32-byte X25519 key (RFC 8410). */
 const PKCS8 = [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x6e, 0x04, 0x22, 0x04, 0x20];
 const KEY = /^[\w-]{43}$/;
 
@@ -23,7 +23,7 @@ async function offerKey(form: HTMLFormElement): Promise<void> {
   const save = part<HTMLAnchorElement>(form, 'a[download]');
   save.href = URL.createObjectURL(new Blob([`${privateKey}\n`], { type: 'application/octet-stream' }));
   save.download = `${key}.key`;
-  // Nobody may come to rely on a key that was never saved.
+  // Enable the form only after the download, so that no vote relies on a key that was never saved.
   save.addEventListener('click', () => {
     part(form, '[name="key"]').value = key;
     for (const control of form.querySelectorAll<HTMLInputElement>(':disabled')) control.disabled = false;
@@ -41,7 +41,7 @@ async function release(form: HTMLFormElement): Promise<void> {
 }
 
 async function start(form: HTMLFormElement): Promise<void> {
-  // Without HTTPS, or in an older browser, the page goes on saying what is needed.
+  // Without HTTPS, or in an older browser, leave the notice about browser requirements in place.
   if (!(await publicKeyOf(newPrivateKey()).then(Boolean, () => false))) return;
   if ('makeKey' in form.dataset) await offerKey(form);
   else

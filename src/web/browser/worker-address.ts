@@ -1,15 +1,15 @@
-// The pages' security policy lets workers start only from addresses that one named policy vouches for.
+// Builds worker URLs. Our Content-Security-Policy requires them to come from one named Trusted Types policy.
 interface Policy {
   createScriptURL(url: string): string;
 }
 
 const shared = window as {
   readonly trustedTypes?: { createPolicy(name: string, rules: Policy): Policy };
-  /** The policy cannot be created twice, and each of a page's scripts has its own copy of this file. */
+  /** Kept on `window`: the policy can be created only once, and each script bundles its own copy of this file. */
   workerPolicy?: Policy | undefined;
 };
 
-/** @param from the address of a file in the same directory; by default, among this build's assets */
+/** @param from the URL that the worker's file name is resolved against; defaults to this script's URL */
 export function workerAddress(name: string, from: string = import.meta.url): string {
   shared.workerPolicy ??= shared.trustedTypes?.createPolicy('biolithic', { createScriptURL: (url) => url });
   const address = new URL(`${name}.worker.js`, from).href;

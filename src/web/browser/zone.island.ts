@@ -1,4 +1,4 @@
-// Founders are where their browser is: its time zone is filled in, and said where the rest is folded away.
+// Fills the founding form with the browser's time zone, and shows its city next to the collapsed settings.
 const field = document.querySelector<HTMLSelectElement>('select[name="timeZone"]');
 const said = document.querySelector<HTMLElement>('[data-place]');
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

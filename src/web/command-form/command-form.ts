@@ -28,7 +28,7 @@ type PathParams<P> = P extends `${string}:${infer Name}/${infer Rest}`
     ? Name
     : never;
 
-/** A choice needs a label for each of its options. */
+/** The texts that a field needs. An enum also needs a label for each option. */
 type TextFor<V> = [V] extends [readonly (infer Item)[]]
   ? TextFor<Item>
   : [V] extends [string]
@@ -37,34 +37,37 @@ type TextFor<V> = [V] extends [readonly (infer Item)[]]
       : FieldText & { readonly options: Record<V, string> }
     : FieldText;
 
-/** Lists what a field offers by name, as `membersNamed` does. */
+/** Lists a field's options with their names. `searchMembers` is an example. */
 type Picker<S> = (visit: Visit, search: string | undefined, subject: S) => readonly Named[] | Promise<readonly Named[]>;
 
 interface FormSpec<C, P extends string, S, H> {
-  /** Its parameters become properties of the command. */
+  /** The route. Its parameters become properties of the command. */
   readonly path: P;
   readonly section: NonNullable<Shown['section']>;
   /** Throws a rejection if the reader may not see the subject. */
   readonly subject: (visit: Visit) => S | Promise<S>;
   /** Properties that the page supplies, such as the `textRevision` that the reader saw. */
   readonly hidden?: (subject: S, visit: Visit) => H;
-  /** Every other property needs a label here, or the form does not compile. */
+  /** The form's texts. Every property that is not hidden or in the path needs a label, or the form does not compile. */
   readonly text: (
     words: Words,
   ) => FormText<{ readonly [K in Exclude<keyof C, PathParams<P> | keyof H>]: TextFor<NonNullable<C[K]>> }>;
-  /** For ids, and for choices that depend on the subject. */
+  /** Option lists for id fields, and for choices that depend on the subject. */
   readonly pickers?: { readonly [K in keyof C]?: Picker<S> };
-  /** For lists of objects, made with `rowsOf`. */
+  /** Field kinds for properties that are lists of objects. Create them with `objectListKind`. */
   readonly lists?: { readonly [K in keyof C]?: Kind };
   readonly initial?: (subject: S, visit: Visit) => Partial<C>;
-  /** Instead of `initial`, where the form edits these values. It then notices if somebody else changes them meanwhile. */
+  /** Use instead of `initial` if the form edits existing values. The form then detects concurrent changes. */
   readonly saved?: (subject: S) => Partial<C>;
   /**
    * Valid values for a dry run. If the decider refuses even these, the page says why instead of showing the form.
    * A form without fields needs none.
    */
   readonly sample?: (subject: S, visit: Visit) => Omit<C, PathParams<P> | keyof H>;
-  /** Builds the command, where the form's class only describes the fields: for nested or derived properties. */
+  /**
+   * Builds the command to send, if it has nested or derived properties. The form's class then only describes the
+   * fields.
+   */
   readonly sends?: (filled: C, subject: S) => object;
   /** Where to go afterwards. By default, back to the subject. */
   readonly next?: (command: C, done: Acknowledgement) => string;
@@ -78,7 +81,7 @@ async function pick<S>(pickers: object, visit: Visit, subject: S): Promise<Recor
 }
 
 /**
- * Returns a controller for a feature's `routes`. It bypasses the API's controller, so use it only where that one is
+ * Creates a controller for a feature's `routes`. It bypasses the API controller, so use it only if the API route is
  * `@ForLinkedPersons()` and does nothing but run the command.
  */
 export function commandForm<
@@ -107,7 +110,7 @@ export function commandForm<
       if (visit.isPast) return new SeeOther(visit.to(subject.href));
       const hidden = spec.hidden?.(subject, visit) ?? {};
       const sample = fields.length === 0 ? {} : spec.sample?.(subject, visit);
-      // A refused form always comes back, so that nothing typed is lost.
+      // Skip the dry run for a rejected form. It must be shown again, so that the user's input is not lost.
       const tried = sample && !visit.refused && Object.assign(new command(), sample, hidden, visit.params);
       const obstacle = tried ? await this.commands.refusalOf(sends(tried, subject), person) : undefined;
       const text = spec.text(visit.words) as FormText;
@@ -134,7 +137,7 @@ export function commandForm<
     ): Promise<SeeOther> {
       const subject = await spec.subject(visit);
       const typed = new Map(typedIn(request));
-      // A search is no mistake, but the form comes back in the same way: with everything that was typed.
+      // A search is not an error, but rejecting it shows the form again with all of the user's input.
       if (typed.has(FIND)) throw edgeRejections.MalformedRequest({ problems: [] });
       const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
       const filled = (await validation.transform(body, { type: 'custom' })) as C;

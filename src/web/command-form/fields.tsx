@@ -1,4 +1,4 @@
-// The kinds of field that a command's properties can become: how each is shown, and how it is read back.
+// The kinds of form field that a command's properties map to, and how each is rendered and parsed.
 import type { VNode } from 'preact';
 import { ApiSchemas, type JsonSchema } from '#http';
 import { instantOf, UNITS, type Quantity } from '#kernel';
@@ -29,9 +29,9 @@ export interface InputProps {
 
 export interface Kind {
   readonly Input: (props: InputProps) => VNode;
-  /** Text that cannot be read is passed on as it is, so that the command's validation reports it. */
+  /** Passes unparsable text on unchanged, so that the command's validation reports it. */
   readonly read: (typed: Typed, name: string, visit: Visit) => unknown;
-  /** How a saved value reads, where that is not the value itself. */
+  /** Formats a saved value for display. Omit it if the raw value will do. */
   readonly inWords?: (value: unknown, visit: Visit) => string;
 }
 
@@ -46,7 +46,7 @@ const MOST_RADIOS = 8;
 /** The pattern of `@IsText`. */
 const NOT_BLANK = String.raw`\S`;
 
-/** An empty field is one that was left out. */
+/** Wraps a parser so that a blank field is read as undefined. */
 const fromText =
   (parse: (text: string, visit: Visit) => unknown): Kind['read'] =>
   (typed, name, visit) => {
@@ -107,7 +107,7 @@ const quantity: Kind = {
   },
 };
 
-/** The name of the button that narrows a list. Its value is the field's name. */
+/** The name of the Search button under a list of options. Its value is the field's name. */
 export const FIND = 'find';
 
 export const isSearching = ({ refused }: Visit): boolean => refused?.typed.has(FIND) ?? false;
@@ -115,11 +115,11 @@ export const isSearching = ({ refused }: Visit): boolean => refused?.typed.has(F
 export const searchedFor = ({ refused }: Visit, name: string): string | undefined =>
   refused?.typed.get(`${name}-search`)?.trim() || undefined;
 
-/** The list was cut off, as it is in a large town, or narrowed by a search. */
+/** Whether a list of options is incomplete: cut off at the size limit, or filtered by a search. */
 export const isPartial = (visit: Visit, name: string, options: readonly Named[]): boolean =>
   options.length >= MOST_LISTED || searchedFor(visit, name) !== undefined;
 
-/** A partial list must not drop the people who are chosen already. */
+/** Adds already selected people back to a partial list of options. */
 function withChosen({ field, options }: InputProps, chosen: readonly string[]): readonly Named[] {
   const missing = isPartial(field.visit, field.name, options)
     ? chosen.filter((id) => !options.some((one) => one.id === id))
@@ -201,7 +201,7 @@ function kindOf(schema: JsonSchema, hasPicker: boolean): Kind | undefined {
   return schema.type === 'string' && isFreeText ? text : undefined;
 }
 
-/** @throws Error at startup, for a property that no kind of field fits */
+/** @throws Error at startup if a property matches no field kind */
 export function fieldsOf(
   command: new () => object,
   names: readonly string[],
@@ -218,7 +218,7 @@ export function fieldsOf(
   });
 }
 
-/** The command's properties, from what was typed. Optional ones that were left empty are absent. */
+/** Parses the form's input into the command's properties, omitting optional fields that were left empty. */
 export function readFields(fields: readonly FormField[], typed: Typed, visit: Visit): Record<string, unknown> {
   const entries = fields.flatMap(({ name, read, required }) => {
     const value = read(typed, name, visit);

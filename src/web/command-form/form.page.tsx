@@ -9,7 +9,7 @@ import type { Visit } from '../visit.ts';
 import { isPartial, isSearching, type FieldText, type FormField } from './fields.tsx';
 import { rowLabels } from './rows.tsx';
 
-/** What a form is about. */
+/** The thing that a form acts on, such as a proposal or a lot. */
 export interface Subject {
   readonly title: string;
   readonly href: string;
@@ -21,7 +21,7 @@ export interface FormText<Fields = Readonly<Record<string, FieldText>>> {
   readonly title: string;
   /** Fields appear in this order. */
   readonly fields: Fields;
-  /** What pressing the button does. */
+  /** A sentence that tells the user what submitting the form will do. */
   readonly consequence: string;
   readonly submit: string;
 }
@@ -32,7 +32,7 @@ interface Props {
   readonly text: FormText;
   readonly fields: readonly FormField[];
   readonly initial: Readonly<Record<string, unknown>>;
-  /** What is saved, if the form edits them. */
+  /** The currently saved values, if the form edits existing data. */
   readonly saved?: Readonly<Record<string, unknown>> | undefined;
   readonly hidden: Readonly<Record<string, unknown>>;
   readonly picked: Readonly<Record<string, readonly Named[]>>;
@@ -48,12 +48,12 @@ function Fields({ visit, text, fields, initial, hidden, picked }: Props) {
     <>
       {Object.entries(hidden).map(([property, value]) => {
         const name = `${HIDDEN}.${property}:${typeof value}`;
-        // A refused form keeps its old revision: pressing again must not approve a text that nobody has read.
+        // A rejected form keeps its old revision, so that resubmitting cannot approve a text the user has not read.
         return <input type="hidden" name={name} value={visit.refused?.typed.get(name) ?? String(value ?? '')} />;
       })}
       {fields.map(({ Input, name, schema, required }) => {
         const { label, hint, options = {}, columns } = text.fields[name] as FieldText;
-        // Such as the materials of a community whose catalogue is still empty.
+        // Skip an optional field with no options, such as materials while the catalogue is still empty.
         if (!required && picked[name]?.length === 0 && !isPartial(visit, name, [])) return null;
         const isOptional = !required && schema.type !== 'boolean';
         return (
@@ -105,7 +105,7 @@ export function FormPage(props: Props) {
         <p class="big">{refusalText(visit, obstacle)}</p>
       ) : (
         <PostForm action={visit.path}>
-          {/* Enter presses a form's first button, which must not be a list's Search. */}
+          {/* Enter presses a form's first button. This hidden one stops it from pressing a list's Search button. */}
           {Object.entries(props.picked).some(([name, options]) => isPartial(visit, name, options)) && (
             <button class="unseen" tabindex={-1} aria-hidden="true" />
           )}

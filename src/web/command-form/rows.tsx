@@ -1,4 +1,4 @@
-// A list of objects in a derived form: one group of fields for each. Style alone reveals an empty row after the last.
+// A form field for a list of objects, with one group of inputs per row. CSS alone reveals the next empty row.
 import { Checkbox, FieldGroup } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
 import { fieldsOf, type FieldText, type FormField, type InputProps, type Kind, type Typed } from './fields.tsx';
@@ -10,7 +10,7 @@ const SPARE = 20;
 
 const isChoice = ({ schema }: FormField): boolean => schema.enum !== undefined;
 
-/** The indexes of the rows that are filled in and not dropped. A choice does not count, because one is always ticked. */
+/** The indexes of rows that are filled in and not removed. Choice fields are ignored: they always have a value. */
 function filledIn(typed: Typed, name: string, columns: readonly FormField[]): string[] {
   const indexes = [...typed].flatMap(([key, text]) => {
     const [list, index = '', column] = key.split('.');
@@ -20,7 +20,7 @@ function filledIn(typed: Typed, name: string, columns: readonly FormField[]): st
   return [...new Set(indexes)].filter((index) => !typed.has(`${name}.${index}.drop`));
 }
 
-/** The command has no empty rows. So a refused form drops them too, and each problem stays with its field. */
+/** Drops empty rows from a rejected form, as the command did, so that each error appears at the right field. */
 function withoutGaps(visit: Visit, name: string, filled: readonly string[]): Visit {
   if (!visit.refused) return visit;
   const typed = [...visit.refused.typed].flatMap(([key, text]): [string, string][] => {
@@ -30,7 +30,7 @@ function withoutGaps(visit: Visit, name: string, filled: readonly string[]): Vis
   return Object.create(visit, { refused: { value: { ...visit.refused, typed: new Map(typed) } } }) as Visit;
 }
 
-/** Labels for the problems that a refusal finds in the rows. */
+/** Labels for the validation errors in a list's rows, each with its row number. */
 export function rowLabels({ refused }: Visit, name: string, columns: FieldText['columns'] = {}): string[][] {
   const problems = (refused?.rejection.details['problems'] ?? []) as readonly { readonly property: string }[];
   return problems.flatMap(({ property }) => {
@@ -49,7 +49,7 @@ interface RowProps {
 }
 
 function Cells({ visit, prefix, fields, texts, values }: RowProps) {
-  // The stylesheet tells an empty row by this field's placeholder.
+  // The stylesheet detects an empty row by this field's placeholder.
   const lead = fields.find((one) => !isChoice(one));
   return fields.map((column) => {
     const { Input, name, schema, required } = column;
@@ -68,8 +68,9 @@ function Cells({ visit, prefix, fields, texts, values }: RowProps) {
 }
 
 /**
+ * Creates the field kind for a list of objects.
  * @param names the properties that people fill in; their labels are the field's `columns`
- * @param key a numeric property that identifies a saved row, and is sent back unseen
+ * @param key a numeric property that identifies a saved row, sent back in a hidden field
  */
 export function rowsOf<R extends object>(
   row: new () => R,

@@ -1,8 +1,8 @@
-// The bar above every page of the example: who one can be.
+// The bar above every page of the example community, where a visitor picks a person to sign in as.
 import type { ExamplePart } from '#http';
 import type { Visit } from '../visit.ts';
 
-/** Nobody in particular. */
+/** The choice for browsing without signing in. */
 export const VISITOR = 'visitor';
 
 export function CastBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {

@@ -1,4 +1,4 @@
-// The example's bar: a visitor can sign in as each of its people, and skip ahead in time.
+// Routes for the example community's bar: sign in as one of its people, or skip ahead in time.
 import { randomUUID } from 'node:crypto';
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
@@ -23,7 +23,7 @@ export class ExamplePages {
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
   ) {}
 
-  /** Whoever can reach the example may be anybody in it: it listens on loopback only. */
+  /** Signs in as any person without credentials. This is safe because the example listens on loopback only. */
   @Form('', 'be')
   @Public()
   async be(@Req() request: FastifyRequest): Promise<SeeOther> {
@@ -36,7 +36,9 @@ export class ExamplePages {
     return new SeeOther('/', this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
   }
 
-  /** On a proposal's page, its own deadline comes first. Leads to whatever ran out, to show what came of it. */
+  /**
+   * Advances the clock to the next deadline, preferring that of the proposal being viewed. Redirects to the outcome.
+   */
   @Form('skip', 'skip')
   @Public()
   async skip(@Visiting() visit: Visit, @Body('about') about: unknown): Promise<SeeOther> {

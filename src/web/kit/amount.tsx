@@ -1,22 +1,22 @@
-// Amounts in forms: the field, what was typed into it, and exact figures where a rounded one would hide a difference.
+// Renders and parses amount fields, and formats amounts exactly where rounding would hide a difference.
 import { edgeRejections } from '#http';
 import { quantity, type Quantity, type Unit } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { Field } from './form.tsx';
 import { plainAmount } from './typed-amount.ts';
 
-/** More significant digits than any scale has. */
+/** More significant digits than any weighing scale shows. */
 const ALL_DIGITS = 15;
 
 export const exactNumber = ({ say }: Visit, amount: string): string => say.decimal(amount, ALL_DIGITS);
 
-/** `10,200.5 kg`. */
+/** Formats a quantity without rounding, such as `10,200.5 kg`. */
 export const exactAmount = (visit: Visit, { amount, unit }: Quantity): string =>
   visit.words.units[unit](exactNumber(visit, amount), amount !== '1');
 
 export const unitName = ({ words }: Visit, unit: Unit): string => words.units[unit]('', true).trim();
 
-/** @throws Rejection MalformedRequest, which marks the field when the form comes back */
+/** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
 export function typedQuantity(visit: Visit, property: string, typed: string, unit: Unit): Quantity {
   const amount = plainAmount(typed, visit.say.language);
   if (amount !== undefined) return quantity(amount, unit);
@@ -25,7 +25,7 @@ export function typedQuantity(visit: Visit, property: string, typed: string, uni
   });
 }
 
-/** `value`: plain decimal text. */
+/** `value` is an unformatted decimal string. */
 export function AmountField({ unit, label, value, ...field }: Parameters<typeof Field>[0] & { readonly unit: Unit }) {
   const shown = value === undefined ? undefined : exactNumber(field.visit, value);
   return (

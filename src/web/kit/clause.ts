@@ -1,18 +1,17 @@
-// What protocols and measures say, in sentences for people: parties and materials by name, in the reader's language.
+// Describes clauses and measures in the reader's language, with parties and materials by name.
 import { freesProducts, isAbout, type Clause, type Untouchable } from '#community';
 import { generatedTitle, type SingleMeasure } from '#governance';
 import { isUuid, type Duration, type Quantity } from '#kernel';
 import type { Visit } from '../visit.ts';
 
-/** Between these, words are marked as new. */
+/** Control characters that mark the start and end of newly added words. */
 export const NEW = ['\u0002', '\u0003'] as const;
-/** The text as it is marked. */
 export const markedNew = (text: string): string => NEW[0] + text + NEW[1];
 
-/** `glass-cullet` → `glass cullet`: codes are names that somebody chose; one with figures in it stays as it is. */
+/** Makes a code readable: `glass-cullet` → `glass cullet`. Codes that contain digits are left unchanged. */
 export const materialWord = (code: string): string => (/\d/.test(code) ? code : code.replaceAll('-', ' '));
 
-/** A material by its name, as it is written inside a sentence. */
+/** A material's name in the form used in the middle of a sentence. */
 export const materialInWords = (visit: Visit, code: string): string =>
   visit.words.materials.stuff(visit.materialName(code) ?? materialWord(code));
 
@@ -68,13 +67,16 @@ function untouchable(visit: Visit, clause: Untouchable, materials: string): stri
   ].join(' ');
 }
 
-/** @param before the same clause as it is in force: what is new in it is marked */
+/** @param before the version of the clause now in force; additions to it are marked as new */
 export function clauseInWords(visit: Visit, clause: Clause, before?: Clause): string {
   const rule = ruleInWords(visit, clause, before);
   return freesProducts(clause) ? `${rule} ${visit.words.clauses.freesProducts}` : rule;
 }
 
-/** A clause as it applies to one lot. An inherited one names the inputs that it comes from, and its quotas do not apply. */
+/**
+ * Describes a clause as it applies to one lot. If the lot inherits the clause from its inputs, names those inputs and
+ * omits the quotas, which do not apply.
+ */
 export function clauseOnLot(visit: Visit, clause: Clause, material: string, madeOf: readonly string[]): string {
   if (isAbout(clause, material)) return clauseInWords(visit, { ...clause, materials: [material] });
   const materials = madeOf.filter((input) => isAbout(clause, input));
@@ -139,7 +141,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
 }
 
 /**
- * What a measure would do, a sentence each; nothing for a statement or a change of rules.
+ * Describes what a measure would do, one sentence per effect. Empty for a statement or a change of rules.
  * @param titleOf finds the title of a barrier or a decision
  */
 export function measureInWords(

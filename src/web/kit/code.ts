@@ -1,4 +1,4 @@
-// Codes that the log names things by, made of what people call them.
+// Turns a title into the code (slug) that identifies it in the event log.
 
 /** `Glass stays with us!` → `glass-stays-with-us`. */
 export const codeOf = (title: string): string =>

@@ -1,4 +1,4 @@
-// The column step of an upload: which sheet, what each column is read as, and which lines count.
+// The column-mapping step of a spreadsheet upload: choose the sheet, each column's meaning and the rows to import.
 import type { ComponentChildren } from 'preact';
 import {
   FILTER,
@@ -23,14 +23,14 @@ interface Seen {
 }
 
 interface StepProps extends Seen {
-  /** Where the form goes, and the hidden fields that carry the file there. */
+  /** The URL that the form posts to. `carried` holds the hidden fields that resend the file. */
   readonly action: string;
   readonly carried: ComponentChildren;
   /** The page for choosing another file. */
   readonly start: string;
 }
 
-/** Hands the answers so far on to the next step. */
+/** Hidden fields that pass the answers given so far on to the next step. */
 export function CarriedColumns({ column = [], lines = [] }: ColumnAnswers) {
   return (
     <>
@@ -98,7 +98,10 @@ export function SheetPage({ sheets, ...step }: StepProps & { readonly sheets: re
   );
 }
 
-/** Not `required`: the style sheet hides these once the column gets another meaning, and the service asks again anyway. */
+/**
+ * These selects are not `required`: CSS hides them if the column's meaning changes, and the server asks again if an
+ * answer is missing.
+ */
 function ValueChoices({ visit, words, column }: Seen & { readonly column: ReadColumn }) {
   return (
     <fieldset class="values">
@@ -146,7 +149,7 @@ function ColumnChoice({ column, ...seen }: Seen & { readonly column: ReadColumn 
   );
 }
 
-/** Columns with a question come first, so that nobody has to find them among forty others. */
+/** Columns that need the user's attention come first, so that nobody has to find them among forty others. */
 export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps & { readonly report: ColumnReport }) {
   const { visit, words } = step;
   const {
@@ -190,7 +193,7 @@ export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps
   );
 }
 
-/** Belongs in a form that carries the file. Its button sends that form to `action` with `show=columns`. */
+/** Place this inside a form that carries the file. Its button submits that form to `action` with `show=columns`. */
 export function ReadAs({
   visit,
   words,

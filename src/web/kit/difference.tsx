@@ -1,4 +1,4 @@
-// How a text became another one: what is gone is struck out, what is new is marked. Both are named for who does not see them.
+// Shows the differences between two texts. Deletions and insertions are also labelled for screen readers.
 import { passages } from '#governance';
 import type { Visit } from '../visit.ts';
 

@@ -1,11 +1,11 @@
-// When something happened, for an entry that is made later. It is typed in the community's time zone.
+// A field for backdating an entry. The time is typed in the community's time zone.
 import { edgeRejections } from '#http';
 import { instantOf, type Instant } from '#kernel';
 import { instantOfLocal } from '../speech.ts';
 import type { Visit } from '../visit.ts';
 import { Field } from './form.tsx';
 
-/** The field `when`, folded away unless it was filled in. */
+/** Renders the `when` field, collapsed unless it was filled in. */
 export const Earlier = ({
   visit,
   summary,

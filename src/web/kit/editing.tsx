@@ -1,4 +1,4 @@
-// A form that edits something remembers what it was opened over, so that it cannot overwrite a change nobody has seen.
+// Edit forms carry a fingerprint of the values they were opened with, so that they cannot overwrite an unseen change.
 import { hash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { OPENED_OVER } from '#http';
@@ -7,7 +7,7 @@ import { Written } from './written.tsx';
 
 const fingerprintOf = (saved: unknown): string => hash('sha256', JSON.stringify(saved ?? null)).slice(0, 24);
 
-/** Whether the form that was sent had been opened over something other than what is saved now. */
+/** Whether the saved values have changed since the submitted form was opened. */
 export function isOutdated(visit: Visit, saved: unknown): boolean {
   const opened = visit.sent(OPENED_OVER);
   return opened !== undefined && opened !== fingerprintOf(saved);
@@ -15,19 +15,19 @@ export function isOutdated(visit: Visit, saved: unknown): boolean {
 
 interface Props {
   readonly visit: Visit;
-  /** What the form edits, as it is saved now. Its route gives the same value to `Forms.edit`. */
+  /** The currently saved values that the form edits. The form's route must pass the same value to `Forms.edit`. */
   readonly saved: unknown;
-  /** On a page with several forms, whether this is the one that came back. */
+  /** On a page with several forms, whether this is the one that was submitted and rejected. */
   readonly cameBack?: boolean;
-  /** The saved version in words. Shown only if it has changed. */
+  /** A readable rendering of the saved version. Shown only if it has changed. */
   readonly children: ComponentChildren;
 }
 
-/** Goes inside the form, above its fields. */
+/** Warns about a concurrent change. Place it inside the form, above the fields. */
 export function Editing({ visit, saved, cameBack = true, children }: Props) {
   const { meanwhile } = visit.words.form;
   const hasChanged = cameBack && isOutdated(visit, saved);
-  // Only somebody who was stopped because of the change may save over it.
+  // Let the user overwrite a change only after the form has been rejected because of that change.
   const isCurrent = !hasChanged || visit.refused?.rejection.name === 'StreamChanged';
   return (
     <>

@@ -1,11 +1,11 @@
-// Files on record. A photo is shown and offered without its GPS position; any other file is offered with a warning.
+// Displays evidence files. Photos are served without their GPS position; any other file comes with a warning.
 import { isCleanable } from '#community';
 import type { EvidenceRow } from '#defence/defence-log';
 import type { Visit } from '../visit.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** For files that outsiders may see too, at an address of their own. */
+  /** Overrides the file's URL, for files that outsiders may also see through a separate route. */
   readonly pathOf?: (file: EvidenceRow) => string;
 }
 
@@ -27,7 +27,7 @@ export function EvidenceLink({
 
 interface ListProps extends Props {
   readonly files: readonly EvidenceRow[];
-  /** The page already says who added them, and when. */
+  /** True if the page already says who added the files, and when. */
   readonly isCredited?: boolean;
 }
 

@@ -1,4 +1,4 @@
-// How a text begins: whole sentences where some fit, or else words.
+// Shortens a text to its opening sentences, or to whole words if no sentence ends at a suitable place.
 const LONGEST = 200;
 const SHORTEST = 60;
 

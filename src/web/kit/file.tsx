@@ -1,4 +1,4 @@
-// Fields for files. They name the size limit, and their scripts check it before anything is sent.
+// File upload fields. They state the size limit, and their scripts check it before anything is sent.
 import type { ComponentProps } from 'preact';
 import { EVIDENCE_TYPE_BY_ENDING } from '#community';
 import { assetPath } from '#http';
@@ -7,7 +7,7 @@ import { Field } from './form.tsx';
 
 const KIB = 1024;
 
-/** Rounded down, so that a file of the size named always fits. */
+/** Rounds down, so that a file of the stated size always fits. */
 export function sizeInWords({ say }: Visit, bytes: number): string {
   const [unit, name] = bytes < KIB * KIB ? [KIB, 'kB'] : [KIB * KIB, 'MB'];
   return `${say.number(Math.floor(bytes / unit))} ${name}`;
@@ -34,10 +34,10 @@ export function FileField({ limit, hint, ...field }: ComponentProps<typeof Field
 interface AttachmentProps {
   readonly visit: Visit;
   readonly label: string;
-  /** Asks for a photo, with a large button that says this. */
+  /** If set, the field asks for a photo, using a large button with this label. */
   readonly camera?: string;
   readonly required?: boolean;
-  /** The route that takes the file. */
+  /** The upload URL. */
   readonly to?: string;
   /** The field that carries the hash. */
   readonly name?: string;
@@ -45,13 +45,13 @@ interface AttachmentProps {
   readonly accept?: string;
   /** In bytes. */
   readonly limit?: number;
-  /** What to say if the route refuses the file, by the refusal's name. */
+  /** The messages to show if the upload is rejected, by rejection name. */
   readonly refusals?: Readonly<Record<string, string>>;
 }
 
 /**
- * Evidence, which a script uploads ahead of the form: the form carries only its hash, as `evidence[]`. So the file is
- * still attached when the form comes back, and on a bad line the form can go without it.
+ * An evidence field. A script uploads the file in advance, and the form carries only its hash, as `evidence[]`. The
+ * file therefore survives a rejected form, and on a bad connection the form can be sent without it.
  */
 export function Attachment({ visit, label, camera, required, to = '/evidence', ...rest }: AttachmentProps) {
   const { name = 'evidence[]', hint, accept = camera && 'image/*', limit = visit.evidenceLimit, refusals } = rest;

@@ -4,7 +4,7 @@ import type { Visit } from '../visit.ts';
 interface Props {
   readonly visit: Visit;
   readonly label: string;
-  /** The list's address, if the page may be shown under another one. */
+  /** The list's URL, if it can differ from the current page's. */
   readonly path?: string;
 }
 

@@ -1,4 +1,4 @@
-// Forms: they work without script, can be sent twice without doing anything twice, and come back with what was typed.
+// Form components. They work without scripts, are safe to submit twice, and keep the user's input when rejected.
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
 import { refusalText } from '../frame/refused.tsx';
@@ -13,11 +13,11 @@ interface Problem {
 const problemsOf = ({ refused }: Visit): readonly Problem[] =>
   (refused?.rejection.details['problems'] as readonly Problem[] | undefined) ?? [];
 
-/** `quantity.amount` → `quantity-amount`. */
+/** Turns a field name into an element id: `quantity.amount` → `quantity-amount`. */
 const idOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
 const propertyOf = (name: string): string => (name.split(':', 1)[0] as string).replace(/\[\]$/, '');
 
-/** Names the limit, and by how much the typed text exceeds it. */
+/** The error message for overlong text. It states the limit and how many characters to remove. */
 function tooLong({ words: { form }, say, refused }: Visit, property: string, limit: number): string {
   const typed = refused?.typed.get(property)?.replaceAll('\r\n', '\n') ?? '';
   const over = Array.from(typed).length - limit;
@@ -37,13 +37,13 @@ function faultOf(visit: Visit, { code = 'other', problem, property }: Problem): 
   return faults[code] ?? (faults['other'] as string);
 }
 
-/** What is wrong with a property, for what is no field of the kit. */
+/** The validation message for a property, if any. For inputs that do not use the kit's field components. */
 export function faultIn(visit: Visit, property: string): string | undefined {
   const problem = problemsOf(visit).find((one) => one.property === property);
   return problem && faultOf(visit, problem);
 }
 
-/** Sent with POST. A key of its own makes a double tap one act. */
+/** A POST form with its own idempotency key, so that a double tap has only one effect. */
 export function PostForm({
   action,
   onBehalfOf,
@@ -62,7 +62,7 @@ export function PostForm({
   );
 }
 
-/** Why a form came back, first on the page: with a link to each field that is to be mended. `of`: the form's action, where a page has several. */
+/** Shown at the top of a rejected form. Explains the rejection, or links to each field that needs correcting. */
 export function Mend({
   visit,
   labels = {},
@@ -70,7 +70,7 @@ export function Mend({
 }: {
   readonly visit: Visit;
   readonly labels?: Readonly<Record<string, string>>;
-  /** Instead of the refusal's usual text, where the page knows more. */
+  /** Replaces the rejection's default message, for pages that can be more specific. */
   readonly text?: string;
 }) {
   if (!visit.refused) return null;
@@ -99,7 +99,7 @@ export function Mend({
 
 interface FieldProps {
   readonly visit: Visit;
-  /** Of the command's property; `:number` where it is no text. */
+  /** The name of the command's property. Append a type such as `:number` if it is not a string. */
   readonly name: string;
   readonly label: string;
   readonly hint?: string | undefined;
@@ -128,7 +128,7 @@ function notesOf(visit: Visit, name: string, hint: string | undefined) {
   return { id, fault, notes, described };
 }
 
-/** A text field, or an area for several lines where `rows` are given. Set no `maxLength`: browsers cut pasted text to it. */
+/** A text input, or a textarea if `rows` is given. Do not set `maxLength`: browsers silently cut pasted text to it. */
 export function Field({
   visit,
   name,
@@ -179,10 +179,12 @@ export function Select({ visit, name, label, hint, value, options, required }: C
   );
 }
 
-/** The option that stands for something new. No id or code begins with a colon, and the stylesheet looks for it. */
+/** The value of the "add new" option. No id or code starts with a colon. The stylesheet matches on this value. */
 export const NEW = ':new';
 
-/** A list whose last option reveals a field for a new name, by style alone. With nothing to list, there is only the field. */
+/**
+ * A select whose last option reveals a field for a new name, using only CSS. With no options, only the field is shown.
+ */
 export function SelectOrNew({
   other,
   newName,

@@ -1,4 +1,5 @@
-// A file that a page keeps for the next step, so that nobody chooses it twice and the service keeps nothing.
+// Carries an uploaded file to the next step inside the page, so that the user picks it once and the server stores
+// nothing.
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { bytesOf, type UploadLimit } from '#community/sheets';
@@ -8,7 +9,7 @@ const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
 
 export const keptOf = async (bytes: Buffer): Promise<string> => (await pack(bytes)).toString('base64');
 
-/** The file that the previous page kept, or else the one just uploaded. */
+/** Reads the file carried over from the previous step, or else the one just uploaded. */
 export async function sentBytes(
   file: FileContent | undefined,
   kept: string | undefined,

@@ -1,6 +1,8 @@
-// Languages and time zones, as forms offer them.
+// The language and time zone options for forms.
 
-/** Languages in which charters are likely to be written. Letters and pages come in the reader's own, where there is one. */
+/**
+ * Languages that a charter is likely to be written in. Emails and pages use the reader's language if it is supported.
+ */
 const LANGUAGES = [
   'bg',
   'bs',
@@ -42,7 +44,7 @@ const LANGUAGES = [
 
 export type Choice = readonly [value: string, label: string];
 
-/** A language by its own name, with a capital as lists have it. */
+/** A language's name in that language, capitalised for use in a list. */
 export function nameOfLanguage(code: string): string {
   const name = new Intl.DisplayNames([code], { type: 'language' }).of(code) ?? code;
   return name.charAt(0).toLocaleUpperCase(code) + name.slice(1);
@@ -51,10 +53,10 @@ export function nameOfLanguage(code: string): string {
 export const languages = (): Choice[] =>
   LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const).toSorted(([, a], [, b]) => a.localeCompare(b));
 
-/** `America/Port_of_Spain` → `Port of Spain`. */
+/** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. */
 export const placeOf = (timeZone: string): string => (timeZone.split('/').at(-1) as string).replaceAll('_', ' ');
 
-/** Every zone that there is. `here`: where the service runs, which may call its own by an older name. */
+/** Lists all time zones. `here` is the server's zone, added because it may use an older name that the list lacks. */
 export function timeZones(here: string): Choice[] {
   const zones = new Set([here, 'UTC', ...Intl.supportedValuesOf('timeZone')]);
   return [...zones].toSorted().map((zone) => [zone, zone.replaceAll('_', ' ')]);

@@ -1,4 +1,4 @@
-// Text with words that are new in it.
+// Renders text with its newly added words highlighted.
 import { NEW } from './clause.ts';
 
 const PART = new RegExp(`(${NEW[0]}[^${NEW[1]}]*${NEW[1]})`);

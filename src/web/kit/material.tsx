@@ -1,11 +1,11 @@
-// Each material has a pattern of its own, everywhere the same, so that it is known at a glance and without colour. The catalogue of the example has patterns drawn for it;
-// those of other catalogues are worked out from the material's code.
+// Gives each material a fixed pattern, so that people recognise it at a glance without relying on colour.
+// The example community's materials have hand-picked patterns. All others are derived from the material's code.
 
 interface Look {
   readonly motif: Motif;
   readonly ground: string;
   readonly ink: string;
-  /** Degrees. */
+  /** Rotation in degrees. */
   readonly turned?: number;
   readonly scale?: number;
 }
@@ -19,7 +19,7 @@ const [KELP, VERDIGRIS, TEAL, SILT, MARL, WHITE] = [
   '#fff',
 ] as const;
 
-/** What is repeated: its size, and a path that is filled, or drawn as a line of a width. */
+/** The repeating tiles. A path is filled, unless `line` gives a stroke width. */
 const MOTIFS = {
   shards: { width: 36, height: 30, path: 'M2 13 11 1l4 11zM17 9 30 2l3 10zM1 27l9-10 7 11zM20 28l4-13 11 9z' },
   flakes: { width: 20, height: 20, path: 'M2 3l6-1 1 5-6 1zM12 12l5 1-1 6-5-1z' },
@@ -68,18 +68,18 @@ const PAIRS = [
   [TEAL, KELP],
   [VERDIGRIS, WHITE],
 ] as const;
-/** Never as they are drawn for the known ones. */
+/** Rotations for derived patterns. None is zero, so they never look like a hand-picked pattern. */
 const TURNS = [30, 45, 60, 90, 120, 135] as const;
 const SCALES = [0.8, 1, 1.25] as const;
 
-/** FNV-1a: the same code gives the same number, now and later. */
+/** FNV-1a, so that a code always hashes to the same number. */
 function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (const letter of text) hash = Math.imul(hash ^ (letter.codePointAt(0) as number), 0x01000193) >>> 0;
   return hash;
 }
 
-/** How a material looks, by its code alone. */
+/** A material's pattern depends only on its code. */
 export function lookOf(code: string): Look {
   const known = KNOWN[code];
   if (known) return known;
@@ -95,10 +95,10 @@ export function lookOf(code: string): Look {
 
 const idOf = (code: string): string => `m-${code}`;
 
-/** A shape is filled with a material by `fill={patternOf(code)}`; the page has to have its pattern. */
+/** The SVG `fill` value for a material. The page must also define the pattern, with `<MaterialPatterns>`. */
 export const patternOf = (code: string): string => `url(#${idOf(code)})`;
 
-/** Once on a page that shows materials, with all that it shows. */
+/** Defines the SVG patterns. Render it once per page, with every material that the page shows. */
 export function MaterialPatterns({ codes }: { readonly codes: Iterable<string> }) {
   return (
     <svg class="patterns" width="0" height="0" aria-hidden="true">
@@ -128,7 +128,7 @@ export function MaterialPatterns({ codes }: { readonly codes: Iterable<string> }
   );
 }
 
-/** A piece of the material, beside its name. */
+/** A small sample of a material's pattern, shown beside its name. */
 export const Swatch = ({ code }: { readonly code: string }) => (
   <svg class="swatch" width="44" height="44" aria-hidden="true">
     <rect width="100%" height="100%" fill={patternOf(code)} />

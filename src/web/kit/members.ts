@@ -1,4 +1,4 @@
-// Members and parties by name: for lists that somebody chooses from.
+// Lists members and parties by name, as options for forms.
 import { isActiveParty, type CommunityTables } from '#community';
 import { matching } from '#engine/kernel/search';
 import type { Page } from '#runtime';
@@ -11,12 +11,12 @@ export interface Named {
   readonly name: string;
 }
 
-/** Members listed without a search; a search lists as many of those that it finds. */
+/** The maximum number of members in a list, with or without a search. */
 export const MOST_LISTED = 300;
 
 type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
 
-/** Looks through everybody who ever applied or was on a register; `keep` narrows that. In the order of their names. */
+/** Searches everyone who ever applied or was on a register, sorted by name. `keep` filters the results. */
 export async function findPeople(
   visit: Visit,
   search: string | undefined,
@@ -39,17 +39,17 @@ export function namedLike<T extends Named>(some: readonly T[], search: string | 
   return some.filter(({ name }) => fits(name));
 }
 
-/** `after`: the last person of the page before. `next` is the same for the page that follows. */
+/** Returns one page of people. Pass the result's `next` as `after` to get the following page. */
 export async function pageOfPeople(visit: Visit, asked: PeopleAsked): Promise<Page<string>> {
   const found = await visit.peopleNamed({ ...asked, limit: asked.limit + 1 });
   const rows = found.slice(0, asked.limit).map(({ person }) => person);
   return found.length > asked.limit ? { rows, next: rows.at(-1) as string } : { rows };
 }
 
-/** Rows read between two steps: about a millisecond. */
+/** The number of rows to read between yields: about a millisecond of work. */
 const STEP = 250;
 
-/** The people on some rows. A few among a city's are told apart faster by this than by looking everybody up. */
+/** Collects the people in `rows`. For a few people in a large city, this is faster than looking everybody up. */
 export function* peopleOn<R>(rows: Iterable<R>, personOf: (row: R) => string): Generator<void, ReadonlySet<string>> {
   const people = new Set<string>();
   for (const row of rows) if (people.add(personOf(row)).size % STEP === 0) yield;
@@ -58,7 +58,7 @@ export function* peopleOn<R>(rows: Iterable<R>, personOf: (row: R) => string): G
 
 export const areManyMembers = ({ people }: Visit): boolean => people.member.count({ status: 'member' }) > MOST_LISTED;
 
-/** Parties of a kind that were neither expelled nor retired, in the order of their names. */
+/** Lists the parties of one kind that are neither expelled nor retired, sorted by name. */
 export const partiesNamed = ({ people }: Visit, kind: 'facility' | 'external' | 'carrier'): Named[] =>
   byName(people.party.scan({ kind }))
     .filter(isActiveParty)

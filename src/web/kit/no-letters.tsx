@@ -1,6 +1,4 @@
-// For stewards, while letters go only to files: nobody hears of votes, and nobody is let back in by mail.
-//
-//   {reachNobody(this.post.means, visit.viewer) && <NoLetters visit={visit} />}
+// Warns stewards that emails are only written to files, so nobody is told about votes or can regain access by email.
 import type { Visit } from '../visit.ts';
 
 export function NoLetters({ visit }: { readonly visit: Visit }) {

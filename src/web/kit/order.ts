@@ -1,4 +1,4 @@
-// The order of names in lists.
+// Sorts names for display.
 
 /** English, German and Portuguese sort alike. Numbers sort by value, so Bay 2 comes before Bay 10. */
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;

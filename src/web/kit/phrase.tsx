@@ -1,4 +1,4 @@
-// Sentences with links and emphasis in them. Texts of `words` are made of these parts, so that each language puts them where they belong.
+// Sentences with links and emphasis. Texts are built from these parts, so that each language can place them freely.
 
 export interface Marked {
   readonly text: string;
@@ -9,17 +9,17 @@ export interface Marked {
 export type Part = string | Marked;
 export type Sentence = readonly Part[];
 
-/** Makes a link of some words. The address is known to who calls, the words to the language. */
+/** Turns words into a link. The caller supplies the URL, and the translation supplies the words. */
 export type Link = (text: string, how?: 'strong') => Part;
 
 export const linkTo =
   (to: string | undefined): Link =>
   (text, how) => ({ text, to, ...(how === 'strong' ? { strong: true } : {}) });
 
-/** What matters most of a sentence: its figure. */
+/** Emphasises the most important part of a sentence, usually a figure. */
 export const strong = (text: string): Part => ({ text, strong: true });
 
-/** Without links and emphasis: for labels and tests. */
+/** Strips a sentence's links and emphasis, for labels and tests. */
 export const plain = (sentence: Sentence): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 
@@ -29,7 +29,7 @@ function Said({ part, links }: { readonly part: Part; readonly links: boolean })
   return links && part.to !== undefined ? <a href={part.to}>{text}</a> : <>{text}</>;
 }
 
-/** `links`: false where nothing can be opened, as on a wall. */
+/** Renders a sentence. Set `links` to false where nothing can be clicked, such as on the wall display. */
 export const Phrase = ({ of, links = true }: { readonly of: Sentence; readonly links?: boolean }) => (
   <>
     {of.map((part) => (

@@ -1,11 +1,11 @@
-// A QR code, drawn on the server: for links that go from a screen or a sheet of paper to a phone.
+// Renders QR codes on the server, so that a phone can open a link from a screen or from paper.
 import qrcode from 'qrcode-generator';
 import { Remembered } from '../today/remembered.ts';
 
-/** White around it, in modules: without that much, cameras do not find it. */
+/** The white margin, in QR modules. Cameras need this much to detect the code. */
 const QUIET = 4;
 
-/** Runs of dark modules as strokes: `M x y h length`. */
+/** Builds an SVG path with one horizontal stroke per run of dark modules. */
 function strokesOf(text: string): { readonly size: number; readonly path: string } {
   const code = qrcode(0, 'M');
   code.addData(text);
@@ -22,10 +22,13 @@ function strokesOf(text: string): { readonly size: number; readonly path: string
   return { size, path };
 }
 
-/** Drawing one takes some milliseconds. */
+/** Cached because building a code takes several milliseconds. */
 const drawn = new Remembered<ReturnType<typeof strokesOf>>(500);
 
-/** @param label what it leads to, for who does not see it @param isLasting the same text comes again, and is no secret: it is drawn once */
+/**
+ * @param label describes the link's target for screen readers
+ * @param isLasting caches the code; use it only for text that recurs and is not secret
+ */
 export function Qr({
   text,
   label,

@@ -1,22 +1,23 @@
-// How a vote stands: the whole roll as a bar, with the mark of the quorum, and its numbers. Each choice has a pattern, so that none is told by colour alone.
+// Shows a vote's tally as a bar across the whole roll, with a quorum marker. Each choice has a pattern as well as a
+// colour.
 import type { Visit } from '../visit.ts';
 
 export interface RollShown {
-  /** Persons on the roll. */
+  /** The number of people on the roll. */
   readonly roll: number;
   readonly yes: number;
   readonly no: number;
   readonly abstain: number;
-  /** Of these, votes that delegates carry beside their own. */
+  /** How many of these votes were cast by delegates on behalf of others. */
   readonly carried?: number | undefined;
-  /** So many of yes and no it takes; absent or 0: no mark. */
+  /** The number of yes and no votes needed. If absent or 0, no marker is drawn. */
   readonly quorum?: number | undefined;
 }
 
 const percent = (part: number, whole: number): string =>
   `${whole === 0 ? 0 : Math.round((part / whole) * 10_000) / 100}%`;
 
-/** From here on the mark's words stand before it: behind it there is no room. */
+/** Beyond this share of the bar, the quorum label goes left of the marker, because it would not fit on the right. */
 const FAR = 0.7;
 
 function QuorumMark({
@@ -40,7 +41,7 @@ function QuorumMark({
   );
 }
 
-/** One part after the other; what has no votes takes no room. */
+/** Draws the bar's segments from left to right, skipping those without votes. */
 function Parts({
   parts,
   roll,
@@ -60,7 +61,7 @@ function Parts({
   );
 }
 
-/** The bar alone. */
+/** The bar without its numbers. */
 export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote: RollShown }) {
   const { words, say } = visit;
   const { roll, yes, no, abstain, quorum = 0 } = vote;
@@ -88,7 +89,7 @@ export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote:
   );
 }
 
-/** The bar, and its numbers below. */
+/** The bar with its numbers below it. */
 export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: RollShown }) {
   const { words, say } = visit;
   const { roll, yes, no, abstain, carried = 0 } = vote;
@@ -118,7 +119,7 @@ export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: Ro
   );
 }
 
-/** A vote whose ballots nobody reads yet, or that is between options: how many have voted. */
+/** Shows only how many have voted. Used while ballots are still sealed, and for votes between several options. */
 export function Turnout({
   visit,
   roll,

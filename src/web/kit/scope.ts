@@ -1,4 +1,4 @@
-// What a delegation is for, in words: one proposal, a topic, or everything.
+// Describes a delegation's scope: one proposal, a topic or everything.
 import { proposalIn, topicIn } from '#governance';
 import type { Visit } from '../visit.ts';
 import { materialWord } from './clause.ts';

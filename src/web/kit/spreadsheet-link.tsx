@@ -4,11 +4,11 @@ interface Props {
   readonly visit: Visit;
   /** The list's address in the API. */
   readonly list: string;
-  /** Names in the page's query that narrow the list. */
+  /** The names of the page's query parameters that filter the list. */
   readonly filters?: readonly string[];
 }
 
-/** Downloads every page of a list, with the filters and the moment that the reader has chosen. */
+/** Links to the whole list as a spreadsheet, keeping the reader's filters and chosen point in time. */
 export function SpreadsheetLink({ visit, list, filters = [] }: Props) {
   const chosen = filters
     .map((name): [string, string] => [name, visit.query[name]?.trim() ?? ''])

@@ -1,4 +1,4 @@
-// What happened, and what comes: filled and empty squares on a line.
+// A timeline of past and upcoming steps, drawn as filled and empty squares.
 import type { Instant } from '#kernel';
 import type { Visit } from '../visit.ts';
 
@@ -6,7 +6,7 @@ export interface Step {
   readonly at: Instant;
   readonly text: string;
   readonly isAhead: boolean;
-  /** Something ends then, rather than begins. */
+  /** True if `at` is the end of a period, which is formatted differently from a start. */
   readonly isEnd?: boolean;
 }
 

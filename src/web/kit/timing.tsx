@@ -1,4 +1,4 @@
-// Marks a late entry or a correction with both of its dates.
+// Labels a late entry or a correction with when it happened and when it was recorded.
 import type { Timing } from '#custody/ledger';
 import type { Visit } from '../visit.ts';
 

@@ -1,13 +1,15 @@
-// What could still turn an open vote, in one sentence.
+// Says in one sentence what could still change the outcome of an open vote.
 import { outcomeOf } from '#community';
 import type { VoteOutlook } from '#governance';
 import type { Visit } from '../visit.ts';
 
-/** Least number of further ballots, all of them no, with which what passes fails; undefined: not even all that are outstanding would do. */
+/**
+ * The fewest further no votes that would defeat a passing proposal. Undefined if all outstanding votes are not enough.
+ */
 export function noNeeded({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
   const passesWith = (more: number): boolean => outcomeOf(rule, { yes, no: no + more, abstain, roll }) === 'passed';
   if (passesWith(outstanding)) return undefined;
-  // More of no can also bring a quorum, but never make pass what fails.
+  // Binary search is safe: extra no votes can complete a quorum, but never turn a defeat into a pass.
   let [low, high] = [0, outstanding];
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2);

@@ -1,8 +1,8 @@
-// Amounts as people type them, with a decimal point or comma, and with or without thousands marked.
+// Parses amounts as people type them: with a decimal point or comma, and with or without thousands separators.
 
 /**
- * The amount as plain decimal text; undefined for what is none. `1,250` and `1.250` can be read in two ways: the reader's language
- * decides, since that is how the same page writes numbers.
+ * Returns an unformatted decimal string, or undefined if the text is not a number. `1,250` and `1.250` are ambiguous,
+ * so the reader's language decides, matching how the page formats numbers.
  */
 export function plainAmount(typed: string, language: string): string | undefined {
   const text = typed.trim().replace(/(?<=\d)[\s'’](?=\d{3}(?!\d))/g, '');

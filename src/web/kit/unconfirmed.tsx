@@ -1,4 +1,4 @@
-// For who gave an address and never confirmed it, as no letters left the service then, say: it is asked for once they do.
+// Asks a user to confirm their email address. They may have given it while the service could not send email.
 import type { Visit } from '../visit.ts';
 
 export function Unconfirmed({ visit, address }: { readonly visit: Visit; readonly address: string }) {

@@ -1,4 +1,4 @@
-// A text that somebody wrote: its line breaks are kept, and its web addresses are links.
+// Renders user-written text, keeping its line breaks and turning web addresses into links.
 import { LinkifyIt } from 'linkify-it';
 import { toChildArray, type ComponentChildren } from 'preact';
 
@@ -14,7 +14,7 @@ function withLinks(text: string): ComponentChildren[] {
   const parts: ComponentChildren[] = [];
   let done = 0;
   for (const { index, lastIndex, raw, schema } of addresses.match(text) ?? []) {
-    // Without `www.`, a bare name is as likely a file, or two sentences with no space between them.
+    // A bare domain without `www.` could just as well be a file name, or two sentences with a missing space.
     if (schema === '' && !/^www\./i.test(raw)) continue;
     parts.push(
       text.slice(done, index),

@@ -7,7 +7,7 @@ import { WRITTEN } from './written.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** An event that no text describes has no meaning: none is made up. */
+/** An event type with no text gets no meaning, rather than an invented one. */
 export function eventMeanings(catalogue: EventCatalogue) {
   const templates = templatesIn(english);
   return catalogue.types().map((name) => ({
@@ -17,7 +17,10 @@ export function eventMeanings(catalogue: EventCatalogue) {
   }));
 }
 
-/** Links become their text, and slots the names of properties. Of several sentences, each tells only one case. */
+/**
+ * Turns a record template into prose: links become their text, and slots become property names. Skips events with
+ * several templates, since each covers only one case.
+ */
 function fromSentence(templates: Texts, name: string): string | undefined {
   if (Object.keys(templates).some((key) => key.startsWith(`${name} `))) return undefined;
   return templates[name]

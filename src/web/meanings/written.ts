@@ -1,4 +1,4 @@
-// Meanings of events that the record has no text for, or none that tells a programmer enough.
+// Hand-written meanings for events whose text in the record is missing, or too vague for a programmer.
 
 export const WRITTEN: Readonly<Record<string, string>> = {
   // The charter and its people

@@ -1,4 +1,4 @@
-// Columns of a spreadsheet, made from the rows that the API gives the reader.
+// Builds spreadsheet columns from the rows that the API returns to the viewer.
 import { numberOf, type CustodyTables } from '#custody';
 import type { HeapTables } from '#custody/heaps';
 import type { GovernanceTables } from '#governance';
@@ -11,13 +11,13 @@ export type Row = Readonly<Record<string, unknown>>;
 
 export interface Column {
   readonly heading: string;
-  /** A `number` or `share` is an exact decimal, and a `date` an instant. */
+  /** A `number` or `share` value is an exact decimal. A `date` value is a timestamp. */
   readonly kind: 'text' | 'number' | 'share' | 'date';
-  /** Empty where the row has no value. */
+  /** Returns the cell's text, or an empty string if the row has no value. */
   readonly of: (row: Row) => string;
 }
 
-/** What gives codes and ids their names. */
+/** The tables used to look up names for codes and ids. */
 export interface Lookups {
   readonly custody: CustodyTables;
   readonly heaps: HeapTables;
@@ -42,15 +42,15 @@ export function isQuantity(value: unknown): value is Quantity {
 
 const textOf = (value: unknown): string => (typeof value === 'string' || typeof value === 'number' ? `${value}` : '');
 
-/** Each method takes a heading, and by default reads the property of the same name. */
+/** Each method takes a heading key and, by default, reads the row property with the same name. */
 export class Columns {
   readonly visit: Visit;
   readonly lookups: Lookups;
-  /** The rows, or for an empty list one blank row with their properties. */
+  /** The list's rows. An empty list has one blank row, so that its properties are known. */
   readonly rows: readonly Row[];
   private readonly words: Words;
 
-  /** @param words the language of the headings; cells are always in the reader's */
+  /** @param words The language of the headings. Cells are always in the viewer's language. */
   constructor(visit: Visit, lookups: Lookups, rows: readonly Row[], words: Words) {
     this.visit = visit;
     this.lookups = lookups;
@@ -62,19 +62,19 @@ export class Columns {
   number = (heading: Heading, value?: Value): Column => this.column('number', heading, value);
   date = (heading: Heading, value?: Value): Column => this.column('date', heading, value);
 
-  /** A property that has no translated heading gets its name in the API. */
+  /** If a property has no translated heading, its API name is used. */
   column(kind: Column['kind'], name: string, value: Value = (row) => row[name]): Column {
     const { headings } = this.words.spreadsheets;
     const heading = Object.hasOwn(headings, name) ? headings[name as Heading] : headingOf(name);
     return { heading, kind, of: (row) => textOf(value(row)) };
   }
 
-  /** A person or party, as far as the reader may know the name. */
+  /** The name of a person or party, if the viewer may see it. */
   name(heading: Heading, property: string = heading): Column {
     return this.text(heading, ({ [property]: id }) => isUuid(id) && this.visit.nameFirst(id));
   }
 
-  /** One of a few values, in the reader's language. */
+  /** An enum value, translated into the viewer's language. */
   choice(heading: Heading, labels: Readonly<Record<string, string>>, property: string = heading): Column {
     return this.text(heading, (row) => labels[textOf(row[property])] ?? row[property]);
   }
@@ -90,7 +90,7 @@ export class Columns {
   wasteCode = (): Column =>
     this.text('wasteCode', (row) => this.lookups.custody.material.get(textOf(row['material']))?.wasteCode);
 
-  /** A row's own amount: `Kilograms`, whatever unit of mass it was entered in. */
+  /** The row's own amount. Masses go in a `Kilograms` column, whichever unit they were entered in. */
   amount(): Column[] {
     const { units } = this.words.spreadsheets;
     return this.byUnit(
@@ -99,7 +99,10 @@ export class Columns {
     );
   }
 
-  /** Another quantity: `Accepted (kg)`. The property is a quantity, or an amount in the row's unit. */
+  /**
+   * Columns for another quantity, such as `Accepted (kg)`. The property is either a quantity or an amount in the row's
+   * unit.
+   */
   quantity(name: string, value: Value = (row) => row[name]): Column[] {
     const { heading } = this.column('number', name);
     const withUnit: Value = (row) => {
@@ -109,7 +112,7 @@ export class Columns {
     return this.byUnit(withUnit, (unit) => `${heading} (${this.words.units[unit]('', true).trim()})`);
   }
 
-  /** Litres and pieces get their own columns where they occur, so that every column can be added up. */
+  /** Litres and pieces get their own columns if any row uses them, so that every column can be summed. */
   private byUnit(value: Value, heading: (unit: (typeof BASE_UNITS)[number]) => string): Column[] {
     const amountIn = (unit: string) => (row: Row) => {
       const found = value(row);

@@ -1,4 +1,4 @@
-// The spreadsheets of people, decisions and refusals.
+// Spreadsheet columns for the lists of people, decisions and refusals.
 import type { RepresentativeShown } from '#community';
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import { proposalFor, type AgendaItem, type ProposalRow } from '#governance';
@@ -7,7 +7,10 @@ import { stateOf } from '#governance/proposals/pages/state.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
-/** The certified count, or the running one if the reader may see it. A vote between options has no yes and no. */
+/**
+ * Uses the certified count, or the running count if the viewer may see it. A vote between options has no yes or no
+ * counts.
+ */
 const votes = ({ number }: Columns): Column[] =>
   (['yes', 'no', 'abstain'] as const).map((choice) =>
     number(choice, ({ certificate, counts }) => ((certificate ?? counts) as Row | null)?.[choice]),
@@ -69,7 +72,7 @@ const parties = (make: Columns): Column[] => [
   make.date('registeredAt'),
 ];
 
-/** Every protocol and barrier that stood in the way. */
+/** Every protocol and barrier that caused the refusal. */
 const rulesOf = ({ clauses, barriers }: Row) => [
   ...(clauses as readonly DecidingClause[]).map(({ protocol, words }) => ({ code: protocol, words })),
   ...(barriers as readonly DecidingBarrier[]).map(({ barrier, words }) => ({ code: barrier, words })),

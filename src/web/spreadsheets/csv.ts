@@ -1,14 +1,18 @@
-// A list as CSV: names beside ids, numbers and times as the reader's language writes them, and text that stays text.
+// Writes a list as CSV. Adds names beside ids, formats numbers and times for the viewer's language, and escapes
+// formulas.
 import { ACCOUNTED, INCOMING } from '#custody/ledger';
 import { INSTANT, isUuid } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { headingOf, type Column, type Row } from './columns.ts';
 
-/** Spreadsheets take what begins like this for a formula, and would run it; in another country also what follows its separator. */
+/**
+ * Spreadsheets run a cell that starts with one of these characters as a formula. Text after any separator is escaped
+ * too, since the separator varies by country.
+ */
 const FORMULA = /(^|[,;\t\r\n])(?=[=+\-@\t\r])/g;
-/** A plain decimal, as quantities have it. */
+/** A plain decimal, as used in quantities. */
 const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?$/;
-/** Columns that hold amounts: everywhere else figures are codes, whose zeros count. */
+/** The columns that hold amounts. Digits in other columns are codes, which must keep their zeros. */
 const AMOUNTS = new Set<string>([
   'amount',
   'balance',
@@ -37,7 +41,7 @@ function textOf(visit: Visit, name: string, value: unknown): string {
 const cell = (text: string, separator: string): string =>
   text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 
-/** In the order in which they first occur, without those that are nested or always empty. */
+/** The rows' property names in order of first appearance, leaving out nested and always-empty ones. */
 function plainProperties(rows: readonly Row[]): string[] {
   const plain = rows.flatMap((row) =>
     Object.entries(row)
@@ -47,7 +51,10 @@ function plainProperties(rows: readonly Row[]): string[] {
   return [...new Set(plain)].filter((name) => rows.some((row) => row[name] !== null && row[name] !== undefined));
 }
 
-/** A name comes with its id. A blank row has no ids, and says in `names` which properties would be named. */
+/**
+ * An id that has a name gets two columns, the name and the id. A blank row has no ids, so its `names` lists those
+ * properties.
+ */
 function plainColumns(visit: Visit, shown: readonly Row[]): Omit<Column, 'kind'>[] {
   return plainProperties(shown).flatMap((name) => {
     const heading = headingOf(name);
@@ -63,13 +70,15 @@ function plainColumns(visit: Visit, shown: readonly Row[]): Omit<Column, 'kind'>
 }
 
 export interface CsvParts {
-  /** The rows whose plain properties come first, one for each row of the list. An empty list has a blank one, for its headings. */
+  /**
+   * The rows to read the plain columns from, one per list row. An empty list has one blank row, to supply the headings.
+   */
   readonly plain?: readonly Row[];
   readonly columns?: readonly Column[];
 }
 
 export function csv(visit: Visit, rows: readonly Row[], { plain = rows, columns = [] }: CsvParts = {}): string {
-  // Where a comma is the decimal sign, spreadsheets part columns by semicolons.
+  // In languages with a decimal comma, spreadsheets expect semicolons between columns.
   const separator = hasDecimalComma(visit) ? ';' : ',';
   const first = plainColumns(visit, plain);
   const lines = [
@@ -81,6 +90,6 @@ export function csv(visit: Visit, rows: readonly Row[], { plain = rows, columns 
       ),
     ]),
   ];
-  // The mark at the beginning has spreadsheets read it as UTF-8.
+  // The byte order mark makes spreadsheets read the file as UTF-8.
   return `\uFEFF${lines.map((line) => line.map((text) => cell(text, separator)).join(separator)).join('\r\n')}\r\n`;
 }

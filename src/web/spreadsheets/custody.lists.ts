@@ -1,4 +1,4 @@
-// The spreadsheets of stock, movements, handovers and production.
+// Spreadsheet columns for the lists of stock, movements, handovers and production.
 import { isMixed } from '#custody/heaps';
 import type { Balance, Balances } from '#custody';
 import { ACCOUNTED, INCOMING } from '#custody/ledger';
@@ -49,11 +49,11 @@ interface RunLine {
   readonly mass: Quantity;
   readonly material?: string;
   readonly quantity?: Quantity;
-  /** Of a loss. */
+  /** The name of a loss. */
   readonly name?: string;
 }
 
-/** The mass of each side of a run, and its lines in words. */
+/** For a run's inputs, outputs and losses: the total mass, and a text listing the lines. */
 function sidesOfRun(make: Columns): Column[] {
   const inWords = ({ mass, material, quantity = mass, name }: RunLine): string =>
     `${name ?? make.materialName(material)}: ${exactAmount(make.visit, quantity)}`;
@@ -69,7 +69,7 @@ function sidesOfRun(make: Columns): Column[] {
 
 type Sums = readonly (Pick<Balance, 'material' | 'quantity'> & Row)[];
 
-/** Sources and holders have a column each, because both add up to the whole. */
+/** Amounts by source and by holder go in separate columns, because each set adds up to the whole stock. */
 function flowRows(body: unknown): Row[] {
   const { sources, holders, unweighed } = body as Readonly<Record<'sources' | 'holders' | 'unweighed', Sums>>;
   return [

@@ -1,4 +1,4 @@
-// A list as a file: a workbook for people, or CSV, whose columns programs rely on.
+// Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
 import { heapsView } from '#custody/heaps';
 import { materialCustody } from '#custody';
 import { protocolStatus } from '#governance';
@@ -35,7 +35,7 @@ export async function asWorkbook(visit: Visit, list: WholeList): Promise<SheetFi
   return { name: `${title} ${day}`, content: await workbook(visit, title, columns, list.rows) };
 }
 
-/** Its headings are English for every reader. */
+/** CSV headings are always in English. */
 export async function asCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
   const sheet = sheetFor(list.route);
   const make = await columnsOf(visit, list, WORDS.en);

@@ -1,4 +1,4 @@
-// How a list chooses the columns of its spreadsheet, and the columns that it gets if it chooses none.
+// Defines how a list chooses its spreadsheet columns, and the default columns if it chooses none.
 import type { JsonSchema } from '#http';
 import { INSTANT, isUuid } from '#kernel';
 import type { Words } from '../words/index.ts';
@@ -6,18 +6,18 @@ import { isQuantity, type Column, type Columns, type Row } from './columns.ts';
 
 export interface ListSheet {
   readonly title?: keyof Words['spreadsheets']['titles'];
-  /** The columns for people. */
+  /** The columns of the workbook, which is meant for people. */
   readonly columns?: (make: Columns) => readonly Column[];
-  /** What the rows hold in nested form. CSV has these columns last. */
+  /** Columns for the rows' nested values. In CSV they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
-  /** For an answer that is not a page of rows. Its CSV has the same columns as its workbook. */
+  /** Extracts rows from a response that is not a page of rows. The CSV then has the same columns as the workbook. */
   readonly rowsIn?: (body: unknown) => readonly Row[];
 }
 
-/** By the route's path in the API. */
+/** Keyed by the route's API path. */
 export type ListSheets = Readonly<Record<string, ListSheet>>;
 
-/** A value of the schema's shape with nothing in it. A blank row gives an empty list its headings. */
+/** Builds an empty value with the schema's shape. A blank row supplies the headings for an empty list. */
 export function blank({ type, properties, anyOf, oneOf, $ref }: JsonSchema, name = ''): unknown {
   const [choice] = anyOf ?? oneOf ?? [];
   if (choice) return blank(choice, name);
@@ -29,7 +29,7 @@ export function blank({ type, properties, anyOf, oneOf, $ref }: JsonSchema, name
 
 const propertiesOf = (rows: readonly Row[]): string[] => [...new Set(rows.flatMap((row) => Object.keys(row)))];
 
-/** Every quantity in the rows in kilograms, and whatever else the list has in nested form. */
+/** Columns for every quantity in the rows, in base units, followed by the list's own nested columns. */
 export function nestedColumns(make: Columns, { nested }: ListSheet): Column[] {
   const properties = propertiesOf(make.rows);
   return [
@@ -41,7 +41,7 @@ export function nestedColumns(make: Columns, { nested }: ListSheet): Column[] {
   ];
 }
 
-/** Left to programs, or shown in kilograms instead. */
+/** Properties left out of workbooks, because they are only useful to programs or are shown in kilograms instead. */
 const NOT_FOR_PEOPLE = /^(key|since|position|amount|unit)$|(Hash|Root|Revision)$/;
 
 function plainColumn(make: Columns, name: string): Column | undefined {
@@ -59,7 +59,7 @@ function plainColumn(make: Columns, name: string): Column | undefined {
   return make.column('text', name, ({ [name]: value }) => (isUuid(value) ? visit.nameOf(value) : value));
 }
 
-/** The list's chosen columns, or else all that people can read. */
+/** The list's own columns or, by default, every property that is useful to people. */
 export const columnsForPeople = (make: Columns, list: ListSheet): readonly Column[] =>
   list.columns?.(make) ?? [
     ...propertiesOf(make.rows).flatMap((name) => (NOT_FOR_PEOPLE.test(name) ? [] : (plainColumn(make, name) ?? []))),

@@ -1,4 +1,4 @@
-// Words of downloaded spreadsheets. A sheet's title has at most 31 characters.
+// Texts for downloaded spreadsheets. A sheet's title may have at most 31 characters.
 export const spreadsheets = {
   dateFormat: 'dd/mm/yyyy hh:mm',
   continued: 'continued',

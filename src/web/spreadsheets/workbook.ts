@@ -1,17 +1,18 @@
-// A list as an .xlsx file. Every cell has a type, so a code keeps its zeros and what people wrote never runs as a formula.
+// Writes a list as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
+// formula.
 import { inTurns } from '#http';
 import type { Instant } from '#kernel';
 import { writeWorkbook, type Worksheet } from '#runtime';
 import type { Visit } from '../visit.ts';
 import type { Column, Row } from './columns.ts';
 
-/** Excel calls a file damaged if a cell has more than 32,767 UTF-16 units, and one character can take two. */
+/** Excel treats a file as damaged if a cell has more than 32,767 UTF-16 units, and one character can take two. */
 const CELL_OF_TEXT = /.{1,16000}/gsu;
 const ROWS_IN_A_TURN = 200;
-/** In characters. */
+/** Column widths, in characters. */
 const WIDTH = { least: 8, date: 16, most: 50, margin: 2 };
 
-/** The text of a proposal can be too long for one cell, and then goes on in the next. */
+/** A proposal's text can be too long for one cell, so it continues in further columns. */
 function continued({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
   if (column.heading !== words.spreadsheets.headings.prose) return [column];
   const partsOf = (row: Row): readonly string[] => column.of(row).match(CELL_OF_TEXT) ?? [];
@@ -24,8 +25,8 @@ function continued({ words }: Visit, column: Column, rows: readonly Row[]): Colu
 }
 
 /**
- * A spreadsheet knows no time zones, so it gets what the community's clocks showed. It stores a fraction of days:
- * the added millisecond keeps programs that round down from reading 12:00 as 11:59.
+ * Spreadsheets have no time zones, so use the community's local time. They store times as fractions of a day, so add a
+ * millisecond to stop programs that round down from showing 12:00 as 11:59.
  */
 const localDate = (say: Visit['say'], at: Instant): Date => new Date(`${say.local(at)}:00.001Z`);
 

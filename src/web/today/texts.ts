@@ -1,9 +1,9 @@
-// The first page.
+// Texts for Today, the home page.
 import { strong, type Link, type Sentence } from '../kit/phrase.tsx';
 import type { Left } from '../speech.ts';
 import { count, first, spelled } from '../words/en/grammar.ts';
 
-/** `6 days`, `18 hours`: how soon something ends. */
+/** The time left until something ends, such as `6 days` or `18 hours`. */
 const within = ({ days, hours, minutes }: Left): string =>
   days > 1
     ? `${days} days`
@@ -13,7 +13,7 @@ const within = ({ days, hours, minutes }: Left): string =>
 
 type Prospect = 'passed' | 'NotApproved' | 'Tied' | 'NoQuorum' | 'unknown';
 
-/** What is going on, at the top of the first page. */
+/** The summary of the current situation at the top of the home page. */
 const situation = {
   forming: (members: Link, accepted: number, founders: number): Sentence => [
     'The community is forming: ',
@@ -93,7 +93,7 @@ const situation = {
   nothing: 'Nothing is up for a vote.',
 };
 
-/** What waits for the reader: what it is, and what its button says. */
+/** The title and button label of each kind of task. */
 const waits = {
   charter: { title: (name: string) => `The charter of ${name}`, act: 'Read and accept' },
   ballots: { act: 'Read and vote' },
@@ -158,7 +158,7 @@ const greetings = {
   ],
 };
 
-/** What happens when time is up. */
+/** What happens when each kind of deadline passes. */
 const runsOut = {
   'vote-opens': (it: Link, title: string): Sentence => ['Voting begins on ', it(`“${title}”`)],
   'vote-closes': (it: Link, title: string): Sentence => ['Voting ends on ', it(`“${title}”`)],
@@ -174,7 +174,6 @@ const runsOut = {
   unratified: (it: Link, title: string): Sentence => [it(`“${title}”`), ' ends, unless a vote ratifies it'],
 };
 
-/** The first page. */
 export const today = {
   title: 'Today',
   sabotage: 'Sabotage',

@@ -1,4 +1,4 @@
-// What pages say, by language. A language is one folder, with a file for each part of the pages; a text that is missing there does not compile.
+// The pages' texts, by language.
 import type { NoticeLanguage } from '#community';
 import { german } from './de/index.ts';
 import { english, type Words } from './en/index.ts';

@@ -1,2 +1,3 @@
-// Classes that pages check their input with. Worker threads load index.ts, and could not load these.
+// Input classes that pages validate with. They are kept out of the main index, because worker threads cannot load
+// decorators.
 export { MatchProtocol, StatedProtocolFile } from '../adoption.commands.ts';

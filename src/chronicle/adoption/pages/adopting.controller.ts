@@ -1,4 +1,4 @@
-// Pages for adopting a protocol. Each step carries the file to the next, and the last one saves an ordinary draft.
+// Pages for adopting a protocol. Each step passes the file on to the next, and the last one saves an ordinary draft.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { MatchProtocol } from '../commands/index.ts';
@@ -33,12 +33,15 @@ import { fetchedFile, keep, keptFile, uploadedFile } from './reading.ts';
 
 const FETCHES_AN_HOUR = 60;
 
-/** The file with the answers that the form has sent. @throws Rejection */
+/**
+ * Applies the submitted matches to the file, and builds the proposal form.
+ * @throws Rejection
+ */
 async function adopted(visit: Visit, file: ProtocolFile) {
   const questions = await questionsOn(visit, file);
   const { additions, ...answers } = answersTo(visit, file, questions);
   const { draft, leftOut } = matched(file, await commandOf(MatchProtocol, { file, ...answers }));
-  // Without a code, the form chooses a free one: their protocol never replaces one of ours.
+  // Drop their protocol code, so that the form picks an unused one and never replaces one of our protocols.
   const { protocol: _theirs, ...measure } = draft.measure;
   const form = textForm('settled', { ...draft, measure: measure as Measure });
   const fields = [...questions.materials, ...questions.parties].map(({ field }) => field);
@@ -115,7 +118,7 @@ export class AdoptingPages {
     return this.drafting(await openSheet(visit), await keptFile(visit.sent('kept')));
   }
 
-  /** A protocol that names no material or party needs no matching. */
+  /** Shows the matching page, or skips to the draft if the protocol names no material or party. */
   private async asking(visit: Visit, file: ProtocolFile): Promise<Html> {
     const questions = await questionsOn(visit, file);
     if (questions.materials.length + questions.parties.length === 0) return this.drafting(await openSheet(visit), file);
@@ -130,7 +133,7 @@ export class AdoptingPages {
     return this.show(visit, DraftPage({ sheet, form, file, leftOut, carried: [kept, ...carried] }));
   }
 
-  /** Most steps answer a form, so their addresses cannot be opened again to refresh them. */
+  /** Most steps are responses to a POST, so the page cannot be refreshed by fetching its URL again. */
   private show(visit: Visit, main: Shown['main']): Html {
     const { title } = visit.words.adoption;
     return this.pages.show(visit, { title, section: 'decisions', alone: true, refreshesItself: true, main });

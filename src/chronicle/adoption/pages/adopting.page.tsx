@@ -107,7 +107,7 @@ function TheirText({ visit, file }: Adopting) {
   );
 }
 
-/** A model, for somebody who cannot propose it. */
+/** Shows a model protocol to a reader who may not propose it. */
 export const ModelPage = (props: Adopting) => (
   <>
     <Heading {...props} />
@@ -203,7 +203,7 @@ interface Drafting extends Pick<Matched, 'leftOut'> {
   readonly sheet: Sheet;
   readonly form: TextForm;
   readonly file: ProtocolFile;
-  /** The file and its matches, which the form is compared with when it comes back. */
+  /** Hidden fields with the file and its matches. The submitted form is compared with them. */
   readonly carried: readonly Entry[];
 }
 

@@ -1,4 +1,4 @@
-// The ways into adopting a protocol, for the pages where somebody sets out to propose one.
+// Links to adopting a protocol, shown on pages where somebody is about to propose one.
 import { modelProtocols } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -15,7 +15,7 @@ export function Models({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** A community that has no protocol yet sees the models at once. */
+/** If the community has no protocol yet, the models are listed directly. */
 export function AdoptionOffer({ visit, isFirst }: { readonly visit: Visit; readonly isFirst: boolean }) {
   const words = visit.words.adoption;
   return (
@@ -29,7 +29,7 @@ export function AdoptionOffer({ visit, isFirst }: { readonly visit: Visit; reado
   );
 }
 
-/** One line above the form of a community's first protocol. */
+/** A line of links to the models, shown above the form for a community's first protocol. */
 export function ModelLinks({ visit }: { readonly visit: Visit }) {
   const words = visit.words.adoption;
   return (

@@ -1,4 +1,4 @@
-// Where a protocol or a proposal came from, under its title.
+// Shows where a protocol or proposal was adopted from, under its title.
 import { isModel } from '../index.ts';
 import type { ProtocolOrigin } from '#community';
 import type { Visit } from '#web/visit.ts';

@@ -1,4 +1,4 @@
-// The pages for giving protocols to other communities, and for adopting theirs.
+// The pages for sharing protocols with other communities, and for adopting theirs.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AdoptingPages } from './adopting.controller.ts';
 import { SharePages } from './share.controller.ts';

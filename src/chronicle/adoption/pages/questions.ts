@@ -1,4 +1,4 @@
-// The questions of the matching page: which of our materials and parties takes the place of each of theirs.
+// The matching page's questions: which of our materials and parties replaces each one in the file.
 import { namedIn, type FileMaterial, type Match, type ProtocolFile } from '../index.ts';
 import type { RegisterMaterial } from '#custody/commands';
 import { materialCustody } from '#custody';
@@ -9,7 +9,7 @@ import { materialOf } from '#custody/lots/pages/intake.form.ts';
 import type { Visit } from '#web/visit.ts';
 import { partyName } from './foreign.ts';
 
-/** No code or id begins with a colon. */
+/** Special option values. They cannot clash with a code or id, as those never begin with a colon. */
 const [ADD, NONE] = [':add', ':none'];
 
 export interface Question {
@@ -18,7 +18,7 @@ export interface Question {
   readonly label: string;
   readonly hint: string | undefined;
   readonly options: readonly (readonly [value: string, label: string])[];
-  /** Empty where the reader has to choose. */
+  /** The preselected option, or empty if there is no good guess. */
   readonly suggested: string;
 }
 
@@ -33,7 +33,7 @@ export const mayAddMaterials = ({ viewer: { roles } }: Visit): boolean =>
 
 const optionsOf = (ours: readonly Named[]) => ours.map(({ id, name }) => [id, name] as const);
 
-/** Names that look alike can differ in how their accents and spaces are encoded. */
+/** Normalises a name, because names that look the same can encode accents and spaces differently. */
 const plainName = (name: string): string => name.normalize('NFKC').trim().toLowerCase();
 
 const namesake = (ours: readonly Named[], theirs: string | undefined): Named | undefined =>
@@ -41,7 +41,10 @@ const namesake = (ours: readonly Named[], theirs: string | undefined): Named | u
 
 type Catalogue = readonly (Named & { readonly wasteCode: string | null })[];
 
-/** A waste code matches across languages, unless several of our materials share it. */
+/**
+ * Matches by name, or else by waste code, which works across languages. A waste code that several of our materials
+ * share is ignored.
+ */
 function likeliest(catalogue: Catalogue, { name, wasteCode }: FileMaterial): Named | undefined {
   const alike = catalogue.filter((one) => one.wasteCode === wasteCode);
   return namesake(catalogue, name) ?? (alike.length === 1 ? alike[0] : undefined);
@@ -93,11 +96,14 @@ export async function questionsOn(visit: Visit, file: ProtocolFile): Promise<Que
 export interface Answers {
   readonly materials: readonly Match[];
   readonly parties: readonly Match[];
-  /** Commands that add their materials to our catalogue. */
+  /** Commands that add the file's materials to our catalogue. */
   readonly additions: readonly RegisterMaterial[];
 }
 
-/** What the form answered. A material that was added before is found by its name. @throws Rejection */
+/**
+ * Reads the submitted matches. A material that was already added is found by name rather than added twice.
+ * @throws Rejection
+ */
 export function answersTo(visit: Visit, file: ProtocolFile, questions: Questions): Answers {
   const answer = ({ field }: Question): string => visit.sent(field) ?? '';
   const problems = [...questions.materials, ...questions.parties]

@@ -1,4 +1,4 @@
-// Reads a protocol file that was uploaded, fetched or kept by the page before. None of them is trusted.
+// Parses a protocol file that was uploaded, fetched or passed on by the previous page. All three sources are untrusted.
 import { StatedProtocolFile } from '../commands/index.ts';
 import { adoptionRejections, sharePath, type ProtocolFile } from '../index.ts';
 import { materialsIn, partiesIn } from '#community';
@@ -22,13 +22,13 @@ const claimsToBeOne = (json: unknown): boolean => {
   return typeof format === 'string' && format.startsWith('biolithic-protocol/');
 };
 
-/** An editor or a mail program may have saved it in another encoding. */
+/** Detects the encoding first, since an editor or mail program may have re-saved the file. */
 async function fileIn(bytes: Buffer, refusal: () => Error = NotAProtocolFile): Promise<ProtocolFile> {
   let json: unknown;
   try {
     json = parseBody(Buffer.from(new TextDecoder(encodingOf(bytes)).decode(bytes)));
     const file = await commandOf(StatedProtocolFile, json ?? {});
-    // As plain data: a class has a property even for what the file does not say.
+    // Convert to plain data, because the class instance has undefined properties for omitted fields.
     if (isComplete(file)) return JSON.parse(JSON.stringify(file)) as ProtocolFile;
   } catch (error) {
     if (!rejectionOf(error)) throw error;
@@ -48,7 +48,8 @@ export const keptFile = async (kept: string | undefined): Promise<ProtocolFile> 
   fileIn(await sentBytes(undefined, kept, UPLOAD));
 
 /**
- * Takes the address of any page of a protocol. The origin links to the site that answered, whatever its file claims.
+ * Fetches a protocol's file, given the URL of any of its pages. The origin links to the site that responded, whatever
+ * the file claims.
  * @throws Rejection
  */
 export async function fetchedFile(outbound: Outbound, typed: string): Promise<ProtocolFile> {

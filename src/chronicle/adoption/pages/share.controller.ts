@@ -1,4 +1,4 @@
-// The public page of a protocol for other towns.
+// The public page that shares a protocol with other communities.
 import { Controller } from '@nestjs/common';
 import { latestText, sharedProtocol } from '../index.ts';
 import { materialCustody } from '#custody';

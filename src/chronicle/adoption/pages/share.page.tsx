@@ -1,4 +1,5 @@
-// A protocol for other towns. Apart from the vote, it is told from its file, so it can show no more than the file does.
+// The page that shares a protocol with other communities. Apart from the vote, it is rendered from the exported file,
+// so it reveals no more than that file.
 import type { ProtocolRecord, SharedProtocol } from '../index.ts';
 import type { Standing } from '#governance/proposals/pages/proposal.ts';
 import { clauseInWords } from '#web/kit/clause.ts';

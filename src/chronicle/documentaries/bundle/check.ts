@@ -1,4 +1,4 @@
-// Checking a downloaded documentary with nothing but a community's public key.
+// Verifies a downloaded documentary using only the community's public key.
 import { createHash } from 'node:crypto';
 import { outcomeOf, type CharterEvent } from '#community';
 import type { Certificate, ProposalEvent } from '#governance';
@@ -23,9 +23,9 @@ export interface CheckedBundle {
   readonly events: readonly Recorded<ProposalEvent | CharterEvent | StoryEvent>[];
 }
 
-/** The three files that are read whole, in bytes. */
+/** The size limit, in bytes, for the three proof files, which are read into memory. */
 const LARGEST_PROOF = 64 * 1024 * 1024;
-/** Exactly one signature: anybody could add a second line. */
+/** Allows exactly one signature line, because anybody could append a second. */
 const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 const SUM = /^([0-9a-f]{64}) {2}(.+)$/gm;
 const SYSTEM_FILES = ['.DS_Store', '._.DS_Store', 'Thumbs.db', 'desktop.ini'];
@@ -47,14 +47,17 @@ async function sumOf({ content }: Pick<BundledFile, 'content'>): Promise<string>
   return sum.digest('hex');
 }
 
-/** Unpacking or packing again often puts everything into one more folder. */
+/** Strips a common top-level folder from the paths. Unzipping or re-zipping often adds one. */
 function unwrapped(files: readonly BundledFile[]): readonly BundledFile[] {
   const wrapper = files.find(({ path }) => path.endsWith(`/${SIGNATURE}`))?.path.slice(0, -SIGNATURE.length);
   if (wrapper === undefined || !files.every(({ path }) => path.startsWith(wrapper))) return files;
   return files.map((file) => ({ ...file, path: file.path.slice(wrapper.length) }));
 }
 
-/** On a stick, macOS puts `._name` beside each file and folder. */
+/**
+ * Whether the operating system added this file. On a USB stick, for example, macOS puts `._name` beside each file and
+ * folder.
+ */
 function isSystemFile(path: string, expected: readonly string[]): boolean {
   const [folder, name] = [path.slice(0, path.lastIndexOf('/') + 1), path.slice(path.lastIndexOf('/') + 1)];
   if (SYSTEM_FILES.includes(name)) return expected.some((one) => one.startsWith(folder));
@@ -73,9 +76,10 @@ function eventsIn(record: BundleRecord, key: VerifierKey, catalogue: EventCatalo
 }
 
 /**
- * Nothing is parsed before the signature holds.
- * @param key from the person who checks; never one from the files
- * @returns every alteration, if there is any @throws NotProven
+ * Verifies the signature, every file's hash and the log entries. Nothing is parsed until the signature is verified.
+ * @param key the public key that the user supplied, never one taken from the files
+ * @returns the checked bundle, or the list of altered files if there are any
+ * @throws NotProven
  */
 export async function checkBundle(
   found: readonly BundledFile[],
@@ -95,14 +99,14 @@ export async function checkBundle(
   let recorded: Buffer | undefined;
   for (const [path, sum] of sums) {
     const [file] = byPath.get(path) ?? [];
-    // Read only once, so that what is parsed is what was hashed.
+    // Read the record only once, so that the bytes we parse are the bytes we hashed.
     const whole = file && path === RECORD ? (recorded = await bytesOf(file)) : undefined;
     if (!file) alterations.push({ path, how: 'missing' });
     else if ((await sumOf(whole ? { content: () => [whole] } : file)) !== sum)
       alterations.push({ path, how: 'changed' });
   }
   const expected = [...sums.keys(), SUMS, SIGNATURE];
-  // A zip can hold two files of one name.
+  // A zip can hold two files with the same name. Duplicates count as added files.
   const others = [...byPath].flatMap(([path, files]) => files.slice(expected.includes(path) ? 1 : 0).map(() => path));
   const { ignored = [], added = [] } = Object.groupBy(others, (path) =>
     isSystemFile(path, expected) ? 'ignored' : 'added',

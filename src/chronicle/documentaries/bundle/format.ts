@@ -1,4 +1,4 @@
-// A downloaded documentary: its files, a list of their hashes, and a signature over that list. docs/formats.md describes it.
+// The format of a downloaded documentary: its files, a list of their hashes, and a signature over that list.
 import { hash } from 'node:crypto';
 import type { Instant } from '#kernel';
 import type { Excerpt } from '#history/proofs';
@@ -11,37 +11,37 @@ export const SIGNATURE = 'proof/signature.txt';
 
 /** A file in the zip, or in the folder that it was unpacked to. */
 export interface BundledFile {
-  /** With `/` between folders. */
+  /** Always uses `/` as the separator. */
   readonly path: string;
   readonly content: () => Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 }
 
-/** A figure that rests on entries which only members may see. */
+/** A figure derived from members-only entries, which the download therefore cannot prove. */
 export interface StatedFigure {
-  /** The position of the log that it is as of. */
+  /** The log position at which the figure was computed. */
   readonly position: number;
-  /** As the pages say it. */
+  /** The figure as worded on the pages. */
   readonly text: string;
 }
 
-/** What `RECORD` holds. All but the excerpt is the service's word. */
+/** The contents of the `RECORD` file. Only the log excerpt is proven; the service merely asserts the rest. */
 export interface BundleRecord extends Excerpt {
   readonly documentary: string;
   readonly community: string;
   readonly title: string;
-  /** The moment that the pages describe. */
+  /** The log position that the pages describe. */
   readonly position: number;
   readonly at: Instant;
   readonly timeZone: string;
   readonly period: Period | null;
-  /** Of the proposals whose certificates are among the entries, by id. */
+  /** The titles of the proposals whose certificates are in the excerpt, by proposal id. */
   readonly titles: Readonly<Record<string, string>>;
   readonly figures: readonly StatedFigure[];
 }
 
 export const textFile = (path: string, text: string): BundledFile => ({ path, content: () => [Buffer.from(text)] });
 
-/** As `sha256sum` writes it. */
+/** Formats the hashes as `sha256sum` does. */
 export const sumsText = (sums: ReadonlyMap<string, string>): string =>
   [...sums].map(([path, sum]) => `${sum}  ${path}\n`).join('');
 

@@ -1,4 +1,4 @@
-// Making and checking the download. It is not in the main index, because worker threads have no use for it.
+// Creates and verifies documentary downloads. Kept out of the main index, because worker threads do not need it.
 export * from './check.ts';
 export * from './format.ts';
 export * from './read-folder.ts';

@@ -4,7 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import type { BundledFile } from './format.ts';
 
-/** A link or a device is never opened. It reads as empty, so it counts as changed or added. */
+/** Symbolic links and devices are never opened. They read as empty, so they are reported as changed or added. */
 export async function filesInFolder(folder: string): Promise<BundledFile[]> {
   const found = await readdir(folder, { recursive: true, withFileTypes: true });
   return found

@@ -1,4 +1,5 @@
-// Lists the files in a zip on disk. Libraries forgive archives that two programs would unpack differently; a verifier must not.
+// A strict zip reader. Libraries accept ambiguous archives that two programs would unpack differently, which a verifier
+// must reject.
 import { createReadStream } from 'node:fs';
 import { open, type FileHandle } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
@@ -6,11 +7,11 @@ import { crc32, createInflateRaw } from 'node:zlib';
 import { NotProven } from '#history/proofs';
 import type { BundledFile } from './format.ts';
 
-/** The three kinds of header (PKWARE's APPNOTE, section 4.3), each with its length before any name. */
+/** The three kinds of zip header (PKWARE's APPNOTE, section 4.3). `length` is the fixed part, before any file name. */
 const LOCAL = { mark: 0x04034b50, length: 30 };
 const LISTED = { mark: 0x02014b50, length: 46 };
 const END = { mark: 0x06054b50, length: 22 };
-/** The checksum and sizes that may follow an entry. No other entry fits into as few bytes. */
+/** The maximum size of the data descriptor that may follow an entry. A gap this small cannot hide another entry. */
 const LONGEST_DESCRIPTOR = 24;
 const LONGEST_DIRECTORY = 16 * 1024 * 1024;
 const [STORED, DEFLATED] = [0, 8];
@@ -62,7 +63,7 @@ function* entriesIn(directory: Buffer): Generator<Entry> {
   }
 }
 
-/** Where an entry's data begins, if its own header agrees with the directory. */
+/** Checks that the entry's local header matches the central directory, and returns the offset of its data. */
 async function startOf(file: FileHandle, { path, method, offset, packedSize }: Entry): Promise<number> {
   const header = await bytesAt(file, offset, LOCAL.length);
   ensure(header.readUInt32LE(0) === LOCAL.mark && header.readUInt16LE(8) === method);
@@ -78,7 +79,7 @@ async function* contentOf(zip: string, entry: Entry, start: number): AsyncGenera
   const inflater = entry.method === DEFLATED ? createInflateRaw() : undefined;
   let [size, checksum] = [0, 0];
   try {
-    // The pipeline's errors come out of the loop.
+    // The callback is empty because the loop rethrows the pipeline's errors.
     for await (const bytes of (inflater ? pipeline(packed, inflater, () => {}) : packed) as AsyncIterable<Buffer>) {
       size += bytes.length;
       checksum = crc32(bytes, checksum);
@@ -93,7 +94,10 @@ async function* contentOf(zip: string, entry: Entry, start: number): AsyncGenera
   ensure(!inflater || inflater.bytesWritten === entry.packedSize);
 }
 
-/** Nothing is unpacked until it is read. @throws NotProven */
+/**
+ * Lists a zip's files. Each is decompressed only when its content is read.
+ * @throws NotProven
+ */
 export async function filesInZip(zip: string): Promise<BundledFile[]> {
   const file = await open(zip);
   try {

@@ -1,4 +1,4 @@
-// Packs and signs files piece by piece, no faster than the zip is read, so that a film never has to fit into memory.
+// Streams a signed zip no faster than the client reads it, so that a film never has to fit into memory.
 import { createHash } from 'node:crypto';
 import { pipeline } from 'node:stream';
 import { crc32, createDeflateRaw } from 'node:zlib';
@@ -8,7 +8,7 @@ import { SIGNATURE, signedTextFor, SUMS, sumsText, textFile, type BundledFile } 
 const DEFLATED = 8;
 const PIECE = 64 * 1024;
 const TEXT = /\.(html|css|json|txt)$/;
-/** A zip can only date files from 1980 to 2099. The record has the real time. */
+/** A fixed date, because zip timestamps only cover 1980 to 2099. The real time is in the bundle's record. */
 const UNDATED = new Date(2000, 0, 1);
 
 export async function* signedZip(
@@ -34,8 +34,9 @@ export async function* signedZip(
       }
     }
     zip.add(entry);
-    // Node's zlib works off the thread that serves, and fflate's does not. Level 0 only copies, but unlike a stored
-    // entry of unknown length, every program can read it. The pipeline's errors come out of the loop.
+    // Node's zlib compresses off the main thread, unlike fflate's. Media uses level 0 (no compression) rather than a
+    // stored entry, because some programs cannot read stored entries of unknown length. The loop rethrows the
+    // pipeline's errors.
     const deflater = createDeflateRaw({ level: TEXT.test(path) ? 6 : 0, chunkSize: PIECE });
     for await (const bytes of pipeline(measured, deflater, () => {})) {
       entry.ondata?.(null, bytes as Buffer<ArrayBuffer>, false);

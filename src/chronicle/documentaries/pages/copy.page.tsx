@@ -12,14 +12,14 @@ export const REPORT_PAGE = 'report.html';
 export const CHECK_PAGE = 'check.html';
 export const chapterPage = (index: number): string => `chapter-${index + 1}.html`;
 
-/** Some browsers do not count a file beside the page as `'self'`. */
+/** Allows `file:` because some browsers do not treat local files next to the page as `'self'`. */
 const POLICY = `default-src 'none'; ${['style', 'font', 'img', 'media'].map((kind) => `${kind}-src 'self' file:`).join('; ')}`;
 
 export interface Copy {
   readonly visit: Visit;
   readonly documentary: DocumentaryRow;
   readonly chapters: readonly PublishedStory[];
-  /** Where the service is reached. */
+  /** The service's public URL. */
   readonly site: string;
 }
 

@@ -51,12 +51,15 @@ export class Documentaries {
     private readonly site: PublicUrl,
   ) {}
 
-  /** The view as it is now, which says what has been withdrawn. */
+  /** The view's current tables, which show what has been withdrawn. */
   async present() {
     return (await this.views.read(documentariesView, { waitFor: this.log.head().position })).tables;
   }
 
-  /** The one that the path names. @throws Rejection NoSuchDocumentary */
+  /**
+   * Loads the documentary in the request's path.
+   * @throws Rejection NoSuchDocumentary
+   */
   async named(visit: Visit): Promise<Copy> {
     const [tables, stories] = [await visit.read(documentariesView), await visit.read(storiesView)];
     const documentary = documentaryById(tables, await this.present(), visit.params['documentary'] ?? '');
@@ -70,7 +73,10 @@ export class Documentaries {
     return reportOf(visit, period, { positionAt: (time) => this.log.positionAt(time), areTotalsPublic: totals });
   }
 
-  /** Media are not opened until the zip reaches them. @throws Rejection PeriodTooLong, DocumentaryTooLarge */
+  /**
+   * Lists the download's files. Media files are opened only when the zip reaches them.
+   * @throws Rejection PeriodTooLong, DocumentaryTooLarge
+   */
   async files(copy: Copy): Promise<BundledFile[]> {
     const { visit, documentary, site } = copy;
     const words = visit.words.documentaries;
@@ -99,7 +105,7 @@ export class Documentaries {
     return [...files, ...STYLE.map(styleFile), ...media, textFile(RECORD, `${JSON.stringify(record, null, 1)}\n`)];
   }
 
-  /** A medium that is withdrawn before its turn has no file any more, which breaks off the download. */
+  /** If a medium is withdrawn before the zip reaches it, its file is gone and the download is aborted. */
   private mediaIn(chapters: readonly Told<PublishedStory>[]): BundledFile[] {
     const byPath = new Map(chapters.flatMap(mediaOf).map((one) => [fileOf(one), one]));
     const bytes = [...byPath.values()].reduce((sum, { size }) => sum + size, 0);

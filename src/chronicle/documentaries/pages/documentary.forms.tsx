@@ -1,4 +1,4 @@
-// The forms with which a documentary is published, changed and withdrawn.
+// The forms for publishing, changing and withdrawing a documentary.
 import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from '../commands/index.ts';
 import { documentariesView, documentaryById } from '../index.ts';
 import { defined } from '#kernel';
@@ -18,7 +18,7 @@ const day: Kind = {
   read: (typed, name) => typed.get(name)?.trim() || undefined,
 };
 
-/** A box to tick for each story, and beside it the number that says where it goes. */
+/** A checkbox for each story, with a number field for its place in the chapter order. */
 const storiesInOrder: Kind = {
   Input({ field, options, initial = [] }) {
     const { visit, name } = field;
@@ -50,7 +50,7 @@ const storiesInOrder: Kind = {
   },
 };
 
-/** The chosen ones in their order, then the others from the oldest on. */
+/** The stories to offer: the chosen ones in chapter order, then the others, oldest first. */
 async function storiesNamed(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
   const tables = await visit.read(storiesView);
   const others = publishedStories(tables, { limit: MOST_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));

@@ -1,4 +1,4 @@
-// The download of a documentary, for browsers and programs alike.
+// The route that downloads a documentary, for both browsers and API clients.
 import { Readable } from 'node:stream';
 import { Controller, Get, Req, Res, StreamableFile } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -9,7 +9,7 @@ import { Visits } from '#web/visits.ts';
 import { Documentaries } from './documentaries.service.ts';
 import { Downloads } from './downloads.ts';
 
-/** From one address, which may be a whole school's. */
+/** The limit per IP address. It is generous because a whole school may share one address. */
 const DOWNLOADS_AN_HOUR = 120;
 const LONGEST_NAME = 60;
 
@@ -54,7 +54,7 @@ export class DocumentaryDownloadController {
       this.limits.take('documentary', request, DOWNLOADS_AN_HOUR);
       return this.documentaries.files(copy);
     });
-    // Fastify would read a whole zip to answer HEAD, long after the response has given up its place.
+    // Skip the zip for HEAD requests. Fastify would still read all of it, long after the download's slot was released.
     const isWanted = files && !reply.raw.destroyed && request.method !== 'HEAD';
     const pieces = isWanted ? signedZip(files, (text) => this.proofs.note(text)) : [];
     void reply.headers({ 'cache-control': 'no-store', 'biolithic-position': String(visit.position) });

@@ -1,11 +1,11 @@
-// Anybody may download a documentary, so this bounds what all of them together can cost.
+// Limits concurrent documentary downloads, because anybody may start one.
 import type { ServerResponse } from 'node:http';
 import { documentaryRejections } from '../index.ts';
 
-/** Each holds its pages in memory until it ends. */
+/** Each download holds its pages in memory until it ends. */
 const AT_ONCE = 16;
 const FROM_ONE_ADDRESS = 4;
-/** A download that takes nothing for so long loses its place, in ms. */
+/** A download that transfers nothing for this long is aborted, which frees its slot. */
 const STALLED = 60_000;
 
 export class Downloads {
@@ -13,8 +13,9 @@ export class Downloads {
   private last: Promise<unknown> = Promise.resolve();
 
   /**
-   * Holds a place until the response ends. Only one download is prepared at a time.
-   * @returns undefined if the client left while it was waiting @throws Rejection TooManyDownloads
+   * Takes a download slot until the response ends, and runs `prepare`. Downloads are prepared one at a time.
+   * @returns undefined if the client disconnected while waiting
+   * @throws Rejection TooManyDownloads
    */
   async admit<R>(address: string, response: ServerResponse, prepare: () => Promise<R>): Promise<R | undefined> {
     const { addresses } = this;
@@ -24,7 +25,8 @@ export class Downloads {
     addresses.push(address);
     const ended = new Promise((resolve) => response.once('close', resolve));
     const prepared = this.last.then(() => (response.destroyed ? undefined : prepare()));
-    // Only the download that failed hears of it. The queue must not keep any download's pages alive.
+    // The queue discards results and errors, so that a failure affects only its own download and no pages stay in
+    // memory.
     const settled = prepared.then(
       () => {},
       () => {},

@@ -1,2 +1,2 @@
-// What the command line shares with the pages.
+// The summary of a verified download, exported for the command line.
 export { accountOf } from './proven.ts';

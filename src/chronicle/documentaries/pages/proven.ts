@@ -1,4 +1,5 @@
-// How much of a downloaded documentary is proven. Its own page and the command line say the same.
+// Describes how much of a downloaded documentary is proven. The download's own page and the command line share this
+// text.
 import type { CheckedBundle } from '../bundle/index.ts';
 import { Speech } from '#web/speech.ts';
 import { WORDS, type Words } from '#web/words';
@@ -12,7 +13,10 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   StoryCorrected: 'corrected story',
 };
 
-/** `checked` is the first heading, since a copy cannot say that it has been checked. */
+/**
+ * Lists what is proven, what is only asserted, and what is not shown. The first heading is a parameter, since a copy
+ * cannot claim to have been checked.
+ */
 export function provenLists(
   { caseFiles: { headings, notShown }, documentaries: { proven } }: Words,
   checked: string,
@@ -24,7 +28,10 @@ export function provenLists(
   ];
 }
 
-/** For the command line, which speaks English. The results come from the proven entries, not from the pages. */
+/**
+ * Summarises a verified download for the command line, in English. Results come from the proven entries, not from the
+ * pages.
+ */
 export function accountOf({ record, events }: CheckedBundle): {
   readonly heading: readonly string[];
   readonly lists: Lists;

@@ -1,4 +1,4 @@
-// What a download can prove, and what it can only state.
+// Builds a download's proof record: the log entries it can prove, and the figures it can only assert.
 import type { BundleRecord, StatedFigure } from '../bundle/index.ts';
 import { protocolStatus, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
@@ -11,7 +11,7 @@ import { periodText, type Report } from './report.ts';
 
 type Chapters = readonly Told<PublishedStory>[];
 
-/** The public entry behind a quote. Totals and refusals have none. */
+/** The public milestone that proves each kind of quote. Totals and refusals have none. */
 const PROVEN_BY: Readonly<Partial<Record<QuoteKind, Milestone>>> = {
   vote: 'vote-decided',
   protocol: 'protocol-enacted',

@@ -9,7 +9,7 @@ import { dayAndYear, periodText, type Report } from './report.ts';
 interface Props {
   readonly visit: Visit;
   readonly report: Report;
-  /** Turns a path of the service into the address to link to. */
+  /** Turns a path on the service into the URL to link to. */
   readonly link: (path: string) => string;
 }
 
@@ -101,7 +101,7 @@ export function ReportPage({ visit, report, link }: Props) {
   );
 }
 
-/** On the site, below a link to its documentary. */
+/** The report as shown on the site, below a link to its documentary. */
 export function ReportOf({
   visit,
   documentary,

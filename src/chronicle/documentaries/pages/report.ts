@@ -1,4 +1,4 @@
-// A period's decisions and tonnage, as a visitor may know them.
+// Gathers a period's decisions and tonnage, using only what the public may see.
 import { setImmediate as turn } from 'node:timers/promises';
 import { documentaryRejections, MOST_VOTES, totalsBetween, type Period } from '../index.ts';
 import { decidedIn, protocolStatus, type Certificate, type Measure, type ProposalRow } from '#governance';
@@ -12,16 +12,16 @@ import type { Words } from '#web/words';
 
 export interface DecidedVote {
   readonly proposal: string;
-  /** Of its certificate. */
+  /** The log position of the vote's certificate. */
   readonly position: number;
   readonly at: Instant;
   readonly title: string;
   readonly result: string;
-  /** What has become of it since, unless it simply failed. */
+  /** What has happened to the proposal since. Undefined if it simply failed. */
   readonly fate: string | undefined;
 }
 
-/** Positions: the period has those after `start`, up to and including `end`. */
+/** A range of log positions: `start` is excluded and `end` is included. */
 interface Span {
   readonly start: number;
   readonly end: number;
@@ -31,13 +31,13 @@ export interface Report extends Span {
   readonly period: Period;
   readonly isOver: boolean;
   readonly votes: readonly DecidedVote[];
-  /** Undefined unless the charter releases totals. */
+  /** Undefined unless the charter makes totals public. */
   readonly totals: Totals | undefined;
 }
 
 const MILESTONES_PER_TURN = 200;
 
-/** `31 December 2147`. A copy is read in other years, so the year is never left out. */
+/** For example `31 December 2147`. The year is always included, because a download may be read years later. */
 export const dayAndYear = (say: Speech, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
 
 export function periodText({ say, words }: Visit, { from, to }: Period): string {
@@ -45,7 +45,7 @@ export function periodText({ say, words }: Visit, { from, to }: Period): string 
   return words.documentaries.period(named(from), named(to));
 }
 
-/** @param winner the title of the option that won, where it is known */
+/** @param winner the title of the winning option, if known */
 export function resultText({ say, words }: { say: Speech; words: Words }, of: Certificate, winner?: string): string {
   const { outcome } = words.caseFiles;
   const n = (count: number): string => say.number(count);
@@ -77,7 +77,7 @@ async function votesIn(visit: Visit, { start, end }: Span): Promise<DecidedVote[
   }
   const votes: DecidedVote[] = [];
   for (const { about: proposal, since: position, at } of await inTurns(search())) {
-    // A proposal keeps only its latest certificate, so each is read as of its own moment.
+    // A proposal's row keeps only its latest certificate, so read the row as of this vote's position.
     const then = (await visit.at(position).read(protocolStatus)).proposal.get(proposal) as ProposalRow;
     const now = tables.proposal.get(proposal) as ProposalRow;
     const certificate = then.certificate as Certificate;
@@ -101,7 +101,7 @@ const totalsAt = (visit: Visit, position: number): Promise<Totals> => totalsOf((
 
 interface Sources {
   readonly positionAt: (time: number) => number;
-  /** By today's charter, whichever moment is read. */
+  /** Follows the current charter, even when reading a past position. */
   readonly areTotalsPublic: boolean;
 }
 

@@ -1,4 +1,5 @@
-// Where a chronicler writes a live page from a phone. It shows every line at once, and says which are still waiting.
+// The page where a chronicler posts to a live page from a phone. It shows all lines without the delay, and marks those
+// that are not yet public.
 import { after } from '#kernel';
 import type { LiveLine } from '../services/index.ts';
 import type { Page } from '#runtime';
@@ -96,7 +97,7 @@ export function DeskPage({ visit, page, lines }: Props & { readonly lines: Page<
       <Mend visit={visit} labels={{ text: words.desk.text, ...mediumLabels(visit) }} />
       <div class="two">
         <div>
-          {/* A line that came too late keeps its text. */}
+          {/* If a post was rejected because the page had ended, keep showing the form so that the text is not lost. */}
           {(isWritable || visit.refused?.typed.has('text')) && <Posting visit={visit} page={page} />}
           <section id="lines">
             <h2>{words.lines}</h2>

@@ -31,7 +31,7 @@ import { deskPath, livePath } from './paths.ts';
 
 const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${NOTICE_LANGUAGES.join('|')})\\b`, 'i');
 
-/** Phones list their languages in countless ways. Only the first one that we speak changes the page. */
+/** Reduces `Accept-Language` to the first language we support. The raw header varies too much to use as a cache key. */
 const languageAskedFor = ({ headers }: FastifyRequest): string =>
   OUR_LANGUAGE.exec(headers['accept-language'] ?? '')?.[1]?.toLowerCase() ?? '';
 

@@ -1,4 +1,4 @@
-// The forms with which a live page is opened, changed and ended.
+// The forms for opening, changing and ending a live page.
 import { notFound } from '#http';
 import { ChangeLivePage, EndLivePage, OpenLivePage } from '../commands/index.ts';
 import { LIVE_OCCASIONS, liveRejections, liveView } from '../index.ts';
@@ -8,7 +8,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 import { deskPath } from './paths.ts';
 
-/** In minutes. It gives people at an incident time to move before outsiders read where they are. */
+/** The default delay in minutes. It gives people at an incident time to move before outsiders read where they are. */
 const INCIDENT_DELAY = 10;
 
 async function theOccasion(visit: Visit) {
@@ -18,7 +18,7 @@ async function theOccasion(visit: Visit) {
   return { ...cause, earlier: mayWrite(visit) ? (await visit.read(liveView)).page.get(subject) : undefined };
 }
 
-/** The page as it was last written, without its delay. So it is only for those who may write. */
+/** Loads the page's latest state without its delay, so only writers may call this. */
 export async function theWrittenPage(visit: Visit) {
   if (!mayWrite(visit)) throw mediaRejections.NotAChronicler();
   const row = (await visit.read(liveView)).page.get(visit.params['page'] ?? '');

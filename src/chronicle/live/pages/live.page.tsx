@@ -1,4 +1,4 @@
-// A live page as everybody reads it: one sentence, a few figures, and the lines.
+// The public live page: a one-sentence status, a few figures, and the posted lines.
 import type { ComponentChildren } from 'preact';
 import { isPositive } from '#kernel';
 import type { LiveFigures } from '../index.ts';
@@ -14,7 +14,7 @@ const STONES_IN_ROW = 22;
 const MOST_STONES = 10 * STONES_IN_ROW;
 const STONE = { width: 46, height: 28, joint: 4 };
 
-/** A stone for each refusal, laid from the bottom up. */
+/** Draws a wall with one stone for each refusal, from the bottom up. */
 function Wall({ stones }: { readonly stones: number }) {
   const { width, height, joint } = STONE;
   const rows = Math.ceil(stones / STONES_IN_ROW);
@@ -30,7 +30,7 @@ function Wall({ stones }: { readonly stones: number }) {
   );
 }
 
-/** A figure appears once there is something to count. */
+/** Each figure is shown only once it is above zero. */
 function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: LiveFigures }) {
   const { say } = visit;
   const words = visit.words.live.figures;
@@ -70,7 +70,7 @@ function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: 
 interface LinesProps {
   readonly visit: Visit;
   readonly lines: readonly LiveLine[];
-  /** What a writer sees below a line. */
+  /** Renders a writer's controls below a line. */
   readonly below?: (line: LiveLine) => ComponentChildren;
 }
 
@@ -104,7 +104,9 @@ export const OlderLines = ({ visit, next }: { readonly visit: Visit; readonly ne
     </p>
   );
 
-/** Visitors share one copy of it, so it must hold nothing that comes from a request, such as a form or `origin`. */
+/**
+ * Visitors share one cached copy of this page, so it must contain nothing request-specific, such as a form or `origin`.
+ */
 export function LivePage({ visit, report }: { readonly visit: Visit; readonly report: LiveReport }) {
   const words = visit.words.live;
   const { key, title, state, sentence, delayMinutes, figures, lines, edition } = report;

@@ -1,4 +1,4 @@
-// Where a live page is read, written and opened.
+// The paths for reading, writing and opening a live page.
 export const livePath = (page: string): string => `/live/${page}`;
 
 export const deskPath = (page: string): string => `/live/${page}/write`;

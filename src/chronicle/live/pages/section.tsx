@@ -1,4 +1,4 @@
-// The ways into live pages from other pages.
+// Sections that link to live pages from other pages.
 import type { VNode } from 'preact';
 import { gatheringsView } from '#defence/gatherings';
 import { after } from '#kernel';
@@ -11,11 +11,11 @@ import { deskPath, livePath, openingPath } from './paths.ts';
 interface Occasion {
   readonly occasion: LiveOccasion;
   readonly page: string;
-  /** Whether the gathering or incident is not over yet. */
+  /** True until the gathering or incident is over. */
   readonly isAhead: boolean;
 }
 
-/** For the page of a gathering or an incident. It shows nothing that the delay holds back. */
+/** The live page section on a gathering's or incident's page. It reveals nothing that the delay is still hiding. */
 export async function reportingSection(visit: Visit, { occasion, page, isAhead }: Occasion): Promise<VNode | null> {
   const words = visit.words.live;
   const row = (await visit.read(liveView)).page.get(page);
@@ -42,7 +42,10 @@ export async function reportingSection(visit: Visit, { occasion, page, isAhead }
   );
 }
 
-/** The pages that the public sees as running now, for Today and the stories. Null if there is none. */
+/**
+ * Lists the live pages that the public currently sees as running, for the Today and stories pages. Null if there are
+ * none.
+ */
 export async function liveSection(visit: Visit): Promise<VNode | null> {
   const words = visit.words.live;
   const running = (await visit.read(liveView)).page

@@ -1,4 +1,4 @@
-// The page on which a chronicler hands over the link to withdraw, and the page that the link leads to.
+// A medium's page, where a chronicler shares the withdrawal link, and the withdrawal page that the link opens.
 import type { AvailableMedium, ShownMedium } from '../index.ts';
 import { Mend, PostForm } from '#web/kit/form.tsx';
 import { LinkToHand } from '#community/people/pages/link.tsx';
@@ -8,7 +8,7 @@ import { Medium } from './medium.tsx';
 interface ConsentProps {
   readonly visit: Visit;
   readonly shown: AvailableMedium;
-  /** For chroniclers only. */
+  /** The withdrawal link. Set only for chroniclers. */
   readonly link: URL | undefined;
 }
 
@@ -50,7 +50,7 @@ export function MediumPage({ visit, shown, link }: ConsentProps) {
 interface WithdrawalProps {
   readonly visit: Visit;
   readonly shown: ShownMedium;
-  /** Tells what it is while it is not public. */
+  /** Identifies the medium in words while it is not public. */
   readonly description: string | null;
 }
 

@@ -6,10 +6,10 @@ import { Attachment } from '#web/kit/file.tsx';
 import { Field, Radios } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Naming the types makes an iPhone send a JPEG in place of a HEIC. */
+/** Listing the types explicitly makes an iPhone send a JPEG instead of a HEIC. */
 const PICTURES = 'image/jpeg,image/png,image/webp';
 
-/** For `<Mend>`. */
+/** The field labels for `<ErrorSummary>`. */
 export function mediumLabels({ words: { media } }: Visit): Record<string, string> {
   const { description, consent } = media.describe.fields;
   return { 'medium.description': description.label, 'medium.consent': consent.label };

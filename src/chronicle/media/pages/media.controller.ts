@@ -1,4 +1,4 @@
-// A medium's own page, and withdrawing it.
+// The routes for a medium's page and its withdrawal page.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, Public, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { WithdrawMedium } from '../commands/index.ts';

@@ -1,4 +1,4 @@
-// Reads what `<MediumFields>` has sent.
+// Reads the fields submitted by `<MediumFields>`.
 import { Injectable } from '@nestjs/common';
 import { checked, Commands, edgeRejections, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 
 const validation = checked(DescribeMedium);
 
-/** Names each problem after its field in the form. */
+/** Rethrows a validation error with its properties renamed to match the form's fields. */
 function inForm(error: unknown): never {
   if (!(error instanceof Rejection)) throw error;
   const problems = error.details['problems'] as readonly { readonly property: string }[];
@@ -20,7 +20,11 @@ function inForm(error: unknown): never {
 export class MediumForms {
   constructor(private readonly commands: Commands) {}
 
-  /** Records the description and the consent. @returns the medium's id, if a file is attached @throws Rejection */
+  /**
+   * Records the attached medium's description and consent.
+   * @returns the medium's id, or undefined if no file is attached
+   * @throws Rejection
+   */
   async take(visit: Visit, { actor, commandId }: Acting): Promise<string | undefined> {
     const [medium, description, consent] = ['file', 'description', 'consent'].map(
       (name) => visit.sent(`medium.${name}`)?.replaceAll('\r\n', '\n') || undefined,
@@ -28,7 +32,8 @@ export class MediumForms {
     if (medium === undefined) return undefined;
     const body = { medium, description, consent };
     const command = (await validation.transform(body, { type: 'custom' }).catch(inForm)) as DescribeMedium;
-    // Whether a form that is sent again is a second act is for the form's own command to say.
+    // Derive the id from the content, so that this step never rejects a resubmitted form. The form's main command
+    // detects duplicates.
     await this.commands.run(command, { actor, commandId: derivedId(commandId, JSON.stringify(body)) });
     return medium;
   }

@@ -1,4 +1,4 @@
-// A picture, a sound or a film on a page, or the sentence that takes its place.
+// Renders a picture, sound or film, or a notice if it is unavailable.
 import { mayWrite, mediumPath, type AvailableMedium, type ShownMedium } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -6,9 +6,9 @@ interface Props {
   readonly visit: Visit;
   /** From `MediaLibrary`. */
   readonly shown: ShownMedium | undefined;
-  /** For an export, which has the file at a path of its own. */
+  /** Overrides the file's URL. Downloads use this to point to their own copy. */
   readonly src?: string | undefined;
-  /** Without the link for chroniclers. */
+  /** Omits the management link for chroniclers. */
   readonly plain?: boolean;
 }
 

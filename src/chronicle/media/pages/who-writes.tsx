@@ -1,4 +1,4 @@
-// Tells a member who may not write for the public who can.
+// Tells a member without publishing rights who does have them.
 import { mayWrite, writersIn } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 

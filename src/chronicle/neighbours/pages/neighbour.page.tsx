@@ -1,4 +1,4 @@
-// One neighbour as its witness knows it: its key, its checkpoint, and the evidence if it changed its history.
+// The page of one neighbour: its key, its last checkpoint, and the evidence if it rewrote its history.
 import { mayChooseNeighbours } from '../index.ts';
 import { Breach, hostOf, Standing, TheirLink, type OfNeighbour } from './parts.tsx';
 

@@ -1,4 +1,4 @@
-// Pages of neighbours. They are public, and stewards add and remove neighbours there.
+// The pages for neighbours. Anybody can read them, and stewards use them to add and remove neighbours.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Viewing, type Html } from '#http';
 import type { Viewer } from '#kernel';

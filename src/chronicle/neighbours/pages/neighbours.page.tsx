@@ -1,4 +1,4 @@
-// The one page with all neighbours' rallies, rules and stories.
+// The page that lists all neighbours' rallies, rules and stories.
 import type { ComponentChildren } from 'preact';
 import { msOf } from '#kernel';
 import { mayChooseNeighbours, type Headline, type NeighbourSeen } from '../index.ts';

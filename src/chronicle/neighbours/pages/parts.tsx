@@ -1,4 +1,4 @@
-// What both pages say about a neighbour's history, and how they link to its site.
+// Components shared by the two neighbour pages: the status of a neighbour's history, and links to its site.
 import type { ComponentChildren } from 'preact';
 import { after } from '#kernel';
 import type { ConflictFound, NeighbourSeen } from '../index.ts';
@@ -9,7 +9,7 @@ export interface OfNeighbour {
   readonly neighbour: NeighbourSeen;
 }
 
-/** Anybody can choose any name, so pages show this beside it. */
+/** Pages show the host next to the name, because a neighbour can claim any name. */
 export const hostOf = ({ address }: NeighbourSeen): string => new URL(address).host;
 
 interface LinkProps {
@@ -40,13 +40,16 @@ export function Breach({ visit: { words, say }, neighbour, conflict, children }:
   );
 }
 
-/** How long a changed history is at the top of the page, and on the stewards' Today. The list always tells it. */
+/**
+ * How long a rewritten history is flagged at the top of the page and on stewards' Today page. The list of neighbours
+ * always shows it.
+ */
 const NEWS = { days: 14 };
 
 export const recentConflict = ({ now }: Visit, { conflicts: [latest] }: NeighbourSeen): ConflictFound | undefined =>
   latest && now < after(latest.foundAt, NEWS) ? latest : undefined;
 
-/** How the neighbour stands with its witness. */
+/** Says whether the neighbour's history is intact and its site is reachable. */
 export function Standing({ visit: { words, say }, neighbour }: OfNeighbour) {
   const { trouble, troubleSince, conflicts, checkpoint } = neighbour;
   const { troubles, standing } = words.neighbours;

@@ -1,2 +1,2 @@
-// What the pages inject.
+// Services that pages inject.
 export { Neighbourhood } from '../neighbourhood.service.ts';

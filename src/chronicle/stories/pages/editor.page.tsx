@@ -1,4 +1,4 @@
-// The forms in which a story is written, and in which a quote is put into one.
+// The forms for writing a story and for adding a quote to one.
 import type { VNode } from 'preact';
 import type { StoryDraft } from '../index.ts';
 import type { Told } from '../services/index.ts';
@@ -15,7 +15,7 @@ export const wordingOf = ({ title, text, claim }: Pick<StoryDraft, 'title' | 'te
   claim,
 });
 
-/** A draft's quotes and media, as their writer knows them. */
+/** A draft's quotes and media, with their marker numbers and labels for the editor. */
 export function itemsIn(visit: Visit, { quotes, media }: Told<StoryDraft>): { number: number; label: string }[] {
   const labelled = [
     ...quotes.map((one) => ({

@@ -1,14 +1,14 @@
-// Published stories as an Atom feed. It carries summaries only: readers keep what a feed gives them, and a picture
-// that is withdrawn later must not be among it.
+// Published stories as an Atom feed. It has only summaries, because feed readers keep copies and a picture may be
+// withdrawn later.
 import type { Visit } from '#web/visit.ts';
 import { FEED_PATH, type Summarised } from './list.page.tsx';
 
 export const ATOM = 'application/atom+xml; charset=utf-8';
 
-/** XML cannot hold these characters, even escaped. */
+/** Replaces characters that XML does not allow, even when escaped. */
 const forXml = (text: string): string => text.replaceAll(/[\p{Cc}\uFFFE\uFFFF]/gu, ' ');
 
-/** The library declares an entry's title and summary to be HTML. */
+/** The feed library marks titles and summaries as HTML, so they must be escaped. */
 const asHtml = (text: string): string =>
   forXml(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 

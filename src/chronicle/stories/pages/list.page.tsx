@@ -1,4 +1,4 @@
-// The list of stories, with the ways to everything else that the community tells the public.
+// The list of stories, with links to the community's other public pages.
 import type { ComponentChildren, VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
 import { publishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';

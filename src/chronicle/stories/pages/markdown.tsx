@@ -1,11 +1,11 @@
-// An author's Markdown as elements. No HTML is ever parsed or pasted in, so whatever they type stays text.
+// Renders an author's Markdown as elements. Raw HTML is never parsed or injected, so it appears as text.
 import MarkdownIt, { type Token } from 'markdown-it';
 import { h, type ComponentChildren } from 'preact';
 
 const parser = new MarkdownIt({ html: false, linkify: true }).disable(['image', 'table', 'code', 'reference']);
 parser.validateLink = (address) => /^(https?:\/\/|mailto:|\/(?![/\\]))/i.test(address);
 
-/** `[1]` stands for the quote or medium with that number. */
+/** A marker such as `[1]` refers to the quote or medium with that number. */
 const MARKER = /\[([1-9]\d{0,3})\]/;
 
 export const markerOf = (number: number): string => `[${number}]`;
@@ -13,7 +13,7 @@ export const markerOf = (number: number): string => `[${number}]`;
 /** A paragraph, heading, list or block quote at the top level. */
 export interface Passage {
   readonly tokens: readonly Token[];
-  /** The markers in it, in order. */
+  /** The numbers of the passage's markers, in order. */
   readonly numbers: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export function passagesOf(text: string): Passage[] {
   return passages;
 }
 
-/** Where `replace` gives undefined, the marker stays as it was typed. */
+/** Replaces each marker. If `replace` returns undefined, the marker stays as typed. */
 const withMarkers = <T,>(text: string, replace: (number: number) => T | undefined): (T | string)[] =>
   text.split(MARKER).map((part, index) => (index % 2 === 0 ? part : (replace(Number(part)) ?? markerOf(Number(part)))));
 
@@ -60,7 +60,7 @@ export const isParagraph = ({ tokens }: Passage): boolean => tokens[0]?.type ===
 
 interface Rendering {
   readonly marker: (number: number) => ComponentChildren | undefined;
-  /** For links to the service's own pages. */
+  /** Turns a path on the service into the URL to link to. */
   readonly link: (path: string) => string;
 }
 

@@ -1,4 +1,4 @@
-// Stories, their drafts, and the totals that they quote.
+// The pages for stories, drafts, and the totals that stories quote.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { StoryPages } from './stories.controller.ts';
 import { storyForms } from './story.forms.ts';

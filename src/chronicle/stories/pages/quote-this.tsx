@@ -1,4 +1,4 @@
-// The way from a vote, protocol, total or refusal into a draft.
+// The "Quote this" link, which adds a vote, protocol, total or refusal to a draft.
 import { mayWrite } from '../../media/index.ts';
 import type { Reference } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
@@ -10,7 +10,7 @@ export function quotingPath({ kind, subject, material, position }: Reference): s
 
 type Props = { readonly visit: Visit; readonly position?: number } & Omit<Reference, 'position'>;
 
-/** For writers only. By default it quotes the moment that the page shows, also a past one. */
+/** Shown to writers only. By default it quotes the state at the page's position, which may be in the past. */
 export function QuoteThis({ visit, position = visit.position, ...what }: Props) {
   if (!mayWrite(visit)) return null;
   return (

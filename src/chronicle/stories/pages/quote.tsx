@@ -1,4 +1,4 @@
-// A quote as a card: what the record showed at its moment, what has changed since, and where to check it.
+// Renders a quote as a card: what the record showed at the time, what has changed since, and where to check it.
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
 import type { ToldQuote } from '../services/index.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -8,7 +8,10 @@ import { amountOf, changeSince, exactFigure, quoteTitle, voteState } from './wor
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 
-/** Only outside parties are named, and only if the charter releases their names. */
+/**
+ * A copy of the visit that hides names. Only outside parties are named, and only if the charter makes their names
+ * public.
+ */
 export function inPublic(visit: Visit, namesParties: boolean): Visit {
   const { people, words } = visit;
   return visit.naming((id) => {
@@ -83,14 +86,14 @@ function Shown({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quot
   );
 }
 
-/** A refusal's own page names people and lots, so it leads to the rule that refused. */
+/** The page to link to. A refusal links to the rule behind it, because the refusal's own page names people and lots. */
 function pageOf({ subject }: ToldQuote, quoted: Quoted): string {
   if (quoted.kind === 'refusal') return quoted.rules[0]?.path ?? '/totals';
   return { vote: `/proposals/${subject}`, protocol: `/protocols/${subject}`, total: '/totals' }[quoted.kind];
 }
 
 interface Props {
-  /** From `inPublic`, after it has read `protocolStatus`: clauses need that for their names. */
+  /** Must come from `withPublicNames` and have read `protocolStatus`, which clauses need for their names. */
   readonly visit: Visit;
   readonly quote: ToldQuote;
   readonly id?: string;

@@ -1,4 +1,4 @@
-// What everybody can read: stories, their feed, and the totals that they quote.
+// The public pages for stories, their feed, and the totals that they quote.
 import { Controller, Get } from '@nestjs/common';
 import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type Html } from '#http';
 import { maySee } from '#kernel';
@@ -81,7 +81,7 @@ export class StoryPages {
     return this.pages.show(visit, { title: visit.words.stories.totals.title, section: 'stories', main });
   }
 
-  /** Works out only the quotes that a summary shows. */
+  /** Adds a summary to each story, resolving only the quotes in its first paragraph. */
   private summarised(visit: Visit, stories: readonly PublishedStory[]): Promise<Summarised[]> {
     const summarised = async (story: PublishedStory): Promise<Summarised> => {
       const opening = openingOf(story);

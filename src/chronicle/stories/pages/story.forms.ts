@@ -1,4 +1,4 @@
-// The forms with which a draft is published, published as a correction, or discarded.
+// The forms for publishing a draft, publishing it as a correction, or discarding it.
 import { notFound } from '#http';
 import { defined } from '#kernel';
 import { CorrectStory, DiscardStoryDraft, PublishStory } from '../commands/index.ts';
@@ -15,7 +15,7 @@ export async function theDraft(visit: Visit): Promise<StoryDraft & { readonly hr
 const ofPublishing = {
   section: 'stories',
   subject: theDraft,
-  /** The link on the preview says which version was read there. */
+  /** `since` comes from the preview's link, and identifies the version of the draft that the writer read. */
   hidden: (draft: StoryDraft, { query }: Visit) => ({ since: Number(query['since']) || draft.since }),
   next: ({ story }: { readonly story: string }) => `/stories/${story}`,
 } as const;

@@ -1,4 +1,4 @@
-// A published story, and the draft that its writers check before they publish it.
+// The page of a published story, and the preview that writers check before publishing.
 import type { VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
 import type { StoryDraft } from '../index.ts';

@@ -1,4 +1,4 @@
-// A story as its readers see it. It has no forms and needs no script, so it can leave the service as it is.
+// Renders a story's body. It has no forms or scripts, so it also works in an offline copy.
 import type { ComponentChildren, VNode } from 'preact';
 import { protocolStatus } from '#governance';
 import type { Claim, PublishedStory, StoryDraft } from '../index.ts';
@@ -13,22 +13,22 @@ import { isCount, quoteInWords, quoteTitle } from './wording.ts';
 
 type ToldStory = Told<PublishedStory> | Told<StoryDraft>;
 
-/** For a copy outside the service. */
+/** URL overrides for an offline copy. */
 interface Addresses {
-  /** The address of one of the service's pages. */
+  /** Turns a path on the service into the URL to link to. */
   readonly link?: (path: string) => string;
-  /** The address of a medium's file. */
+  /** Returns the URL of a medium's file. */
   readonly file?: (medium: string) => string;
 }
 
 const has = (items: readonly { readonly number: number }[], number: number): boolean =>
   items.some((one) => one.number === number);
 
-/** False for a passage of markers alone: that shows only their cards and pictures. */
+/** False if the passage has only markers, in which case only their cards and pictures are shown. */
 const hasWords = (passage: Passage, { quotes, media }: Pick<StoryDraft, 'quotes' | 'media'> | ToldStory): boolean =>
   !isParagraph(passage) || plainText(passage, (number) => (has([...quotes, ...media], number) ? '' : undefined)) !== '';
 
-/** The first paragraph, which lists, feeds and link previews show. */
+/** The first paragraph, which is used in lists, feeds and link previews. */
 export const openingOf = (story: PublishedStory | ToldStory): Passage | undefined =>
   passagesOf(story.text).find((passage) => isParagraph(passage) && hasWords(passage, story));
 
@@ -99,8 +99,8 @@ function ClaimAndRecord({
 }
 
 /**
- * A quote or medium appears after the passage that first has its marker. Of those without a marker, the first medium
- * leads the story, quotes go beside the claim if there is one, and the rest follow the text.
+ * A quote or medium appears after the first passage that has its marker. Those without a marker are placed as follows:
+ * the first medium goes at the top, quotes go beside the claim if there is one, and the rest go after the text.
  */
 export async function storyBody(reader: Visit, story: ToldStory, addresses: Addresses = {}): Promise<VNode> {
   const { link = (path: string) => path, file } = addresses;

@@ -1,4 +1,4 @@
-// Quotes in words: the figure, and what has changed since.
+// Formats quotes as text: the quoted figure, and what has changed since.
 import type { ProposalState } from '#governance';
 import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
@@ -6,7 +6,7 @@ import type { ToldQuote } from '../services/index.ts';
 import { exactAmount } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Never rounded, so that it can be compared with the books. */
+/** Never rounds, so that the figure can be compared with the ledger. */
 export const exactFigure = (visit: Visit, figure: Quantity | number): string =>
   typeof figure === 'number' ? visit.say.number(figure) : exactAmount(visit, figure);
 
@@ -24,7 +24,7 @@ function totalInWords(visit: Visit, { total, figure, materialName }: QuotedTotal
   return materialName === null ? exactAmount(visit, figure) : amountOf(visit, figure, materialName);
 }
 
-/** Its words say what was counted, so it needs no title beside them. */
+/** Whether the quote is a count. A count's text already says what was counted, so it needs no title. */
 export const isCount = (quoted: Quoted | null): boolean =>
   quoted?.kind === 'total' && typeof quoted.figure === 'number';
 
@@ -33,7 +33,7 @@ function voteInWords({ words, say }: Visit, { counts, ballots }: QuotedVote): st
   return counts ? quote.yesAndNo(say.number(counts.yes), say.number(counts.no)) : quote.ballots(say.number(ballots));
 }
 
-/** The few words that stand for a quote within a sentence. */
+/** The short text that replaces a quote's marker within a sentence. */
 export function quoteInWords(visit: Visit, quoted: Quoted | null): string {
   switch (quoted?.kind) {
     case 'vote':
@@ -71,7 +71,7 @@ function protocolChange({ words, say }: Visit, original: QuotedProtocol, latest:
   return latest.clausesSuspended === original.clausesSuspended ? undefined : since.suspended(latest.clausesSuspended);
 }
 
-/** Undefined if nothing has changed. */
+/** Describes how the quoted fact has changed. Returns undefined if it has not. */
 export function changeSince(visit: Visit, original: Quoted, latest: Quoted | null): string | undefined {
   const { since } = visit.words.stories;
   if (original.kind === 'vote') return voteChange(visit, original, latest);

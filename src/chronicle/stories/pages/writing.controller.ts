@@ -1,4 +1,4 @@
-// The pages on which a story is written: the editor, the draft, and "Quote this".
+// The pages for writing a story: the editor, the draft preview, and "Quote this".
 import { Controller } from '@nestjs/common';
 import { protocolStatus } from '#governance';
 import { Acting, checked, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
@@ -41,7 +41,7 @@ const valid = async <C extends object>(of: new () => C, body: object): Promise<C
 const referenceIn = ({ query: { kind, subject, material, position } }: Visit): Promise<Reference> =>
   valid(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
 
-/** `saved` tells the browser that it can forget its own copy of the text. */
+/** The `saved` parameter tells the browser to discard its local copy of the text. */
 const afterSaving = (story: string): string => `/stories/${story}/draft?saved`;
 
 @Controller('stories')
@@ -166,7 +166,10 @@ export class StoryWritingPages {
     return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id as string}/edit`);
   }
 
-  /** A refused form always comes back, so that nothing typed is lost. */
+  /**
+   * Redirects or refuses anybody who may not write now. A rejected form is still shown to non-writers, so that their
+   * text is not lost.
+   */
   private turnAway(visit: Visit, title: string): Html | SeeOther | undefined {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/stories'));

@@ -1,2 +1,2 @@
-// What pages may inject. It is not in the main index, because worker threads cannot load decorators.
+// Services that pages inject. They are not in the main index, because worker threads cannot load decorators.
 export * from '../story-teller.service.ts';

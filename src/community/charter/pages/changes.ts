@@ -6,7 +6,7 @@ import { isRule, ruleInWords } from './sentences.ts';
 
 export interface RuleChange {
   readonly rule: string;
-  /** The rule at the moment that is being read. */
+  /** The rule as it is at the time being viewed. */
   readonly was: string;
   readonly becomes: string;
 }

@@ -1,4 +1,4 @@
-// The charter: what everybody agreed on, and the rules in sentences.
+// The charter page: its agreed text, and each rule in plain sentences.
 import type { CommunityShown, Rules } from '#community';
 import { Written } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -9,7 +9,7 @@ import { plainAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 
-/** What is wrong with what was typed. `code` names a fault in the words; `limit` goes with `min` and `max`. */
+/** An error in a typed value. `code` selects the error message, and `limit` is the bound for `min` and `max`. */
 export class Mistake {
   constructor(
     readonly code: string,
@@ -30,7 +30,7 @@ export interface Input<V> {
   read(typed: (part?: string) => string | undefined, language: string, present: V | undefined): V | undefined | Mistake;
 }
 
-/** Parts are posted beside their field: a dot would nest them in it. */
+/** Joins a part's name with a hyphen, because a dot would nest it inside the field. */
 export const partName = (name: string, part?: string): string => (part === undefined ? name : `${name}-${part}`);
 
 function wholeNumber(text: string | undefined, language: string, least: number, most: number): number | Mistake {
@@ -85,7 +85,7 @@ const NONE: Fraction = { n: 0, d: 1 };
 const ALL: Fraction = { n: 1, d: 1 };
 const HALF: Fraction = { n: 1, d: 2 };
 
-/** `1/3`, `40%` or `12.5`, which is a percentage too. */
+/** Parses `1/3`, `40%` or `12.5`. A bare number is a percentage. */
 function fractionOf(text = ''): Fraction | undefined {
   const [, above, below] = /^\s*(\d+)\s*\/\s*(\d+)\s*$/.exec(text) ?? [];
   const [, percent = 'NaN'] = /^\s*(\d+(?:[.,]\d{1,2})?)\s*%?\s*$/.exec(text) ?? [];

@@ -1,4 +1,4 @@
-// Each of the charter's rules, told in a sentence or two.
+// Describes each of the charter's rules in a sentence or two.
 import {
   minimumOf,
   NOTHING_PUBLIC,
@@ -15,7 +15,7 @@ import { msOfDuration, type Duration } from '#kernel';
 import { lasting, materialWord, shareInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** Formats the values of rules. Zero comes back as undefined, so that the words can say that a rule is off. */
+/** Formatters for the values of rules. Zero is returned as undefined, so that the text can say that a rule is off. */
 function phrasing(visit: Visit) {
   const { charter } = visit.words;
   const time = (of: Duration = {}) => (msOfDuration(of) === 0 ? undefined : lasting(visit, of));

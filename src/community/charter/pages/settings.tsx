@@ -32,7 +32,10 @@ const privacyName = ({ charter }: Words, one: (typeof PRIVACIES)[number]): strin
 const numberOrNone = ({ form }: Words, n: number): string => (n === 0 ? form.none : String(n));
 const upTo = (most: number): number[] => Array.from({ length: most + 1 }, (_, n) => n);
 
-/** By their path in the rules. The bounds are those of `faultOfRules`, repeated so that a mistake is shown at its field. */
+/**
+ * Keyed by each setting's path in the rules. The bounds repeat those of `findRulesFault`, so that an error is shown at
+ * its field.
+ */
 export const SETTINGS = {
   sponsors: input.count(1, MOST_SPONSORS),
   reading: wait,
@@ -123,11 +126,11 @@ function withValue(tree: unknown, [key, ...rest]: readonly string[], value: unkn
 
 const labelsIn = ({ charter }: Words): Readonly<Record<Setting, string>> => ({ ...charter.rules, ...charter.settings });
 
-/** Some settings of some rules, posted under one name. */
+/** A form with fields for some of the settings. `name` is the prefix of their field names. */
 export interface RulesForm {
   readonly name: string;
   readonly settings: readonly Setting[];
-  /** What the fields show at first. Whatever has no field stays as it is here. */
+  /** The fields' initial values. Settings without a field keep their value from here. */
   readonly rules: Rules;
 }
 
@@ -161,7 +164,7 @@ function clashIn(rules: Rules, before: Rules): string | undefined {
 }
 
 /**
- * The rules that the form has fields for, each one whole.
+ * Reads a posted form, and returns a complete value for every rule that it has fields for.
  * @param before the rules that these would change
  * @throws Rejection MalformedRequest, naming each field to correct
  */

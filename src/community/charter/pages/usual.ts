@@ -10,7 +10,7 @@ import {
   type Rules,
 } from '#community';
 
-/** Two thirds, with half voting. */
+/** A two-thirds majority, with a quorum of half. */
 const QUALIFIED = FOUNDING_RULES.decision.charter;
 
 export const USUAL_EMERGENCY: EmergencyRule = {

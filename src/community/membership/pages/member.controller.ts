@@ -1,4 +1,4 @@
-// One member: who that is, and what others can do about their roles and their membership.
+// Serves a member's page, and the forms that change their roles and membership.
 import { Controller } from '@nestjs/common';
 import {
   appointmentsShown,
@@ -33,14 +33,14 @@ export class MemberStandingPages {
   @Page('members/:person')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, open, now, params } = visit;
-    // Who could not lay down a role comes back to their own.
+    // A refused resignation returns here with no person in the URL, so default to the reader.
     const id = params['person'] ?? viewer.person ?? '';
     if (viewer.person !== id) membersOnly(viewer);
     const member = memberShown(people, viewer, open, id) ?? notFound('member', id);
     const striking = strikingShown(people, viewer, id);
     const suspension = suspensionShown(people, viewer, () => undefined, id);
     const isLost = devicesLost(people, viewer, 200).some((lost) => lost.person === id && isPending(lost, now));
-    // Both are confidential, so the reader goes on record as in the API.
+    // A pending suspension and a lost device are confidential, so record who reads them, as the API does.
     if (suspension?.state === 'moved') await this.disclosures.record(viewer, 'suspension', [id]);
     if (isLost) await this.disclosures.record(viewer, 'relinking', [id]);
     const main = MemberPage({
@@ -74,7 +74,7 @@ export class MemberStandingPages {
     return this.forms.carryOut(command, acting, pageOf(command));
   }
 
-  /** One's own. */
+  /** The reader resigns from one of their own roles. */
   @Form('roles/:role/resignation', 'one')
   @ForLinkedPersons()
   layDown(@Command(LayDownRole) command: LayDownRole, @Acting() acting: Acting): Promise<SeeOther> {

@@ -1,4 +1,4 @@
-// One member, in sentences: what they are and do here, how they came, and what the reader can do about it.
+// A member's page: their status, roles and history, and the actions open to the reader.
 import {
   OFFICES,
   WAYS_GONE,
@@ -21,14 +21,14 @@ interface MemberSeen {
   readonly roles: readonly HolderShown[];
   readonly parties: readonly AppointmentShown[];
   readonly striking: StrikingShown | undefined;
-  /** Without its reasons, which its own page tells. */
+  /** Excludes the reasons, which only the suspension's own page shows. */
   readonly suspension: SuspensionShown | undefined;
-  /** Whether the reader is to know that every device is lost. */
+  /** True if the member has lost all their devices and the reader may know that. */
   readonly isLost: boolean;
   readonly possible: PossibleWithMember;
 }
 
-/** Whether the member is still here: said by stewards, for others to confirm or stop. */
+/** Shows a steward's motion to strike off a member who is gone, which others can confirm or stop. */
 function Gone({ visit, member: { person }, striking, possible }: MemberSeen) {
   const {
     words: {
@@ -191,7 +191,7 @@ function Propose({ visit, member: { person }, roles }: MemberSeen) {
   );
 }
 
-/** Members with an account correct their own names, on their own page. */
+/** Stewards correct only the names of members on paper. Members with an account correct their own. */
 const mayCorrectName = ({ viewer, people }: Visit, person: string): boolean =>
   viewer.roles.includes('steward') && people.member.get(person)?.onPaper === true;
 

@@ -1,4 +1,4 @@
-// What the members' page sends that is no single command of the community.
+// The form that admits several applicants at once. It is split into one AdmitMember command per person.
 import { ArrayMaxSize, ArrayNotEmpty, ArrayUnique, IsUUID } from 'class-validator';
 
 export class AdmitSeveral {

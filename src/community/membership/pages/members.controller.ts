@@ -1,4 +1,4 @@
-// Members, applications and invitations.
+// Serves the pages for members, applications and invitations.
 import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
@@ -61,7 +61,7 @@ export class MemberPages {
     return show(MembersPage({ visit, shown: await membersIn(visit), noLetters }));
   }
 
-  /** The API's own way: it asks first whether a member by a register has the same name. */
+  /** Calls the API's controller, which first checks whether a member imported from a register has the same name. */
   @Form('members/:person/admission', 'members')
   @ForLinkedPersons()
   async admit(
@@ -74,7 +74,7 @@ export class MemberPages {
     return new SeeOther(PATH);
   }
 
-  /** One applicant who cannot be let in holds up nobody else. The page then comes back with the reason. */
+  /** If one applicant cannot be admitted, the others still are. The page then shows the first rejection. */
   @Form('members/admissions', 'members')
   @ForLinkedPersons()
   async admitSeveral(
@@ -112,7 +112,7 @@ export class MemberPages {
     );
   }
 
-  /** Its code is told to who issued it, and to nobody else. */
+  /** Only the steward who issued an invitation may see its code. */
   @Page('invitations/:invitation')
   async invitation(@Visiting() visit: Visit): Promise<Html> {
     const { invitation = '' } = visit.params;

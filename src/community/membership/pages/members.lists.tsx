@@ -1,4 +1,4 @@
-// People by name: those that a search found, and those who have left.
+// Lists of people: search results, and former members.
 import type { Page } from '#runtime';
 import { Find, searchIn } from '#web/kit/find.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
@@ -18,7 +18,7 @@ export const FindPerson = ({ visit }: Pick<Props, 'visit'>) => (
   <Find visit={visit} path="/members" label={visit.words.joining.members.search} />
 );
 
-/** Leads to the list on the next page, not to what stands above it. */
+/** The link to the next page. It jumps straight to the list, past the sections above it. */
 export function More({ visit, page: { next }, filter }: Props & { readonly filter?: Record<string, string> }) {
   if (next === undefined) return null;
   const address = visit.to(`/members?${new URLSearchParams({ ...filter, cursor: next }).toString()}`);
@@ -29,7 +29,7 @@ export function More({ visit, page: { next }, filter }: Props & { readonly filte
   );
 }
 
-/** What to know about somebody who is not simply a member. */
+/** A note for an applicant, a suspended member or a former member. undefined for anybody else. */
 function standingOf({ people, say, words }: Visit, person: string): string | undefined {
   const { standing } = words.joining.members;
   const { status, endedAt } = people.member.get(person) ?? {};

@@ -1,4 +1,4 @@
-// Members: who wants to join, who belongs here, who does what, and how others come in.
+// The members page: applicants, members, role holders and invitations.
 import type { InvitationShown, MemberShown } from '#community';
 import { Mend, PostForm } from '#web/kit/form.tsx';
 import { NoLetters } from '#web/kit/no-letters.tsx';
@@ -8,7 +8,7 @@ import type { Visit } from '#web/visit.ts';
 import { FindPerson, More, Person } from './members.lists.tsx';
 import type { Members } from './members.ts';
 
-/** For who may not know their names. */
+/** Shown instead to readers who may not see members' names. */
 export function ForMembers({ visit }: { readonly visit: Visit }) {
   const { members } = visit.words.joining;
   const isKnown = visit.viewer.person !== undefined;
@@ -73,7 +73,7 @@ function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: V
 
 function Several({ visit, applicants }: { readonly visit: Visit; readonly applicants: readonly MemberShown[] }) {
   const { several } = visit.words.joining.members;
-  // After a refusal the ticks are not known any more, and must not let in somebody who was left out.
+  // After a refusal we no longer know which boxes were ticked. Untick them all, so that nobody is admitted by accident.
   const isTicked = !visit.refused;
   return (
     <details>
@@ -196,7 +196,7 @@ function Names({ visit, people }: { readonly visit: Visit; readonly people: read
   );
 }
 
-/** The other pages about people. */
+/** Links to the other pages about people. */
 function Elsewhere({ visit }: { readonly visit: Visit }) {
   const { unreached } = visit.words.membership;
   const { members } = visit.words.joining;

@@ -1,4 +1,4 @@
-// Who belongs here and who does what, as plain data.
+// Loads the data for the members page: members, applicants, role holders and invitations.
 import {
   invitationsShown,
   membersShown,
@@ -15,37 +15,36 @@ import { compareNames } from '#web/kit/order.ts';
 import { searchIn } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Names on a page. */
 const MOST = 200;
 
 export interface Holder {
   readonly person: string;
-  /** When the term ends; null: until another decision. */
+  /** When the term ends. null if it lasts until another decision ends it. */
   readonly until: Instant | null;
   readonly resting: boolean;
 }
 
 export interface Members {
-  /** Members in good standing. */
+  /** The number of members in good standing. */
   readonly total: number;
   readonly applicants: readonly MemberShown[];
-  /** PersonIds, in the order of their names. */
+  /** PersonIds, sorted by name. */
   readonly members: Page<string>;
   readonly suspended: readonly MemberShown[];
   readonly hasLeft: boolean;
   readonly offices: readonly { readonly role: Office; readonly holders: readonly Holder[] }[];
-  /** Open ones, for stewards. */
+  /** Open invitations. Empty unless the reader is a steward. */
   readonly invitations: readonly InvitationShown[];
 }
 
-/** The page that the visit's address asks for. */
+/** Returns the page of people that the query string asks for, among those that pass `keep`. */
 function pageAmong(visit: Visit, keep: (person: string) => boolean): Promise<Page<string>> {
   const after = visit.query['cursor'] || undefined;
   if (after !== undefined && !visit.people.member.get(after)) throw cursorRejections.InvalidCursor();
   return pageOfPeople(visit, { search: searchIn(visit), after, limit: MOST, keep });
 }
 
-/** For members; others see no more than themselves. */
+/** Meant for members. Any other reader sees only themselves. */
 export async function membersIn(visit: Visit): Promise<Members> {
   const { people: tables, viewer, open } = visit;
   const of = (status: string, more = {}) => membersShown(tables, viewer, open, { status, limit: MOST, ...more });
@@ -69,7 +68,7 @@ export async function membersIn(visit: Visit): Promise<Members> {
   };
 }
 
-/** Those whose membership has ended, other than by expulsion. */
+/** People whose membership has ended, other than by expulsion. */
 export async function formerMembers(visit: Visit): Promise<Page<string>> {
   const left = await inTurns(peopleOn(visit.people.member.scan({ status: 'left' }), ({ key }) => key));
   return pageAmong(visit, (person) => left.has(person));
@@ -77,6 +76,6 @@ export async function formerMembers(visit: Visit): Promise<Page<string>> {
 
 const LISTED = ['member', 'suspended', 'applied', 'left'];
 
-/** A search also finds applicants and former members, since whoever looks for somebody may not know. */
+/** The search includes applicants and former members, because the reader may not know a person's status. */
 export const peopleFound = (visit: Visit): Promise<Page<string>> =>
   pageAmong(visit, (person) => LISTED.includes(visit.people.member.get(person)?.status ?? ''));

@@ -1,4 +1,4 @@
-// A member's suspension: moved by one steward, confirmed by another, appealed, judged.
+// Serves a member's suspension: one steward moves it, another confirms it, the member may appeal, and judges rule.
 import { Controller } from '@nestjs/common';
 import { memberShown, possibleWithMember, possibleWithSuspension, suspensionShown } from '#community';
 import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../../commands/index.ts';
@@ -32,7 +32,7 @@ export class SuspensionPages {
       this.pages.show(visit, { title: visit.words.standing.suspension.title, section: 'people', main });
     if (!shown)
       return show(NoSuspension({ visit, member, possible: possibleWithMember(people, viewer, id, undefined) }));
-    // As the API does: whoever reads what is told in confidence is on record with it.
+    // These details are confidential, so record who reads them, as the API does.
     if (shown.state === 'moved' || shown.reasons !== null || shown.statement !== null)
       await this.disclosures.record(viewer, 'suspension', [id]);
     return show(SuspensionPage({ visit, shown, possible: possibleWithSuspension(viewer, shown, now) }));

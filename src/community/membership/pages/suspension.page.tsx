@@ -1,4 +1,4 @@
-// A suspension: what is said of whom, what can be done about it until when, and what it means.
+// A suspension's page: the accusation, the possible responses and their deadlines, and what suspension means.
 import {
   APPEAL_FINDINGS,
   mayConfirm,
@@ -20,7 +20,7 @@ const Back = ({ visit, person }: { readonly visit: Visit; readonly person: strin
   </p>
 );
 
-/** What the stewards say, with their reasons for who may read them. */
+/** The stewards' accusation, with their reasons if the reader may see them. */
 function Said({
   visit,
   person,
@@ -111,7 +111,7 @@ function Judge({ visit, person }: { readonly visit: Visit; readonly person: stri
   );
 }
 
-/** What the member says to it, and who decides until when. */
+/** The member's appeal, the judges who decide it, and their deadline. */
 function Appeal({
   visit,
   shown: { person, statement, lot, opinions, nextUntil },
@@ -151,7 +151,6 @@ function Appeal({
   );
 }
 
-/** One that is in force. */
 function InForce({
   visit,
   shown,
@@ -242,7 +241,7 @@ export function SuspensionPage({
 
 const TERMS = [7, 14] as const;
 
-/** For a steward, the form that begins one. */
+/** The page for a member who is not suspended. Stewards see the form to move a suspension. */
 export function NoSuspension({
   visit,
   member: { person, roles },

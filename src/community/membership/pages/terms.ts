@@ -1,8 +1,8 @@
-// Times that a form offers to choose from.
+// Computes the end dates that forms offer as choices.
 import { after, instantOf, msOf, type Duration, type Instant } from '#kernel';
 
 const DAY = 86_400_000;
 
-/** When a term from now ends, at midnight: a form that is shown again on the same day says the same. */
+/** The end of a term that starts now, rounded down to midnight UTC so that a form offers the same value all day. */
 export const endOfTerm = (now: Instant, term: Duration): Instant =>
   instantOf(Math.floor(msOf(after(now, term)) / DAY) * DAY);

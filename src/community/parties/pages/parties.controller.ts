@@ -1,4 +1,4 @@
-// Parties: who deals with the community from outside, its own facilities, and who acts for each.
+// Serves the pages for parties (outside organisations and the community's own facilities) and their representatives.
 import { Controller } from '@nestjs/common';
 import { kindsRegisteredBy, partyShown, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
 import {
@@ -30,7 +30,7 @@ type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
 
 const MOST = 200;
-/** Requests on a party's page; the list behind it has the rest. */
+/** How many recent requests a party's page shows. The rest are on a separate page. */
 const LAST = 5;
 
 @Controller('parties')
@@ -109,7 +109,7 @@ export class PartyPages {
     return (await this.commands.refusalOf(Object.assign(new RetireParty(), { party }), person)) === undefined;
   }
 
-  /** What it holds and has asked for; undefined for who may not know. */
+  /** What the party holds and has requested. undefined if the reader may not see that. */
   private async dealingsOf(visit: Visit, { party, representatives }: PartyShown): Promise<Dealings | undefined> {
     if (!representatives) return undefined;
     const { viewer } = visit;

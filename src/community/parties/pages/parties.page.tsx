@@ -1,4 +1,4 @@
-// All parties: those from outside, and the community's own facilities.
+// Lists all parties: outsiders, and the community's own facilities.
 import { kindsRegisteredBy, type PartyKind, type PartyShown } from '#community';
 import { Find, searchIn } from '#web/kit/find.tsx';
 import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
@@ -9,7 +9,7 @@ import { actingFor } from './parties.ts';
 /** A list this short needs no search. */
 const FEW = 10;
 
-/** Who acts for it, for who may know. */
+/** Names the party's representatives, if the reader may see them. */
 function whoActs(
   { words: { parties: words }, say, name, now }: Pick<Visit, 'words' | 'say' | 'name' | 'now'>,
   party: PartyShown,

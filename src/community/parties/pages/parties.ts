@@ -1,4 +1,4 @@
-// Parties as pages show them: who acts for whom, and what somebody can be invited to.
+// Look-ups for the party pages: representatives, their possible terms, open invitations and possible affiliates.
 import {
   invitationsShown,
   type CommunityTables,
@@ -11,26 +11,26 @@ import { partiesNamed, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from '../../membership/pages/terms.ts';
 
-/** Those whose term is not over. */
+/** The representatives whose term has not ended. */
 export const actingFor = (
   { representatives = [] }: Pick<PartyShown, 'representatives'>,
   now: Instant,
 ): readonly RepresentativeShown[] => representatives.filter(({ until }) => until > now);
 
-/** How long somebody can be appointed for; the longest is the longest there is. */
+/** The terms offered when appointing a representative. The last one is the maximum allowed. */
 const TERMS: readonly Duration[] = [{ days: 91 }, { days: 365 }, { days: 3 * 365 }];
 export const USUAL_TERM = 1;
 
 export const termsFrom = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
 
-/** Open invitations to act for a party, for stewards. */
+/** The open invitations to represent a party. Empty unless the reader is a steward. */
 export function invitationsFor(tables: CommunityTables, viewer: Viewer, party: string): readonly InvitationShown[] {
   return viewer.roles.includes('steward')
     ? invitationsShown(tables, viewer, { limit: 500, order: 'newest' }).rows.filter((one) => one.party === party)
     : [];
 }
 
-/** Outsiders that could share a party's quotas, and do not yet. */
+/** Outside parties that could share this party's quotas but do not yet. */
 export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartyShown): Named[] =>
   [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')].filter(
     ({ id }) => id !== party && !affiliates.includes(id),

@@ -1,4 +1,4 @@
-// One party: what it is, who acts for it, what it holds and has asked for.
+// A party's page: its kind, its representatives, and what it holds and has requested.
 import type { VNode } from 'preact';
 import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
 import type { CustodyTables, RequestRow } from '#custody';
@@ -11,26 +11,26 @@ import type { Visit } from '#web/visit.ts';
 import { actingFor, termsFrom, USUAL_TERM } from './parties.ts';
 import { Affiliates, Changes, ProposedName } from './party-changes.page.tsx';
 
-/** What is between a party and the community. */
+/** A party's holdings, requests and reports. */
 export interface Dealings {
   readonly custody: CustodyTables;
   readonly governance: GovernanceTables;
-  /** `Meridian holds 4 tonnes in 3 lots.`; undefined where it holds nothing. */
+  /** For example: `Meridian holds 4 tonnes in 3 lots.` undefined if the party holds nothing. */
   readonly holds: Sentence | undefined;
-  /** The newest first. */
+  /** Newest first. */
   readonly requests: readonly RequestRow[];
-  /** Whether a rule has ever refused it something. */
+  /** Whether a rule has ever refused one of the party's requests. */
   readonly refused: boolean;
-  /** The reports that it owes or has filed, if any. */
+  /** The reports that the party has filed or must still file, if any. */
   readonly reports: VNode | undefined;
 }
 
 interface PartySeen {
   readonly visit: Visit;
   readonly party: PartyShown;
-  /** Open ones to act for it. */
+  /** Open invitations to represent the party. */
   readonly invitations: readonly InvitationShown[];
-  /** For who may know of them. */
+  /** undefined if the reader may not see the party's dealings. */
   readonly dealings: Dealings | undefined;
   readonly mayRetire: boolean;
 }

@@ -1,4 +1,4 @@
-// Signing in with an account elsewhere: out to the issuer, and back to the page that somebody wanted.
+// Signs people in with an external account: redirects to the OpenID issuer, then back to the page they wanted.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
@@ -65,14 +65,14 @@ export class AccountPages {
       const identity = await this.issuer.identify(request.url.split('?')[1] ?? '', pending.challenge);
       return await this.admit(request, identity, pending, pending.challenge.state);
     } catch (error) {
-      // The Back button sends the issuer's answer a second time.
+      // The browser's Back button resends the issuer's response.
       const isRepeated =
         rejectionOf(error)?.name === 'SignInLapsed' && (await this.browsers.identify(request)) !== undefined;
       return isRepeated ? new SeeOther(pending?.to ?? '/') : this.refused(request, error, pending?.to);
     }
   }
 
-  /** @param key the same when the same answer of the issuer comes twice */
+  /** @param key an idempotency key, which stays the same if the issuer's response arrives twice */
   private async admit(
     request: FastifyRequest,
     identity: string,
@@ -99,7 +99,7 @@ export class AccountPages {
     return new SeeOther(to, this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')));
   }
 
-  /** The page to sign in, with what went wrong, and the button to try again. */
+  /** Renders the sign-in page with the error and a button to try again. */
   private async refused(request: FastifyRequest, error: unknown, to = '/'): Promise<Html> {
     const rejection = rejectionOf(error);
     if (!rejection) throw error;

@@ -1,4 +1,4 @@
-// Signing in with an account that somebody has elsewhere: the button, who is nobody here yet, and what signing out leaves.
+// Pages for external accounts: signing in, an account that the community does not know, and having signed out.
 import { Mend } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { leavingPath } from './account.ts';
@@ -6,11 +6,11 @@ import { LetterForm, OtherWays } from './sign-in.page.tsx';
 
 interface AccountProps {
   readonly visit: Visit;
-  /** Of the issuer, as people know it. */
+  /** The issuer's display name. */
   readonly issuer: string;
 }
 
-/** @param isPosted whether letters leave the service at all */
+/** @param isPosted whether the service is set up to send email */
 export function ByAccount({
   visit,
   issuer,
@@ -43,7 +43,7 @@ export function ByAccount({
   );
 }
 
-/** The issuer knows them, the community does not. */
+/** Shown to somebody who has an account with the issuer but is unknown to the community. */
 export function Stranger({ visit, issuer }: AccountProps) {
   const {
     words: {
@@ -71,7 +71,7 @@ export function Stranger({ visit, issuer }: AccountProps) {
   );
 }
 
-/** @param url where the issuer signs people out, if it says so */
+/** @param url the issuer's sign-out page, if it publishes one */
 export function SignedOut({ visit, issuer, url }: AccountProps & { readonly url: string | undefined }) {
   const { account } = visit.words.signIn;
   return (

@@ -1,19 +1,25 @@
-// The way to the issuer of somebody's account, and back.
+// Builds and checks the URLs for going to an account's issuer and coming back.
 import { invitationShown, relinkingOf, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 
-/** Where somebody leaves for the issuer, and comes back to go on with a page. */
+/** The URL that sends the user to the issuer and, after signing in, on to the page `to`. */
 export const leavingPath = (to: string): string => `/sign-in/issuer?to=${encodeURIComponent(to)}`;
 
-/** A page of the service's own; its first page for everything else, since anybody can write such a link. */
+/**
+ * Returns `to` if it is a page of this service, and the home page otherwise. Anybody can craft a link, so this prevents
+ * open redirects.
+ */
 export function ownPage(to: string | undefined = '/'): string {
   const here = 'http://here.invalid';
   const url = URL.canParse(to, here) ? new URL(to, here) : undefined;
-  // Two slashes begin the address of another site.
+  // Browsers treat a path that starts with two slashes as another site.
   return url?.origin === here && !url.pathname.startsWith('//') ? url.pathname + url.search : '/';
 }
 
-/** Whether a page expects somebody with an unknown account: an invitation, a letter or a steward's link is still valid there. */
+/**
+ * Whether somebody with an unknown account may go on to this page, because its invitation, letter or steward's link is
+ * still valid.
+ */
 export function isExpectedAt(to: string, tables: CommunityTables, now: Instant): boolean {
   if (to === '/letter') {
     for (const { letter, expiresAt } of tables.relinking.scan()) if (letter !== null && expiresAt > now) return true;
@@ -24,10 +30,10 @@ export function isExpectedAt(to: string, tables: CommunityTables, now: Instant):
   return link ? link.expiresAt > now : false;
 }
 
-/** Longer addresses are none of our pages, and have no place in a letter. */
+/** None of our pages has a longer URL, and a longer one should not end up in an email. */
 const LONGEST_PATH = 500;
 
-/** The query that takes the page somebody wanted along while they sign in; empty if there is none. */
+/** The query string that remembers, during sign-in, which page the user wanted. Empty if there is none. */
 export function onwardQuery(to: string | undefined): string {
   const page = ownPage(to);
   return page === '/' || page.length > LONGEST_PATH ? '' : `?to=${encodeURIComponent(page)}`;

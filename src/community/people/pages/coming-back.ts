@@ -1,4 +1,4 @@
-// The way back in by mail: a link to whoever has confirmed the address that somebody gives. Nobody learns by it whose an address is.
+// Emails a sign-in link to whoever has confirmed the given address. The requester never learns whose address it is.
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,10 +9,13 @@ import { Mailboxes, noticesView, signInLetter } from '#personal/notices';
 import { MailUnavailable, type Letter } from '#runtime';
 import { onwardQuery } from './account.ts';
 
-/** How long a link holds that goes to a mailbox, or to the next device. */
+/** How long a sign-in link stays valid, whether it is emailed or passed to another device. */
 export const LINK_HOLDS = { minutes: 10 };
 
-/** What a mail server puts off is sent again after these, ms: greylisting lets the second attempt through. Later, the link would have expired. */
+/**
+ * Delays in ms before retrying an email that the server deferred. Greylisting accepts the second attempt. The link
+ * would expire before any later retry.
+ */
 const AGAIN = [30_000, 120_000];
 
 @Injectable()
@@ -32,7 +35,7 @@ export class ComingBack {
     );
   }
 
-  /** A link that holds for ten minutes. */
+  /** Creates a sign-in link that is valid for ten minutes. */
   linkFor(person: string): SignInLink {
     return { person, link: randomUUID(), until: after(instantOf(this.clock.now()), LINK_HOLDS) };
   }
@@ -41,19 +44,22 @@ export class ComingBack {
     return signInPath(this.secrets.key(SIGN_IN_KEY), link);
   }
 
-  /** What an address is known by, for counting how often it was given. */
+  /** The key under which requests for this address are counted. */
   markOf(address: string): string {
     return this.mailboxes.markOf(address);
   }
 
-  /** @param wanted the page that the link is to end on */
+  /** @param wanted the page to open after signing in */
   async writeTo(address: string, wanted?: string): Promise<void> {
     const { tables } = await this.views.read(noticesView);
     const owners = await this.mailboxes.ownersOf(address, tables);
     await Promise.all(owners.map(async (person) => this.deliver(await this.letterFor(person, wanted))));
   }
 
-  /** Its address is the one that is on record, not the one that was typed: and so is the service's, which a request could lie about. */
+  /**
+   * Uses the recipient's stored address rather than the typed one, and the service's configured URL, because a request
+   * could forge its host.
+   */
   private async letterFor(person: string, wanted?: string): Promise<Letter | undefined> {
     const [
       {

@@ -1,6 +1,6 @@
-// What a browser says of itself, in the words of who holds it: "Firefox on Android". Only its owner reads it.
+// Turns a User-Agent header into a label such as "Firefox · Android". Only the device's owner sees the label.
 
-/** In the order in which they are looked for: each names those after it, too. */
+/** The order matters, because a browser's User-Agent may also name browsers further down this list. */
 const BROWSERS = [
   ['Edg', 'Edge'],
   ['OPR', 'Opera'],
@@ -24,7 +24,7 @@ const SYSTEMS = [
 const foundIn = (text: string, names: readonly (readonly [sign: string, name: string])[]): string | undefined =>
   names.find(([sign]) => text.includes(sign))?.[1];
 
-/** undefined where it says nothing that people know. */
+/** Returns undefined if neither the browser nor the operating system is recognised. */
 export function deviceOf(userAgent: string | undefined = ''): string | undefined {
   const [browser, system] = [foundIn(userAgent, BROWSERS), foundIn(userAgent, SYSTEMS)];
   return browser !== undefined && system !== undefined ? `${browser} · ${system}` : (browser ?? system);

@@ -1,4 +1,4 @@
-// An invitation for whoever issued it: the link for one person, or a sheet to be hung up.
+// An invitation as its issuer sees it: a link for one person, or a poster to hang up.
 import type { InvitationShown } from '#community';
 import { Mend, PostForm } from '#web/kit/form.tsx';
 import { Qr } from '#web/kit/qr.tsx';
@@ -72,7 +72,7 @@ export function OneInvitation(one: Invitation) {
   );
 }
 
-/** For who is to act for a party. */
+/** An invitation to represent a party. */
 export function ToAct(one: Invitation) {
   const {
     visit,
@@ -91,7 +91,7 @@ export function ToAct(one: Invitation) {
   );
 }
 
-/** Printed, it is the poster, and nothing else. */
+/** When this page is printed, only the poster itself appears. */
 export function Poster({ visit, shown: { invitation, expiresAt }, url }: Invitation) {
   const { invitation: words, link, members } = visit.words.joining;
   const { name = '', charterText = '' } = visit.community ?? {};

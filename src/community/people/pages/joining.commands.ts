@@ -1,4 +1,4 @@
-// What the form of an invitation brings: accepting it, and an address to come back by.
+// The fields of the invitation form: the acceptance, plus an optional email address for signing in later.
 import { IsEmail, MaxLength } from 'class-validator';
 import { AcceptInvitation } from '../../commands/index.ts';
 import { Optional } from '#validation';

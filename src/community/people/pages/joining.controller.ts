@@ -1,4 +1,4 @@
-// Joining by an invitation: from a link or a QR code to a browser that is signed in.
+// Joining by invitation, from opening the link or QR code to being signed in.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import {
@@ -67,7 +67,7 @@ export class JoiningPages {
   async join(@Visiting() visit: Visit): Promise<Html> {
     const { join } = visit.words.joining;
     const row = invitationShown(visit.people, visit.params['invitation'] ?? '');
-    // Whose poster it is does not matter to who reads it.
+    // A poster's readers do not need to know who issued it.
     const scripts = row?.several ? ['code'] : ['code', 'inviter'];
     const show = (main: Parameters<Pages['show']>[1]['main'], status = 200): Html =>
       this.pages.show(visit, {
@@ -79,7 +79,7 @@ export class JoiningPages {
       });
     if (!row || row.expiresAt <= visit.now) return show(Closed({ visit }), 410);
     const { person, linked } = visit.viewer;
-    // Who has signed in with an account to get here is nobody yet.
+    // Somebody who has only signed in with an external account is not linked to a person yet, so has no name.
     const name = person === undefined || !linked ? undefined : (visit.nameOf(person) ?? '');
     if (name !== undefined && row.purpose !== 'representative') return show(SomebodyElses({ visit, name }));
     const offer = offerOf(visit, row);
@@ -112,7 +112,7 @@ export class JoiningPages {
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${command.invitation}`)) : asking;
     const { purpose } = await this.linked(command, acting);
     const device = deviceOf(request.headers['user-agent']);
-    // Each act has a key of its own, which is the same when the form is sent again.
+    // Each command gets its own id, which stays the same if the form is submitted again.
     const next = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
     const signedIn = isNew
       ? await this.commands.run(
@@ -121,7 +121,7 @@ export class JoiningPages {
         )
       : undefined;
     if (address !== undefined) await this.commands.run(Object.assign(new EnterContact(), { address }), next('address'));
-    // The words stand above the button.
+    // The form shows the charter above its button, so a founder who submits it also accepts the charter.
     if (purpose === 'founder')
       await this.obligations.settled((await this.commands.run(new AcceptCharter(), next('charter'))).position);
     await this.visits.shown(this.log.head());
@@ -131,7 +131,10 @@ export class JoiningPages {
     );
   }
 
-  /** @throws Rejection LinkingDelayed; whatever the invitation is refused with */
+  /**
+   * Accepts the invitation and waits until the person is linked.
+   * @throws Rejection LinkingDelayed, or any rejection of the invitation
+   */
   private async linked(command: AcceptInvitation, acting: Acting): Promise<Accepted['data']> {
     const ack = await this.commands.run(command, acting);
     const owed = await this.obligations.settled(ack.position);

@@ -1,4 +1,4 @@
-// Getting in by an invitation: who invites, to what, the words that one agrees to, and one button.
+// The page for accepting an invitation: who invites, to which community, the charter's text, and one button.
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
 import { Written } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -6,7 +6,7 @@ import { leavingPath } from './account.ts';
 import type { Deeds, Offer } from './joining.ts';
 import { Steps, type Step } from './steps.tsx';
 
-/** What the community is, for who does not know it yet. */
+/** Introduces the community to a newcomer with two figures: its voters and its decisions. */
 function Strata({ visit, deeds }: { readonly visit: Visit; readonly deeds: Deeds }) {
   const { join } = visit.words.joining;
   const rows = [
@@ -28,7 +28,7 @@ function Strata({ visit, deeds }: { readonly visit: Visit; readonly deeds: Deeds
   );
 }
 
-/** An invitation that lets nobody in: used, replaced, taken back, expired. */
+/** Shown for an invitation that has been used, replaced or revoked, or has expired. */
 export function Closed({ visit }: { readonly visit: Visit }) {
   const { join } = visit.words.joining;
   return (
@@ -47,7 +47,7 @@ export function Closed({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** Somebody is signed in here, and can be let in no second time. */
+/** Shown to somebody who is already signed in, and so cannot join again. */
 export function SomebodyElses({ visit, name }: { readonly visit: Visit; readonly name: string }) {
   const { join } = visit.words.joining;
   return (
@@ -70,13 +70,13 @@ interface InvitedProps {
   readonly visit: Visit;
   readonly offer: Offer;
   readonly deeds: Deeds | undefined;
-  /** What happens when one has joined. */
+  /** What happens after joining. */
   readonly steps: readonly Step[];
-  /** Name of who is signed in already, and accepts under it. */
+  /** The reader's name, if they are already signed in and will accept under that name. */
   readonly as: string | undefined;
-  /** Issuer of the account that one has to sign in with first. */
+  /** The issuer's name, if the reader must first sign in with an external account. */
   readonly account: string | undefined;
-  /** Whether letters leave the service at all. */
+  /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
 }
 
@@ -120,7 +120,10 @@ function Accept({ visit, offer: { invitation, purpose }, as, isPosted, class: lo
   );
 }
 
-/** The address has a code that the issuer does not hand back: a script keeps it meanwhile, and without one the link is opened again. */
+/**
+ * Asks the reader to sign in with an external account first. The code in the URL is lost on the way to the issuer, so a
+ * script saves it. Without JavaScript, the reader must open the link again.
+ */
 export function AccountFirst({
   visit,
   to,
@@ -158,7 +161,7 @@ export function Invited({ visit, offer, deeds, steps, as, account, isPosted }: I
       <h1 data-unnamed="">
         {you} <b>{invited}</b> {to}
       </h1>
-      {/* Who invites is told to who has the code, which a script sends. */}
+      {/* Only somebody with the code may learn who invited them. A script sends the code and fills in the name. */}
       <h1 data-named="" hidden>
         <span data-inviter="" /> <b>{invites}</b> {toIt}
       </h1>

@@ -1,4 +1,4 @@
-// An invitation as its reader finds it, as plain data.
+// The data for the page that an invited person sees.
 import type { Purpose } from '#community';
 import type { GovernanceTables } from '#governance';
 import { after, msOfDuration, type Duration, type Instant } from '#kernel';
@@ -8,14 +8,14 @@ import type { Step } from './steps.tsx';
 export interface Offer {
   readonly invitation: string;
   readonly purpose: Purpose;
-  /** Name of the party that a representative is to act for. */
+  /** The name of the party that the invited person would represent. */
   readonly party: string | undefined;
   readonly expiresAt: Instant;
 }
 
-/** What everybody may know of a community that has decided things. */
+/** Public figures about a community that has enacted at least one decision. */
 export interface Deeds {
-  /** How many had a vote in the last decision. */
+  /** The size of the roll in the latest enacted decision. */
   readonly people: number;
   readonly decisions: number;
 }
@@ -26,11 +26,11 @@ export function deedsIn({ proposal }: GovernanceTables): Deeds | undefined {
   return roll === undefined ? undefined : { people: roll, decisions: proposal.count({ state: 'enacted' }) };
 }
 
-/** From when on somebody votes who is let in now; undefined: from then on. */
+/** When a member admitted now could first vote. Returns undefined if they could vote at once. */
 export const votesFrom = (now: Instant, wait: Duration): Instant | undefined =>
   msOfDuration(wait) === 0 ? undefined : after(now, wait);
 
-/** Who lets one in, and from when on one votes. */
+/** The steps after accepting: who admits the applicant, and when they can first vote. */
 export function stepsFor(visit: Visit, purpose: Offer['purpose']): readonly Step[] {
   const { join } = visit.words.joining;
   const { rules } = visit.community ?? {};

@@ -1,4 +1,4 @@
-// A link to be handed to somebody: as a QR code for who stands beside, as a text for who does not.
+// Shares a link: as a QR code for somebody nearby, and as text for somebody who is not.
 import { Qr } from '#web/kit/qr.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isHereAlone } from './reach.ts';
@@ -6,15 +6,15 @@ import { isHereAlone } from './reach.ts';
 interface LinkProps {
   readonly visit: Visit;
   readonly url: string;
-  /** Of the code, for who does not see it. */
+  /** The QR code's alternative text, for screen readers. */
   readonly label: string;
-  /** Subject of a letter with the link in it; without one, it is not for sending. */
+  /** The subject of an email containing the link. Without a subject, there is no button to send the link. */
   readonly subject?: string;
-  /** What to do with it. */
+  /** Instructions shown above the QR code. */
   readonly how?: string;
 }
 
-/** Where the code is to be scanned: whether a phone can open it, and what to do if not. */
+/** Warns if the link works only on this computer, so that a phone could not open it, and says what to do. */
 export function Reach({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) {
   const { link } = visit.words.joining;
   if (!isHereAlone(new URL(url).origin)) return null;
@@ -30,7 +30,7 @@ export function Reach({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) {
   );
 }
 
-/** For who copies it by hand. */
+/** Shows the link as text, for copying by hand. */
 export const AsText = ({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) => (
   <details>
     <summary>{visit.words.joining.link.read}</summary>

@@ -1,4 +1,4 @@
-// Pages of people: signing in, joining, members, parties.
+// Registers the pages for signing in, joining, members and parties.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AccountPages } from './account.controller.ts';
 import { CalendarPages } from '#personal/my-page/pages/calendar.controller.ts';

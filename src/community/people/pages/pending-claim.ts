@@ -1,4 +1,5 @@
-// Somebody who has said that they are a member, and waits: for a second steward, or for the week in which others can object.
+// Finds a pending claim to a member's identity. It waits for a second steward, or for the week in which others can
+// object.
 import { relinkingClaimedBy, type CommunityTables, type RelinkingShown } from '#community';
 import type { Instant } from '#kernel';
 

@@ -1,4 +1,5 @@
-// Back in after all devices were lost: one steward gives a link, another recognises the person, and a week later the new device is theirs.
+// Restores access for a member who has lost all their devices. One steward issues a link, a second confirms who the
+// person is, and a week later the new device takes over.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { devicesLost, INVITATION_KEY, returnPath, type SignInEvent } from '#community';
@@ -91,7 +92,7 @@ export class RelinkingPages {
     });
   }
 
-  /** The link, for the steward who has asked for it. */
+  /** Shows the link to the steward who requested it. */
   @Page('persons/:person/relinking')
   async link(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params, people, words } = visit;
@@ -120,7 +121,7 @@ export class RelinkingPages {
   @ForLinkedPersons()
   async confirm(@Command(ConfirmRelinking) command: ConfirmRelinking, @Acting() acting: Acting): Promise<SeeOther> {
     const { position } = await this.commands.run(command, acting);
-    // Who had no identity before is in at once.
+    // A member who never had an account gets access at once, so wait for the linking to finish.
     await this.obligations.settled(position);
     await this.visits.shown(this.log.head());
     return new SeeOther(`${PATH}?confirmed=${command.person}`);
@@ -132,14 +133,14 @@ export class RelinkingPages {
     return this.forms.carryOut(command, acting, PATH);
   }
 
-  /** For the new device. */
+  /** The page that the link opens on the new device. */
   @Page('return/:person')
   async back(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people, params, words } = visit;
-    // Recognised, and signed in with the account that is theirs now.
+    // The relinking is complete, and the reader is signed in as this member.
     if (viewer.person !== undefined && viewer.person === params['person']) return new SeeOther('/');
     const claimed = viewer.person === undefined ? undefined : pendingClaimOf(people, viewer.person, visit.now);
-    // Who has answered a letter has lost nothing, and waits no week.
+    // Somebody who is answering a printed letter has lost no device and need not wait a week. They have their own page.
     if (claimed && typeof people.relinking.get(claimed.person)?.letter === 'string') return new SeeOther('/letter');
     const main = Return({
       visit,
@@ -159,7 +160,7 @@ export class RelinkingPages {
   ): Promise<SeeOther> {
     if (this.isRecognised(request, person)) return this.signedIn(person, asking.as(person), request, '/');
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
-    // The same as for who claims over the API.
+    // Derives the same id as a claim made through the API.
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
     await this.commands.run(Object.assign(new ClaimPerson(), { person, code }), acting);
     return this.signedIn(
@@ -170,7 +171,7 @@ export class RelinkingPages {
     );
   }
 
-  /** Whether the browser has claimed to be the person, and the claim is in effect by now. */
+  /** Whether this browser has claimed to be the person, and the claim has now taken effect. */
   private isRecognised(request: FastifyRequest, person: string): boolean {
     const browser = this.browsers.proven(request);
     const device = browser && this.standing.devicesOf(browser.person).find(({ signIn }) => signIn === browser.signIn);

@@ -1,4 +1,5 @@
-// What the device of somebody brings who has lost all others: the code of the link, or nothing once they were recognised there.
+// The form sent from a member's new device after they lost the others. It has the link's code, or no code once the
+// device is confirmed.
 import { IsString, IsUUID, Length } from 'class-validator';
 import { Optional, WithoutSpaces } from '#validation';
 

@@ -1,4 +1,4 @@
-// Who has lost every device: for stewards to recognise them, and for the new device to say who it is.
+// Pages for members who have lost all their devices: stewards confirm who they are, and the new device makes its claim.
 import { possibleWithRelinking, type RelinkingShown } from '#community';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -139,7 +139,7 @@ export function LinkBack({
   );
 }
 
-/** The new device has said who it is: what it waits for. */
+/** Tells the new device what its claim is still waiting for. */
 function Claimed({
   visit,
   claimed: { effectiveAt, identity },
@@ -187,7 +187,7 @@ interface ReturnProps {
   readonly visit: Visit;
   readonly person: string;
   readonly claimed: RelinkingShown | undefined;
-  /** Issuer of the account that one has to sign in with first. */
+  /** The issuer's name, if the reader must first sign in with an external account. */
   readonly account: string | undefined;
 }
 

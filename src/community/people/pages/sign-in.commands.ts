@@ -1,4 +1,4 @@
-// What the forms of signing in bring that are no commands of the community.
+// The form that requests a sign-in link by email. It is not a domain command.
 import { IsEmail, IsString, MaxLength } from 'class-validator';
 import { Optional } from '#validation';
 
@@ -7,7 +7,7 @@ export class AskForLink {
   @MaxLength(254)
   readonly address!: string;
 
-  /** The page that the person wanted. */
+  /** The page to open after signing in. */
   @Optional()
   @IsString()
   readonly to?: string;

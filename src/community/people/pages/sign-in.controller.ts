@@ -32,14 +32,16 @@ import { ByLink, HowToSignIn } from './sign-in.page.tsx';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
-/** Of the address, or of the form that came back. */
+/** Reads the sign-in link from the URL, or from the form if it was refused. */
 function linkIn({ params, refused }: Visit): SignInLink | undefined {
   const typed = refused?.typed;
   if (!typed) return readSignInPath(params['link'] ?? '');
   return { person: typed.get('person') ?? '', link: typed.get('link') ?? '', until: typed.get('until') ?? '' };
 }
 
-/** From one place links are asked for so often an hour, and so many go to one mailbox: nobody is flooded with letters by somebody else. */
+/**
+ * Hourly limits on requests per client and on links per mailbox, so that nobody can flood another person with email.
+ */
 const ASKED_AN_HOUR = 30;
 const LINKS_AN_HOUR = 5;
 
@@ -77,7 +79,10 @@ export class SignInPages {
     return ByAccount({ visit, issuer, to: community ? ownPage(query['to']) : '/founding', isPosted });
   }
 
-  /** The answer comes before anything is looked up: neither what it says nor how long it takes tells whose an address is. */
+  /**
+   * Responds before looking anything up, so that neither the response nor its timing reveals whether the address is
+   * known.
+   */
   @Form('sign-in/letters', 'howTo')
   @Public()
   async askForLink(
@@ -118,7 +123,7 @@ export class SignInPages {
     const ack = await this.commands.run(command, acting.as(command.person));
     const { tables } = await this.views.read(communityView);
     const community = tables.community.get(SELF);
-    // The link proves who may found; who that is, their account does.
+    // The link only proves the right to found the community. The founder's identity comes from their external account.
     if (this.issuer && !community)
       return new SeeOther('/sign-in', await this.pendingSignIns.keep(request, { to: '/founding', founds: true }));
     return new SeeOther(
@@ -131,7 +136,7 @@ export class SignInPages {
   @Public()
   async signOut(@Acting() acting: Acting, @Req() request: FastifyRequest): Promise<SeeOther> {
     const browser = this.browsers.proven(request);
-    // Of a sign-in that has ended only the cookie is left.
+    // If the session has already ended, only the cookie needs clearing.
     if (browser && acting.actor !== NOBODY)
       await this.commands.run(Object.assign(new SignOut(), { signIn: browser.signIn }), acting.as(browser.person));
     return new SeeOther(this.issuer ? '/sign-in?out' : '/', this.browsers.ending(request));

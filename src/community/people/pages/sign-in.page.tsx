@@ -5,13 +5,13 @@ import { onwardQuery, ownPage } from './account.ts';
 
 interface HowProps {
   readonly visit: Visit;
-  /** A link was asked for: the same is said whoever the address is of. */
+  /** True once a link has been requested. The page says the same whether or not the address is known. */
   readonly isAsked: boolean;
-  /** Whether letters leave the service at all. */
+  /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
 }
 
-/** Asks for a link by mail. */
+/** The form that requests a sign-in link by email. */
 export function LetterForm({ visit }: { readonly visit: Visit }) {
   const { signIn } = visit.words;
   return (
@@ -67,7 +67,9 @@ export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
   );
 }
 
-/** The code stands after the # of the address, where no server sees it: a script puts it into the field, or its reader does. */
+/**
+ * The code is in the URL's fragment, which no server sees. A script copies it into the field, or else the reader does.
+ */
 export function ByLink({ visit, link }: { readonly visit: Visit; readonly link: SignInLink | undefined }) {
   const { signIn } = visit.words;
   if (!link)

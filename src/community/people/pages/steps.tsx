@@ -1,7 +1,7 @@
-// What has happened, and what comes next, in order.
+// An ordered list of completed and upcoming steps.
 export type Step = readonly [title: string, text: string];
 
-/** @param done how many of them lie behind; the next one is filled, too: it is now */
+/** @param done the number of completed steps. The current step is also drawn as filled. */
 export function Steps({ steps, done }: { readonly steps: readonly Step[]; readonly done: number }) {
   return (
     <ol class="steps">

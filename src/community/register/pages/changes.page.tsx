@@ -1,4 +1,4 @@
-// What a register changes: who is new, goes by another name or is missing, and what votes need then.
+// Shows what a register would change: who is new, renamed or missing, and the new quorum.
 import type { Effect, ImportShown } from '#community';
 import type { Brought, Concerned } from '../../routes/index.ts';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
@@ -9,7 +9,7 @@ interface NamedChanges {
   readonly new: readonly string[];
   readonly renamed: readonly { readonly from: string; readonly to: string }[];
   readonly missing: readonly string[];
-  /** Members who are found by a number from then on. */
+  /** Existing members who would get a register number. */
   readonly numbers?: readonly string[];
 }
 
@@ -19,7 +19,7 @@ interface Counts {
   readonly missing: number;
 }
 
-/** So many names are shown at once, so that nobody scrolls past thousands to confirm them. */
+/** How many names are shown unfolded, so that nobody has to scroll past thousands to confirm. */
 const SHOWN = 20;
 
 function NameList({ visit, names }: { readonly visit: Visit; readonly names: readonly string[] }) {
@@ -45,7 +45,7 @@ function NameList({ visit, names }: { readonly visit: Visit; readonly names: rea
   );
 }
 
-/** The names that are here, and how many there are besides. */
+/** Says how many more names there are than the list shows. */
 function More({ visit, all, here }: { readonly visit: Visit; readonly all: number; readonly here: number }) {
   return all > here ? <p class="soft">{visit.words.register.moreNames(visit.say.number(all - here))}</p> : null;
 }
@@ -107,7 +107,7 @@ function Names({
   );
 }
 
-/** Whoever is only on paper votes where there is a polling station: most votes have none. */
+/** Warns if too few members can vote online to reach the quorum, because most votes have no polling station. */
 function Votes({ visit, effect: { members, quorum } }: { readonly visit: Visit; readonly effect: Effect }) {
   const {
     words: { register },
@@ -187,7 +187,7 @@ export function NothingNew(looked: Looked, { former = [] }: Partial<Pick<Brought
   );
 }
 
-/** Before anybody else hears of it. */
+/** The dry run's result, shown before the import is proposed to the other stewards. */
 export function Preview(looked: Looked, says: Brought) {
   const { visit } = looked;
   const {
@@ -226,12 +226,12 @@ export function Preview(looked: Looked, says: Brought) {
 
 export interface ImportSeen {
   readonly shown: ImportShown;
-  /** Lines of the file that did not count. */
+  /** How many lines of the file were filtered out. */
   readonly skipped: number;
   readonly rows: readonly Concerned[];
-  /** The next part of the names. */
+  /** The number of the next part of the names, or null after the last. */
   readonly next: number | null;
-  /** How many stewards have to confirm it still; undefined where there are too few. */
+  /** How many more stewards must confirm it. Undefined if the community has too few. */
   readonly wanting: number | undefined;
 }
 

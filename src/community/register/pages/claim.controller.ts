@@ -1,4 +1,5 @@
-// Answering a letter: the code from paper lets somebody in who is a member by a register, once a steward has recognised them.
+// The page where an imported member enters the code from their letter. They get access once a steward has recognised
+// them.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { IsString, Length } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
@@ -74,7 +75,7 @@ export class ClaimPages {
     );
   }
 
-  /** Without an account elsewhere each answer makes an identity of its own, the same one when the form is sent again. */
+  /** Without an external account, each submission creates a new identity. Resending the same form reuses it. */
   @Form('', 'letter')
   @Public()
   async answer(

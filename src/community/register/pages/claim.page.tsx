@@ -1,10 +1,10 @@
-// For who has a letter: the code, then a short number by which a steward knows that it is them.
+// Pages for a member with a letter: they enter its code, then get a short number to show a steward.
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
 import { numberOf } from '../../people/pages/device-number.ts';
 import { AccountFirst } from '../../people/pages/joining.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** `account`: issuer of the account that one has to sign in with first. A script keeps the code meanwhile. */
+/** `account` names the identity provider to sign in with first, if any. A script keeps the code during that sign-in. */
 export function TypeCode({ visit, account }: { readonly visit: Visit; readonly account: string | undefined }) {
   const { claim } = visit.words.register;
   const [vote, here] = claim.headline(visit.community?.name ?? 'Biolithic');

@@ -1,4 +1,4 @@
-// A register that waits for stewards: what it changes, and their decision.
+// The page on which stewards review a pending import, and confirm or reject it.
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { communityRejections, communityView, importUnderWay, stewardsWanting } from '#community';
@@ -41,7 +41,7 @@ export class ImportPages {
     return show(ImportPage({ visit, seen: { shown, skipped, ...names, wanting: stewardsWanting(people, shown) } }));
   }
 
-  /** Where nothing has to wait for objections, its persons are members by then, and need letters. */
+  /** If there is no objection period, the import takes effect at once, so go on to the letters for the new members. */
   @Form('confirmation', 'persons')
   @ForLinkedPersons()
   async confirm(

@@ -1,4 +1,4 @@
-// Letters with codes, for members by a register who cannot vote on a screen yet.
+// Pages that create letters with access codes for imported members who cannot vote online yet.
 import { Controller } from '@nestjs/common';
 import { communityRejections, INVITATION_KEY, type Somebody } from '#community';
 import { MoveRelinking } from '../../commands/index.ts';
@@ -26,7 +26,7 @@ import { lettersIn, MOST_LETTERS, type Letters } from './letters.ts';
 import { LettersPage, PrintedLetters } from './letters.page.tsx';
 
 class MakeLetters {
-  /** Whom people can ask, as it stands in each letter. */
+  /** Who to ask for help, as printed in each letter. */
   @IsText(200)
   readonly contact!: string;
 }
@@ -43,7 +43,7 @@ export class LetterPages {
     private readonly visits: Visits,
   ) {}
 
-  /** With `since`, the letters that the reader has made from then on. */
+  /** With `since`, shows the printable letters that this steward has created since that time. */
   @Page('')
   async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const {
@@ -53,7 +53,7 @@ export class LetterPages {
       words,
     } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-    // Codes of the past open nothing, or too much.
+    // Never show codes as of a past time: they would be either useless or a security risk.
     if (isPast) return new SeeOther('/register/letters');
     const letters = await this.lettersOf(visit);
     const made = since === undefined ? [] : letters.own.filter(({ madeAt }) => madeAt >= since);
@@ -76,7 +76,7 @@ export class LetterPages {
     const commandIdFor = (person: string): string => derivedId(acting.commandId, person);
     const timesOf = (people: readonly string[]): number[] =>
       people.flatMap((person) => this.log.findCommand(commandIdFor(person))?.events.map(({ time }) => time) ?? []);
-    // A form that is sent twice shows the same letters again, and not the next hundred.
+    // Submitting the form twice shows the same letters again, instead of creating the next hundred.
     const before = timesOf(own.map(({ person }) => person));
     const next = without.slice(0, Math.max(0, MOST_LETTERS - before.length));
     await Promise.all(
@@ -86,7 +86,7 @@ export class LetterPages {
       }),
     );
     await this.visits.shown(this.log.head());
-    // By the log's clock, which can be behind this machine's.
+    // Use the events' timestamps too, because the log's clock can be behind this machine's.
     const since = instantOf(Math.min(this.clock.now(), ...before, ...timesOf(next)));
     return new SeeOther(`/register/letters?${new URLSearchParams({ since, contact })}`);
   }

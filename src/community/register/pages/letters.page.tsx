@@ -1,4 +1,4 @@
-// Letters: who needs one, and the sheets to print.
+// The page that shows who still needs a letter, and the printable letters.
 import { languageOf } from '#community';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
 import { Qr } from '#web/kit/qr.tsx';
@@ -70,7 +70,7 @@ export function LettersPage({
   );
 }
 
-/** In the community's language: who will read it has chosen none here. */
+/** Written in the community's language, because the recipient has not chosen one yet. */
 function Letter({
   visit,
   letter: { person, code, until },

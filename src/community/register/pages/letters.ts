@@ -1,4 +1,4 @@
-// Who cannot vote on a screen yet, and how far their letters have got.
+// Works out which members cannot vote online yet, and the status of their letters.
 import { letterCode, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 
@@ -10,25 +10,25 @@ export interface LetterMade {
 }
 
 export interface Letters {
-  /** Members by a register without an identity. */
+  /** How many imported members have no identity yet. */
   readonly waiting: number;
-  /** PersonIds of those who need a letter, the first ones. */
+  /** Ids of the first people who need a letter, up to `MOST_LETTERS`. */
   readonly without: readonly string[];
-  /** How many they are. */
+  /** How many people need a letter in total. */
   readonly needed: number;
-  /** Not answered yet, of who asks: nobody else is told their codes. */
+  /** The unanswered letters that this steward created. Nobody else may see their codes. */
   readonly own: readonly LetterMade[];
   readonly others: number;
-  /** How many have used their code, and wait to be recognised. */
+  /** How many have used their code and are waiting for a steward to recognise them. */
   readonly claimed: number;
 }
 
-/** Letters made at once: each is a page to print, and an entry of the log. */
+/** The most letters created at once. Each is a page to print and an entry in the log. */
 export const MOST_LETTERS = 100;
-/** Persons looked at between two steps. */
+/** How many people to process before yielding to the event loop. */
 const STEP = 500;
 
-/** `key`: the service's, from which codes are made. */
+/** `key` is the service's key from which the codes are derived. */
 export function* lettersIn(
   { member, relinking }: CommunityTables,
   by: string,

@@ -1,4 +1,4 @@
-// Pages of a town's register: bringing it in, confirming it, letters with codes, and answering them.
+// Pages for a town's register: uploading it, confirming it, printing letters with codes and answering them.
 import { tasksFrom, type FeaturePages } from '#web/feature-pages.ts';
 import { ClaimPages } from './claim.controller.ts';
 import { ImportPages } from './import.controller.ts';

@@ -1,11 +1,11 @@
-// People who say who they are, for a steward to recognise.
+// The page on which a steward confirms the identity of people who have answered a letter.
 import type { RelinkingShown } from '#community';
 import { Mend, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { numberOf } from '../../people/pages/device-number.ts';
 import type { Recognising } from './recognising.ts';
 
-/** Where several say to be one person, each has a number and a button. */
+/** If several identities claim to be one person, each gets its own number and button. */
 function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit; readonly of: RelinkingShown }) {
   const { recognise } = visit.words.register;
   return (
@@ -30,7 +30,7 @@ function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit;
 interface RecognisingSeen {
   readonly visit: Visit;
   readonly seen: Recognising;
-  /** How many members have lost every device: they have a separate page. */
+  /** How many members have lost every device. They are listed on a separate page. */
   readonly lost: number;
   readonly confirmed: string | undefined;
 }

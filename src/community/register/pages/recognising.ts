@@ -1,13 +1,14 @@
-// Who has answered a letter, and has to be recognised: each shows a number on the own screen, which stands beside the name here.
+// Lists the people who have answered a letter and must be recognised. Each shows a number on their screen, which the
+// steward compares with the list.
 import { lettersAnswered, type RelinkingShown, type Somebody } from '#community';
 import type { Visit } from '#web/visit.ts';
 
 const MOST = 200;
 
 export interface Recognising {
-  /** Those whom the reader can confirm. */
+  /** The people that this steward can confirm. */
   readonly waiting: readonly RelinkingShown[];
-  /** Those for whom the reader has made the code. */
+  /** The people whose letter this steward created. Another steward must confirm them. */
   readonly own: readonly RelinkingShown[];
 }
 

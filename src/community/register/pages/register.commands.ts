@@ -1,25 +1,25 @@
-// What the forms of a register bring, besides the file.
+// The fields that the register forms send along with the file.
 import { IsBoolean, IsIn, IsObject, IsString } from 'class-validator';
 import { TableAnswers } from '../../commands/index.ts';
 import { Optional } from '#validation';
 
 export class SentRegister extends TableAnswers {
-  /** Whether the file has everybody. */
+  /** Whether the file lists everybody. */
   @Optional()
   @IsBoolean()
   readonly whole: boolean = false;
 
-  /** Who is who, by line: PersonId, or `new`. */
+  /** For each line number, the id of the existing member that it refers to, or `new`. */
   @Optional()
   @IsObject()
   readonly who: Readonly<Record<string, string>> = {};
 
-  /** Asks for the column step although nothing is unclear. */
+  /** Shows the column step even though nothing is unclear. */
   @Optional()
   @IsIn(['columns'])
   readonly show?: 'columns';
 
-  /** The file, as the page before has kept it. */
+  /** The file's contents, carried over from the previous page. */
   @Optional()
   @IsString()
   readonly kept?: string;

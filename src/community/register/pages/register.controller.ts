@@ -1,4 +1,4 @@
-// Bringing in a register: choose a file, see what it says, ask the other stewards.
+// Pages for uploading a register: choose a file, preview it, and propose it to the other stewards.
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { importUnderWay, type RowFault } from '#community';
@@ -45,7 +45,7 @@ export class RegisterPages {
     return this.show(visit, StartPage({ visit }));
   }
 
-  /** Nothing of it is on record: the page keeps the file. */
+  /** A dry run: nothing is recorded, and the page carries the file to the next step. */
   @FileForm('look', 'start')
   @ForLinkedPersons()
   async look(
@@ -85,7 +85,7 @@ export class RegisterPages {
     return (await unlessLagging(next)) ?? this.show(visit, SavedPage({ visit }));
   }
 
-  /** Asks what the steward can answer here, and lists what has to be corrected in the file. */
+  /** Shows a question that the steward can answer here, or else the errors to correct in the file. */
   private faulty(looked: Looked, { details, status }: Rejection): Html {
     const { visit } = looked;
     const { faults, total, sheets, question } = details as unknown as Invalid;

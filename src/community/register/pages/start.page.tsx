@@ -1,4 +1,4 @@
-// A register to choose, and what has to be mended in it.
+// The pages for choosing a register file and correcting its problems.
 import type { RowFault } from '#community';
 import { REGISTER_UPLOAD } from '../../routes/index.ts';
 import type { ColumnReport } from '../../sheets/index.ts';
@@ -10,16 +10,16 @@ import type { Visit } from '#web/visit.ts';
 import type { ToldFault } from '../texts.ts';
 import type { SentRegister } from './register.commands.ts';
 
-/** A file that a steward has sent, and the answers so far. */
+/** A file that a steward has uploaded, and their answers so far. */
 export interface Looked {
   readonly visit: Visit;
   readonly sent: SentRegister;
   readonly kept: string;
-  /** Once its columns are settled. */
+  /** Set once the columns have been identified. */
   readonly report?: ColumnReport;
 }
 
-/** From another program than a browser: which columns there are, and what a number looks like. */
+/** A sample table that shows which columns a register needs, and what a number looks like. */
 function Example({ visit }: { readonly visit: Visit }) {
   const {
     example: {
@@ -50,14 +50,14 @@ function Example({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** Only a register makes somebody a member without an application. That stays so after they have signed in or left. */
+/** Only imported members are admitted without an application. That still shows after they have signed in or left. */
 function hasHadRegister({ people }: Visit): boolean {
   if (people.registered.count() > 0 || people.import.count() > 0) return true;
   for (const { as, appliedAt } of people.member.scan()) if (as === 'admitted' && appliedAt === null) return true;
   return false;
 }
 
-/** Where nobody has come by a register yet, nobody can be missing on one. */
+/** Asks whether the file lists everybody only after an earlier import, because nobody can be missing from the first. */
 function Choose({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   return (
@@ -154,7 +154,7 @@ export function FaultsPage(looked: Looked, faults: readonly RowFault[], total: n
   );
 }
 
-/** What a step hands to the next one. */
+/** Hidden fields that carry the file and the answers to the next step. */
 export function Carried({ sent: { whole, who, sheet, column, lines }, kept }: Pick<Looked, 'sent' | 'kept'>) {
   return (
     <>
@@ -169,14 +169,14 @@ export function Carried({ sent: { whole, who, sheet, column, lines }, kept }: Pi
   );
 }
 
-/** Belongs in a form that carries the file. */
+/** Shows how the columns were read. It must be inside a form that carries the file. */
 export function HowRead({ visit, report }: Looked) {
   return report ? (
     <ReadAs visit={visit} words={visit.words.register.columns} report={report} action="/register/look" />
   ) : null;
 }
 
-/** For pages that have no other form with the file. */
+/** The column summary in a form of its own, for pages that have no other form with the file. */
 export function HowReadForm(looked: Looked) {
   if (!looked.report) return null;
   return (
@@ -187,7 +187,7 @@ export function HowReadForm(looked: Looked) {
   );
 }
 
-/** The column step's own fields replace the earlier answers. */
+/** Leaves out the earlier column answers, because the column step's own fields replace them. */
 export const columnStepOf = ({ visit, sent: { whole, who, sheet }, kept }: Looked) => ({
   visit,
   words: visit.words.register.columns,
@@ -196,7 +196,7 @@ export const columnStepOf = ({ visit, sent: { whole, who, sheet }, kept }: Looke
   carried: <Carried sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
 });
 
-/** In place of an error, when the views are behind a register that is on record. */
+/** Shown instead of an error when the import was saved but the views have not caught up. */
 export function SavedPage({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   return (

@@ -115,7 +115,7 @@ export class ContainerPages {
     const { name, lots = [] } = filled;
     const tables = await visit.read(materialCustody);
     const first = lots[0] && (lotById(tables, visit.viewer, lots[0]) ?? notFound('lot', lots[0]));
-    // Without a lot, the command is refused before its place is looked at.
+    // Without a lot, the command is rejected before its place is checked.
     const place = first ? await this.adding.chosenPlace(visit, acting, filled, hostFor(visit, first)) : filled.place;
     const command = Object.assign(new RegisterContainer(), { name, lots, place });
     return this.forms.carryOut(command, acting, ({ id }) => `/containers/${id as string}`);

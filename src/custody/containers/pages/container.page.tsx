@@ -16,7 +16,7 @@ interface Seen extends Handover {
   /** Lots whose offer a second person has yet to confirm. */
   readonly unconfirmed: readonly string[];
   readonly refusal: RefusalExplained | undefined;
-  /** What the label's code opens. */
+  /** The URL in the label's QR code. */
   readonly address: string;
 }
 
@@ -82,7 +82,7 @@ function Move({ visit, tables, row, lots: [lot] }: Seen) {
   );
 }
 
-/** It does not list the contents, so it stays true when the container is repacked. */
+/** The label does not list the contents, so it stays correct when the container is repacked. */
 function Label({ visit: { words, community }, row, address }: Seen) {
   const { label } = words.materials;
   return (

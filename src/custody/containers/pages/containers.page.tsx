@@ -1,4 +1,4 @@
-// The list of containers, and the way from a packed lot to its own.
+// The list of containers, and the link from a packed lot to its container.
 import type { ContainerRow } from '../index.ts';
 import { actsAs } from '#custody';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';

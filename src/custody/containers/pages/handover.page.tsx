@@ -13,11 +13,11 @@ export interface Handover {
   readonly tables: CustodyTables;
   readonly row: ContainerRow;
   readonly lots: readonly LotRow[];
-  /** The reader acts for its holder, and is not reading the past. */
+  /** True if the reader acts for the container's custodian and is not viewing the past. */
   readonly holds: boolean;
-  /** The open offer of one of its lots. They all have the same terms. */
+  /** The open offer for one of the container's lots. All of its lots are offered on the same terms. */
   readonly offer: TransferRow | undefined;
-  /** Undefined unless the reader can offer it. */
+  /** Undefined unless the reader can offer the container. */
   readonly recipients: Recipients | undefined;
 }
 

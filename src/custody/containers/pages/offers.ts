@@ -1,4 +1,4 @@
-// A container is offered lot by lot, but waits for a single answer.
+// Groups the offers for a container's lots into one task, since a container is accepted or declined as a whole.
 import { containerById, containersView } from '../index.ts';
 import { materialCustody, offersTo, type CustodyTables, type TransferRow } from '#custody';
 import type { Task } from '#personal/my-page';

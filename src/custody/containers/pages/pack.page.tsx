@@ -1,4 +1,4 @@
-// Choosing lots for a container, new or not. It begins with the lots nearby; a search finds the others.
+// The page for choosing lots to pack into a new or existing container. It lists nearby lots; a search finds others.
 import type { ContainerRow } from '../index.ts';
 import { actsAs, lotById, lotsFound, type CustodyTables, type LotRow } from '#custody';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
@@ -19,7 +19,7 @@ interface Packing {
 const MOST_READ = 500;
 const MOST_SHOWN = 30;
 
-/** Followed by the lot's id: a refused form remembers one value for each name. */
+/** The lot's id is appended to this checkbox name, because a rejected form remembers only one value per name. */
 const BOX = 'lots[]:';
 
 export const mayPack = (visit: Visit, { custodian, container, transfer, amount }: LotRow): boolean =>

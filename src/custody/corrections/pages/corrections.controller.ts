@@ -114,7 +114,7 @@ export class CorrectionPages {
     return this.forms.carryOut(command, acting, '/');
   }
 
-  /** Somebody who follows the link in a letter signs in first. */
+  /** Redirects to sign-in first, because readers may arrive from a link in an email. */
   private async show(
     visit: Visit,
     draw: (tables: CorrectionTables, custody: CustodyTables) => VNode,

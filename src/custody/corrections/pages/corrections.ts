@@ -1,4 +1,4 @@
-// How pages name entries and corrections.
+// Titles and links for entries and their corrections.
 import { secondsFor, type CorrectionRow, type EntryRow } from '../index.ts';
 import { numberOf, type CustodyTables } from '#custody';
 import { exactAmount } from '#web/kit/amount.tsx';
@@ -17,7 +17,7 @@ export const lotName = ({ words }: Visit, lot: string): string => words.material
 export const isSecond = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
   secondsFor(people, row).includes(viewer.person ?? '');
 
-/** `Intake of glass`. */
+/** For example, `Intake of glass`. */
 export function entryName(
   visit: Visit,
   custody: CustodyTables,
@@ -27,7 +27,7 @@ export function entryName(
   return entryOf(kinds[cause], stuffOf(visit, custody, material));
 }
 
-/** `Intake of glass: 12.5 kg instead of 12,500 kg`. */
+/** For example, `Intake of glass: 12.5 kg instead of 12,500 kg`. */
 export function summaryOf(visit: Visit, custody: CustodyTables, row: CorrectionRow): string {
   const { insteadOf, nothing } = visit.words.custody.corrections;
   const right = row.quantity.amount === '0' ? nothing : exactAmount(visit, row.quantity);

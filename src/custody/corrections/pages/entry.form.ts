@@ -1,4 +1,4 @@
-// What the forms on an entry's page send.
+// The fields of the forms that correct an entry or strike it out.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { CorrectEntry } from '../index.ts';
 import { defined, UNITS, type Quantity, type Unit } from '#kernel';

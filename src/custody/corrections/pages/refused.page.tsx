@@ -1,4 +1,4 @@
-// Why a correction came back, with a link to each act that stands in its way.
+// Explains why a correction was rejected, and links to each later action that blocks it.
 import type { ActInTheWay } from '../index.ts';
 import { exactAmount } from '#web/kit/amount.tsx';
 import { Mend } from '#web/kit/form.tsx';

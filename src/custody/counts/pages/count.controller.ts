@@ -1,4 +1,4 @@
-// Counting stock: choose a place, fill in its sheet, and see how it compares with the books.
+// Stock count pages: choose a place, fill in its count sheet, and compare the result with the recorded stock.
 import { randomUUID } from 'node:crypto';
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
@@ -30,7 +30,7 @@ import { CountsPage } from './counts.page.tsx';
 import { mayConfirm } from './seconds.ts';
 import { SheetPage } from './sheet.page.tsx';
 
-/** In ms: the time that the reader stated, or else when the sheet was first opened. */
+/** The time of the count in epoch ms: the time that the user entered, or else when the sheet was first opened. */
 function timeOfCount({ refused, query, community, say }: Visit): number {
   const begun = refused?.typed.get('occurredAt') ?? query['occurredAt'];
   if (begun !== undefined) return Math.min(Date.parse(begun) || say.now, say.now);
@@ -39,7 +39,7 @@ function timeOfCount({ refused, query, community, say }: Visit): number {
   return stated;
 }
 
-/** The lots that the reader can count, each once. */
+/** The lots that the reader can count, without duplicates. */
 function countable(visit: Visit, books: readonly CustodyTables[], place: Parameters<typeof lotsAt>[1]): LotRow[] {
   const lots = new Map(books.flatMap((tables) => [...lotsAt(tables, place)]).map((lot) => [lot.key, lot]));
   return [...lots.values()].filter(({ custodian }) => actsAs(visit, custodian, 'transfers'));
@@ -87,7 +87,7 @@ export class StockCountPages {
     }
     const time = timeOfCount(visit);
     const sheet = Math.max(1, Number.parseInt(refused?.typed.get('sheet:number') ?? query['sheet'] ?? '', 10) || 1);
-    // Lots may have left since the counting, and others that were there may have been entered late.
+    // Combine past and current stock: lots may have left since the count, and others may have been entered late.
     const lots = countable(visit, [await this.booksAt(visit, time), tables], place);
     const previous = await wholeCount(visit, refused?.typed.get('previous') ?? query['previous'] ?? '');
     const heaps = await visit.read(heapsView);
@@ -159,7 +159,7 @@ export class StockCountPages {
     return (await this.views.read(materialCustody, { asOf })).tables;
   }
 
-  /** How many lots lay at the place and were left out. Only members see other people's lots. */
+  /** The number of lots that were at the place but not counted. Only members see other people's lots. */
   private async uncounted(visit: Visit, { place, location, occurredAt, lots }: Count): Promise<number> {
     const counted = new Set(lots.map(({ lot }) => lot));
     const there = [...lotsAt(await this.booksAt(visit, msOf(occurredAt)), { key: place, name: location })];
@@ -167,7 +167,7 @@ export class StockCountPages {
     return there.filter((lot) => !counted.has(lot.key) && isSeen(lot)).length;
   }
 
-  /** Rehearses each confirmation that waits for the reader. */
+  /** Dry-runs each confirmation that awaits the reader, and returns the amount that it would book, by lot. */
   private async toBook(visit: Visit, count: Count): Promise<Map<string, string>> {
     const [amounts, actor] = [new Map<string, string>(), visit.viewer.person];
     if (actor === undefined || visit.isPast || !mayConfirm(visit, count)) return amounts;

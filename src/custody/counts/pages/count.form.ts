@@ -1,4 +1,4 @@
-// A count sheet, as its page sends it.
+// The fields of a submitted count sheet, and the command that they become.
 import { IsBoolean, IsInt, IsObject, IsUUID, Min } from 'class-validator';
 import { CountPlace } from '../index.ts';
 import { anyLot, custodyRejections, type CustodyTables } from '#custody';
@@ -21,23 +21,26 @@ export class FilledCount {
   @Min(1)
   readonly sheet!: number;
 
-  /** Another sheet follows. */
+  /** True if another sheet follows. */
   @Optional()
   @IsBoolean()
   readonly hasNext?: boolean;
 
-  /** The count that the last filled-in sheet became. */
+  /** The id of the count recorded from the last filled-in sheet. */
   @Optional()
   @IsUUID()
   readonly previous?: string;
 
-  /** By lot. */
+  /** The typed amounts, by lot id. */
   @Optional()
   @IsObject()
   readonly amounts?: Readonly<Record<string, unknown>>;
 }
 
-/** Where a sheet leads once it is recorded as `count`. Every sheet has the time of the first, so they all cut the same list. */
+/**
+ * The URL to go to after a sheet is recorded. All sheets share the first one's time, so they page through the same
+ * lots.
+ */
 export function afterSheet({ place, occurredAt, sheet, hasNext }: FilledCount, count: string | undefined): string {
   if (!hasNext) return `/counts/${count}`;
   return `/counts/new?${new URLSearchParams({ place, occurredAt, sheet: String(sheet + 1), ...defined({ previous: count }) })}`;

@@ -1,4 +1,4 @@
-// A count beside the books: what waits first, then the other differences, then the lots that match.
+// Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
 import type { Count, CountLine, Outcome } from '../index.ts';
 import type { CustodyTables } from '#custody';
 import { exactAmount } from '#web/kit/amount.tsx';
@@ -15,9 +15,9 @@ interface Seen {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly count: Count;
-  /** How many lots at the place were left out. */
+  /** The number of lots at the place that were not counted. */
   readonly uncounted: number;
-  /** By lot: the signed amount that confirming would book now. */
+  /** The signed amount that a confirmation would book now, by lot id. */
   readonly toBook: ReadonlyMap<string, string>;
 }
 
@@ -49,7 +49,7 @@ function Bar({ line }: Pick<OfLine, 'line'>) {
   );
 }
 
-/** What is booked, or would be, if later entries have changed the difference. */
+/** If later entries have changed the difference, describes the amount that was, or would be, booked instead. */
 function revision({ visit, line, toBook }: OfLine): string | undefined {
   const { revised, confirming } = visit.words.custody.counts;
   const [words, amount] =
@@ -163,7 +163,7 @@ export function CountPage(seen: Seen) {
   );
 }
 
-/** On a lot's page, while its amount is in doubt. */
+/** The notice on a lot's page while a count's difference awaits confirmation. */
 export function WaitingCount({ visit, line }: Pick<OfLine, 'visit' | 'line'>) {
   const text = visit.words.custody.counts.inDoubt(amountOf(visit, line, line.counted));
   return (

@@ -1,4 +1,4 @@
-// Where a count begins, and the counts so far.
+// The form that starts a stock count, and the list of earlier counts.
 import type { CountRow } from '../index.ts';
 import { Field, Select } from '#web/kit/form.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';

@@ -1,4 +1,4 @@
-// Who is asked to confirm a count's large differences.
+// Decides whether the reader may confirm a count's large differences.
 import { secondsFor } from '../../corrections/index.ts';
 import type { CountRow } from '../index.ts';
 import type { Visit } from '#web/visit.ts';

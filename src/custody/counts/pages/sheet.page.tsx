@@ -1,4 +1,4 @@
-// The count sheet. It shows no amount from the books and links to none, so that people write down what they see.
+// The count sheet. It neither shows nor links to recorded amounts, so that people write down what they actually see.
 import type { Count } from '../index.ts';
 import type { CustodyTables, LotRow } from '#custody';
 import { AmountField } from '#web/kit/amount.tsx';
@@ -16,13 +16,13 @@ interface Sheet {
   readonly tables: CustodyTables;
   readonly place: { readonly key: string; readonly name: string };
   readonly occurredAt: string;
-  /** Of all sheets. */
+  /** The lots of all sheets together. */
   readonly all: readonly LotRow[];
-  /** Whether other lots have gone into it. Its first load's source does not describe it then. */
+  /** Whether other lots were merged into this one. If so, the source of its first load no longer describes it. */
   readonly isHeap: (lot: string) => boolean;
-  /** From 1. */
+  /** The sheet number, starting at 1. */
   readonly sheet: number;
-  /** What the sheets before this one have recorded. */
+  /** The count recorded by the earlier sheets. */
   readonly previous: Count | undefined;
 }
 

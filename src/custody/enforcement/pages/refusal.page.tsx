@@ -37,11 +37,11 @@ function Rule({
 interface RefusalProps {
   readonly visit: Visit;
   readonly refusal: RefusalExplained | undefined;
-  /** Of the form's own fields. */
+  /** The labels of the form's own fields. */
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** Why a form came back, first on the page: a protocol's refusal with its rules, or a sentence. */
+/** Shown at the top of a rejected form: the rules behind a refusal by protocol, or else the usual error summary. */
 export function Refusal({ visit, refusal, labels }: RefusalProps) {
   const { refused, offer, answer, ask } = visit.words.materials;
   if (!refusal)

@@ -1,4 +1,4 @@
-// A refusal by protocol, as its reader can understand it: the rules that decided, each with what it says and the vote that made it.
+// Explains a refusal by protocol or barrier: which rules applied, what each says, and the vote that adopted it.
 import type { Clause, ClauseKind, Denial } from '#community';
 import { proposalFor, type GovernanceTables, type mandatesView, type ProposalRow } from '#governance';
 import type { Rejection } from '#kernel';
@@ -11,7 +11,7 @@ export interface DecidingRule {
   readonly protocol: string;
   readonly title: string;
   readonly says: readonly string[];
-  /** When it was decided, as a sentence. */
+  /** A sentence that says when the protocol was decided. */
   readonly decided: string;
   readonly vote: ProposalRow | undefined;
   readonly standing: Standing | undefined;
@@ -20,12 +20,12 @@ export interface DecidingRule {
 export interface RefusalExplained {
   readonly title: string;
   readonly rules: readonly DecidingRule[];
-  /** Barriers as sentences, each followed by the reason that it gives. */
+  /** A sentence for each barrier, followed by the reason that it was raised. */
   readonly barriers: readonly string[];
-  /** What can be done now. */
+  /** Suggestions for what the reader can do next. */
   readonly ways: readonly string[];
   readonly isOnRecord: boolean;
-  /** The refused request or denied offer on record. */
+  /** Identifies the recorded attempt, so that it can be quoted. */
   readonly quotable: { readonly subject: string; readonly position: number } | undefined;
   readonly lacksReport: boolean;
 }
@@ -38,7 +38,7 @@ interface Details {
 
 const isByRule = ({ name }: Rejection): boolean => name === 'DeniedByProtocol' || name === 'DeniedByBarrier';
 
-/** undefined for refusals of other kinds, which have a sentence each. */
+/** Returns undefined for other kinds of rejection, which need only their usual one-sentence message. */
 export function explainedRefusal(
   visit: Visit,
   governance: GovernanceTables,

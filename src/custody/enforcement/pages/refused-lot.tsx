@@ -1,4 +1,4 @@
-// Says which lot an act on several lots was refused for.
+// When an action on several lots is rejected, says which lot caused it.
 import { numberOf } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import { numberShown } from '../../lots/pages/naming.ts';

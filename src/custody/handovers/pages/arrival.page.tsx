@@ -1,4 +1,4 @@
-// Accepting a load: what the scale shows, what is refused and why, and where it goes.
+// The page for accepting a load: the weighed amount, any refused part with its reason, and where to store it.
 import { tolerancePercent, weighedIn } from '../index.ts';
 import type { CustodyTables, TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
@@ -23,10 +23,10 @@ export interface ArrivalSeen {
 
 const MOST_PLACES = 200;
 
-/** From a form that was refused, or from the script that asks what the amounts come to. */
+/** Reads a field from a rejected form, or from the query string that the live preview script sends. */
 const typed = ({ refused, query }: Visit, name: string): string | undefined => refused?.typed.get(name) ?? query[name];
 
-/** What accepting the amounts typed so far would do, by the same rule as the decision. */
+/** Previews the effect of accepting the typed amounts, using the same rule as the decider. */
 function preview({ visit, transfer }: ArrivalSeen): {
   readonly load?: Load;
   readonly headline: string;
@@ -103,7 +103,7 @@ function RefusedPart(seen: ArrivalSeen) {
   );
 }
 
-/** Suggests where the receiver keeps its newest lot. */
+/** Suggests the place where the receiver keeps their newest lot. */
 function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalSeen) {
   const {
     materials: { answer },

@@ -1,4 +1,4 @@
-// The way to the request form, for readers who can use it.
+// The link to the request form, for readers who can use it.
 import { asksFor } from '#custody';
 import type { Visit } from '#web/visit.ts';
 

@@ -1,4 +1,4 @@
-// Asking for an amount of a material, and choosing a lot to answer with.
+// The form for requesting an amount of a material, and the list from which a keeper picks a lot to meet a request.
 import { actsAs, asksFor, lotsFound, materials as catalogueOf, type CustodyTables, type RequestRow } from '#custody';
 import { UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
@@ -55,7 +55,7 @@ export function AskingPage({ visit, tables, refusal }: Seen & { readonly refusal
   );
 }
 
-/** For a keeper: the newest free lots of the material that they can hand over. */
+/** Lists the newest available lots of the requested material that a keeper can hand over. */
 export function ChooseLot({ visit, tables, request }: Seen & { readonly request: RequestRow }) {
   const { key, material, holder } = request;
   const {

@@ -1,4 +1,4 @@
-// Offers of a lot that came to nothing.
+// Lists a lot's offers that were declined, withdrawn or expired.
 import { transfers, type CustodyTables, type LotRow } from '#custody';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';

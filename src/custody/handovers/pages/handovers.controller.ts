@@ -1,4 +1,4 @@
-// Pages and forms for offering a load, accepting it, answering for a difference, and asking for material.
+// Pages and forms for offering a load, accepting it, explaining a difference and requesting material.
 import { Controller } from '@nestjs/common';
 import { AddArrivalPhotos, ExplainDifference } from '../index.ts';
 import {
@@ -28,7 +28,7 @@ import { giverOf } from './load.tsx';
 import { OfferPage } from './offer.page.tsx';
 import { RecordPage } from './record.page.tsx';
 
-/** What all of these pages read. Visitors are asked to sign in. */
+/** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
 async function seenBy(visit: Visit) {
   if (visit.viewer.person === undefined) membersOnly(visit.viewer);
   const [tables, governance] = [await visit.read(materialCustody), await visit.read(protocolStatus)];
@@ -69,7 +69,7 @@ export class HandoverPages {
     });
   }
 
-  /** Leads to the lot on offer, since a part needs its new label. */
+  /** Redirects to the offered lot, because a part that was split off needs a new label. */
   @Form('lots/:lot/handover', 'offering')
   @ForLinkedPersons()
   async offer(

@@ -1,4 +1,4 @@
-// The fields of the forms for handing over, and the commands they become.
+// The fields of the handover forms, and the commands that they become.
 import { IntersectionType, OmitType, PickType } from '@nestjs/mapped-types';
 import { IsIn, Matches } from 'class-validator';
 import { AcceptOffer, OfferCustody, RequestMaterial } from '../../commands/index.ts';
@@ -83,7 +83,7 @@ export function offerOf(visit: Visit, filled: FilledOffer): OfferCustody {
   );
 }
 
-/** A field that still shows the amount offered states nothing new. */
+/** Omits `arrived` if the field still shows the offered amount. */
 export function typedAmounts(
   visit: Visit,
   offer: TransferRow,

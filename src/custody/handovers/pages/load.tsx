@@ -9,12 +9,12 @@ import { stuffOf } from '../../lots/pages/naming.ts';
 export interface Load {
   readonly accepted: Quantity;
   readonly refused: Quantity;
-  /** How far what arrived is from the offer, either way. */
+  /** The absolute difference between the offered amount and the amount that arrived. */
   readonly difference: Quantity;
   readonly isOver: boolean;
 }
 
-/** By default, as it is on record. */
+/** Splits a transfer into accepted, refused and missing amounts. The inputs default to the recorded amounts. */
 export function loadOf(
   transfer: TransferRow,
   arrivedAmount = transfer.arrived,
@@ -30,11 +30,11 @@ export function loadOf(
   return { accepted: subtract(arrived, refused), refused, difference: isOver ? negated(missing) : missing, isOver };
 }
 
-/** An amount stays on one line with its unit. */
+/** Formats a quantity with non-breaking spaces, so that the number and its unit stay on one line. */
 export const unbroken = (visit: Visit, amount: Quantity): string =>
   exactAmount(visit, amount).replaceAll(' ', '\u00a0');
 
-/** Outside parties know the community, but not the people who act for it. */
+/** Falls back to the party's name, because outside parties cannot see who acts for the community. */
 export const giverOf = (visit: Visit, { offeredBy, from }: TransferRow): string =>
   visit.nameOf(offeredBy) ?? visit.name(from);
 

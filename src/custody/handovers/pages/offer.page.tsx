@@ -1,4 +1,4 @@
-// Offering a lot or a part on a page of its own: to answer a request, or to correct a form that was refused.
+// The stand-alone page for offering all or part of a lot. Used to answer a request, or to correct a rejected form.
 import { transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
 import { commandIdOfRequest, derivedId, quantityOf } from '#kernel';
 import { Mend } from '#web/kit/form.tsx';
@@ -20,7 +20,7 @@ interface OfferSeen {
   readonly refusal: RefusalExplained | undefined;
 }
 
-/** For somebody who went back and changed the form: what they have offered with it already. */
+/** If the user went back and resubmitted the form with changes, describes the offer that it has already made. */
 function offeredBefore(visit: Visit, tables: CustodyTables): string | undefined {
   const { viewer, refused, words } = visit;
   if (refused?.rejection.name !== 'IdempotencyKeyReused') return undefined;

@@ -1,4 +1,4 @@
-// A handover on record: what arrived, what was refused, and the giver's answer to a difference.
+// The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
 import type { VNode } from 'preact';
 import { tolerancePercent } from '../index.ts';
 import { actsAs, type TransferRow } from '#custody';
@@ -113,7 +113,7 @@ function stepsOf(visit: Visit, transfer: TransferRow) {
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
 }
 
-/** An offer that was not accepted comes here only with a form that was sent too late. */
+/** Shown for an offer that was never accepted only if a form for it was submitted too late. */
 export function RecordPage(seen: RecordSeen) {
   const { visit, tables, transfer, refusal } = seen;
   const { record: words } = visit.words.custody.handovers;

@@ -18,12 +18,14 @@ const loadsOf = ({ visit, tables, request }: Seen): TransferRow[] =>
 
 const sizeOf = ({ accepted, amount, unit }: TransferRow): Quantity => quantityOf({ amount: accepted ?? amount, unit });
 
-/** What has been accepted, or is on its way. */
+/** The amounts of the loads that were accepted or are still on offer. */
 export const amountsSent = (seen: Seen): Quantity[] => loadsOf(seen).map(sizeOf);
 
 const agree = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
 
-/** undefined if nothing is, or if it cannot be worked out: the request names a lot, or a load was measured in another way. */
+/**
+ * Undefined if nothing is outstanding, if the request names a lot instead of an amount, or if units are incompatible.
+ */
 function stillWanted(seen: Seen): Quantity | undefined {
   const { amount, unit } = seen.request;
   if (amount === null || unit === null) return undefined;
@@ -32,10 +34,10 @@ function stillWanted(seen: Seen): Quantity | undefined {
   return rest && isPositive(rest) ? rest : undefined;
 }
 
-/** How the form starts out. */
+/** The initial values of the offer form. */
 export interface NextLoad {
   readonly request: RequestRow;
-  /** What is still to send, in the lot's unit. */
+  /** The outstanding quantity, in the lot's unit. */
   readonly wanted: Quantity | undefined;
 }
 
@@ -44,7 +46,10 @@ export function nextLoad(seen: Seen, lot: LotRow): NextLoad {
   return { request: seen.request, wanted: wanted && agree(held, wanted) ? convert(wanted, held.unit) : undefined };
 }
 
-/** Whether more will follow is asked only if the amounts cannot tell. They travel with the form, so that sending it twice means the same. */
+/**
+ * Asks whether more loads will follow, unless the amounts settle it. The amounts are posted with the form, so that a
+ * resubmission produces the same command.
+ */
 export function Afterwards({
   visit,
   held,

@@ -1,4 +1,4 @@
-// The forms that change a lot, and the commands they stand for.
+// The forms that change a lot, and the commands that they become.
 import { ArrayMaxSize, IsIn, IsUUID, ValidateBy, ValidateIf } from 'class-validator';
 import {
   MergeLots,
@@ -17,12 +17,12 @@ import { typedMoment } from '#web/kit/earlier.tsx';
 import type { Visit } from '#web/visit.ts';
 import { IsIdOrNew } from '../../lots/pages/adding.ts';
 
-/** The forms of a group link to each other. */
+/** Forms in the same group link to each other. */
 export const GROUPS = [['split', 'merge', 'move'], [...WRITE_OFF_CAUSES, 'found'], ['recovered']] as const;
 export const CHANGES = GROUPS.flat();
 export type ChangeForm = (typeof CHANGES)[number];
 
-/** How many lots the form for merging lists. */
+/** The maximum number of lots that the merge form lists. */
 export const MOST_CHOICES = 100;
 
 export const changePath = (lot: string, change: ChangeForm): string => `/lots/${lot}/change/${change}`;

@@ -1,4 +1,4 @@
-// Pages that change a lot, and the list of what was taken.
+// The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
 import { heapsView, theftOf, thefts } from '../index.ts';
 import { lotById, materialCustody, type CustodyTables, type LotRow } from '#custody';
@@ -42,7 +42,7 @@ export class HeapPages {
     });
   }
 
-  /** Leads to the new lot if there is one, because it needs a label. */
+  /** Redirects to the new lot if one was created, because it needs a label. */
   @Form('lots/:lot/change/:change', 'change')
   @ForLinkedPersons()
   async record(

@@ -10,7 +10,7 @@ import { possibleChanges } from './possible.ts';
 import { Successor } from './successor.page.tsx';
 import { TheftNotice } from './thefts.page.tsx';
 
-/** One button for each group of forms. It opens the first that is possible. */
+/** One button per group of forms, linking to the first form in the group that the reader can use. */
 function buttons(
   {
     words: {

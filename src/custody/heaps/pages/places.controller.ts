@@ -1,4 +1,4 @@
-// Pages of places.
+// Routes for listing, adding and viewing places.
 import { Controller } from '@nestjs/common';
 import { RegisterPlace } from '../../commands/index.ts';
 import { lotsAt } from '../../counts/index.ts';

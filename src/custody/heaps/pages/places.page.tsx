@@ -1,4 +1,4 @@
-// Places: the list, the form for a new one, and what lies at one of them.
+// The list of places, the form for adding one, and the page with one place's stock.
 import { isActiveParty } from '#community';
 import { lotsAt } from '../../counts/index.ts';
 import type { PlaceRow } from '../index.ts';
@@ -47,7 +47,7 @@ function AddPlace({ visit }: { readonly visit: Visit }) {
   );
 }
 
-/** Keeps the list quick. A place's own page has the exact number. */
+/** Counting stops here to keep the list fast. A place's own page shows the exact number. */
 const MOST_COUNTED = 200;
 
 function howMany({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {

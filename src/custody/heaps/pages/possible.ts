@@ -1,4 +1,4 @@
-// Which changes to a lot the reader is offered. The commands have the last word.
+// Decides which changes to a lot the page offers. The commands still check for themselves.
 import { seesPlace, type PlaceRow, type TheftRow } from '../index.ts';
 import { actsAs, type CustodyTables, type LotRow } from '#custody';
 import { isPositive } from '#kernel';
@@ -37,7 +37,7 @@ export function possibleChanges(visit: Visit, lot: LotRow, theft: TheftRow | und
   return CHANGES.filter((change) => possible[change]);
 }
 
-/** By name. */
+/** The places that the reader may see, sorted by name. */
 export const placesSeen = ({ viewer }: Visit, { place }: CustodyTables): readonly PlaceRow[] =>
   byName(place.scan()).filter((row) => seesPlace(viewer, row));
 

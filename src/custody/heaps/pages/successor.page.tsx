@@ -1,4 +1,4 @@
-// Where a merged lot is now.
+// Points from a merged lot to the lot that now holds its material.
 import { lotById, successorOf, type CustodyTables, type LotRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
 import { lotName, what } from '../../lots/pages/naming.ts';

@@ -1,4 +1,4 @@
-// What was taken without right: in a list, and on the page of its lot.
+// Shows thefts, as a list and as a notice on the affected lot's page.
 import type { TheftRow } from '../index.ts';
 import type { CustodyTables } from '#custody';
 import { isPositive } from '#kernel';

@@ -9,7 +9,7 @@ export class SentEntry
   extends PickType(OpenMatter, ['kind', 'material', 'quantity', 'party', 'occurredAt'] as const)
   implements Draft
 {
-  /** Who made the entry. On a shared phone, somebody else may be signed in by now. */
+  /** The keeper who made the entry. On a shared phone, somebody else may be signed in by now. */
   @IsUUID()
   readonly keeper!: string;
 
@@ -21,7 +21,7 @@ export class SentEntry
   @IsText(200)
   readonly newPlace?: string;
 
-  /** Checked when the material is added, so that a fault refuses only this entry. */
+  /** Validated only when the material is added, so that a mistake refuses just this entry. */
   @Optional()
   @IsObject()
   readonly newMaterial?: { readonly name: string; readonly wasteCode?: string };

@@ -1,4 +1,4 @@
-// Turns an entry into ordinary commands. Their ids all derive from its key, so sending it again does nothing twice.
+// Turns a yard entry into ordinary commands. Their ids derive from the entry's key, so resending it is harmless.
 import type { Clause, Denial } from '#community';
 import { AcceptOffer, OfferCustody } from '../../commands/index.ts';
 import { materialCustody } from '#custody';
@@ -29,8 +29,9 @@ export interface Recording {
 type Dated = Draft & { readonly occurredAt?: string };
 
 /**
- * A load counts even if its request was settled while the entry waited: it is then offered without the request.
- * If that entry is sent again, its key is found to belong to the offer without the request.
+ * Rejections after which a load is offered again without its request, which may have been settled while the entry
+ * waited. `IdempotencyKeyReused` occurs when such an entry is resent: its key already belongs to the offer without the
+ * request.
  */
 const WORTH_TRYING_WITHOUT_REQUEST = ['RequestSettled', 'RequestBeingAnswered', 'IdempotencyKeyReused'];
 
@@ -52,7 +53,7 @@ const timeOf = ({ when, occurredAt }: Dated, { visit }: Recording): string | und
 const lotIdOf = ({ lot }: Draft, { actor }: Acting): string | undefined =>
   lot?.startsWith(BEGUN_BY) ? derivedId(commandIdOfRequest(actor, lot.slice(BEGUN_BY.length))) : lot;
 
-/** Several entries may name the same new place before the first of them has left the phone. */
+/** Reuses a place with the same name, since several offline entries may name the same new place. */
 async function placeOf({ body, newPlace }: Dated, { visit, acting, adding }: Recording): Promise<unknown> {
   const facility = visit.people.party.get(String(body['place']));
   if (facility) return adding.place(visit, acting, facility.name, facility.key);
@@ -61,7 +62,7 @@ async function placeOf({ body, newPlace }: Dated, { visit, acting, adding }: Rec
   return adding.place(visit, acting, newPlace, host);
 }
 
-/** A handover to somebody without an account is recorded as done. */
+/** A handover to somebody without an account is recorded as complete, rather than as an offer. */
 async function handOver(command: object, { body, newParty }: Dated, recording: Recording) {
   const { visit, acting, adding } = recording;
   const chosen = String(body['to']);
@@ -76,7 +77,7 @@ async function handOver(command: object, { body, newParty }: Dated, recording: R
   }
 }
 
-/** @throws Rejection the command's */
+/** @throws Rejection if a command is rejected */
 export async function record(entry: Dated, recording: Recording) {
   const { kind, body, newMaterial } = entry;
   const { visit, acting, adding } = recording;
@@ -117,10 +118,10 @@ async function afterRefusal(entry: Dated, rejection: Rejection, recording: Recor
   return { state: 'open-matter', ...reason };
 }
 
-/** @throws Rejection when the service cannot decide now, so that the phone tries again */
+/** @throws Rejection on a server error, so that the phone retries */
 export async function outcomeOf(entry: Dated, recording: Recording): Promise<Outcome> {
   const { visit, acting } = recording;
-  // Somebody may be putting the books right already, so an entry that became an open matter is never tried again.
+  // Never retry an entry that became an open matter: somebody may already be correcting the records by hand.
   const matter = (await visit.read(yardView)).matter.get(derivedId(matterCommandId(acting)));
   if (matter) return { state: 'open-matter', why: visit.words.refusals(matter.refusal) ?? matter.refusal };
   try {

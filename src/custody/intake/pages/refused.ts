@@ -1,4 +1,4 @@
-// What the yard says about an entry that was not recorded: the protocols that refused it, or the question that it waits for.
+// Explains why a yard entry was not recorded: the protocols that refused it, or the question it is waiting on.
 import { mandatesView, protocolStatus } from '#governance';
 import type { Instant, Quantity, Rejection } from '#kernel';
 import { exactAmount } from '#web/kit/amount.tsx';

@@ -1,4 +1,4 @@
-// What containers and vehicles weigh when they are empty.
+// The page of tares: the empty weights of containers and vehicles.
 import type { YardTables } from '../index.ts';
 import { AmountField, exactAmount } from '#web/kit/amount.tsx';
 import { Editing } from '#web/kit/editing.tsx';
@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { quantityOf } from '#kernel';
 import { MOST_LISTED, runsTheYard } from './yard.queries.ts';
 
-/** Saving a name that exists replaces its weight, so the form edits the whole list. */
+/** Saving an existing name replaces its weight, so the form checks the whole list for concurrent changes. */
 export const taresIn = ({ tare }: YardTables) =>
   tare.list({ limit: MOST_LISTED }).rows.map(({ key, name, ...row }) => ({ key, name, mass: quantityOf(row) }));
 

@@ -1,4 +1,4 @@
-// The keeper's page.
+// Routes for the yard, where keepers take in and hand over loads.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { intakeRejections } from '../index.ts';
@@ -65,7 +65,7 @@ export class YardPages {
     );
   }
 
-  /** Without script. */
+  /** Handles the intake form when scripts are off. */
   @Form('intakes', 'takeIn')
   @ForRoles('member')
   async post(@Req() request: FastifyRequest, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
@@ -82,7 +82,10 @@ export class YardPages {
     return new SeeOther(`/lots/${draft.lot ?? id}`);
   }
 
-  /** From the phone's queue. A key belongs to its person: under another sign-in, a resent entry would be recorded twice. */
+  /**
+   * Records an entry from a phone's outbox. Only its author may send it: idempotency keys are per user, so a resend by
+   * another user would record it twice.
+   */
   @FormRoute('yard/entries')
   @ForLinkedPersons()
   enter(@Command(SentEntry) entry: SentEntry, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<Outcome> {

@@ -1,4 +1,4 @@
-// The yard as the service sends it. It works as it is, and carries what the script needs to go on without a network.
+// The server-rendered yard page. It works without scripts, and embeds the data that the offline app needs.
 import { randomUUID } from 'node:crypto';
 import { defined } from '#kernel';
 import { Radios } from '#web/kit/form.tsx';
@@ -18,7 +18,7 @@ interface Props {
   readonly refusal: RefusalExplained | undefined;
 }
 
-/** Why the form came back: a question to answer, or a refusal. */
+/** Shows why the form was rejected: either a question to answer, or a refusal. */
 function CameBack({ visit, refusal, labels }: Parameters<typeof Refusal>[0]) {
   const asked = countQuestionIn(visit, visit.refused?.rejection);
   if (!asked) return <Refusal visit={visit} refusal={refusal} labels={labels ?? {}} />;
@@ -75,7 +75,7 @@ function Shown({ visit, yard, screen, refusal }: Props) {
 }
 
 export function YardPage(props: Props) {
-  // With every < escaped, nothing that people wrote can end the element.
+  // Escape every <, so that user-written text cannot close the script element.
   const json = JSON.stringify(props.yard).replaceAll('<', '\\u003c');
   return (
     <>

@@ -1,4 +1,4 @@
-// Gathers what a keeper's phone takes along. Every list is bounded, whatever the size of the stock.
+// Loads the data that a keeper's phone needs offline. Every list is capped, however large the stock is.
 import { correctionsView, correctionsWhere } from '../../corrections/index.ts';
 import { holdOfLot, holdsView, type HoldTables } from '../../holds/index.ts';
 import {
@@ -33,7 +33,7 @@ import {
   type YardRequest,
 } from './screens/index.ts';
 
-/** For each party that the keeper acts for. */
+/** These limits apply per party that the keeper acts for. */
 const NEWEST_LOTS = 200;
 const OLDEST_LOTS = 50;
 const FEW_LOTS = 5;
@@ -46,7 +46,7 @@ const distinct = <Row extends { readonly key: string }>(rows: readonly Row[]): R
   ...new Map(rows.map((row) => [row.key, row])).values(),
 ];
 
-/** Weights are in kilograms, as scales show them. */
+/** Converts weights to kilograms, the unit that the scales show. */
 const lotOf = ({ key: id, material, location, owner, custodian, ...row }: LotRow): YardLot => ({
   id,
   material,
@@ -56,7 +56,10 @@ const lotOf = ({ key: id, material, location, owner, custodian, ...row }: LotRow
   custodian,
 });
 
-/** A heap keeps its id, so the oldest lots are often the most used. Of facilities that the keeper does not represent, a few will do. */
+/**
+ * Includes the oldest lots too, because a heap keeps its id and is often the most used. Facilities that the keeper does
+ * not represent get only a few lots.
+ */
 function lotsAtHand(
   tables: CustodyTables,
   parties: readonly string[],
@@ -137,7 +140,7 @@ function materialsOf(visit: Visit, tables: CustodyTables, yard: YardTables, lots
     });
 }
 
-/** undefined unless a member reads the present. */
+/** Returns undefined unless the reader is a member and is viewing the present. */
 export async function yardOf(visit: Visit): Promise<Yard | undefined> {
   const {
     viewer,

@@ -1,4 +1,4 @@
-// "Does it add up?": both sides of each account, for all owners together or one by one.
+// The page that checks the books: both sides of each account, for all owners together or one by one.
 import {
   ACCOUNTED,
   INCOMING,
@@ -22,7 +22,7 @@ type Books = Reader & { readonly accounts: readonly CheckedAccount[] };
 const isOut = ({ difference }: CheckedAccount): boolean => difference !== '0';
 
 function Side({ visit, accounts, title, terms }: Books & { readonly title: string; readonly terms: readonly Term[] }) {
-  // Over all owners, what they gave each other cancels out.
+  // When all owners are summed, their transfers to each other cancel out.
   const isEverybody = accounts.length > 1 && seesBooksOf(visit.viewer);
   const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
   const lines = shown.map((term) => ({ term, sum: accounts.map((account) => sumOf(account, [term])).reduce(add) }));
@@ -44,7 +44,7 @@ function Side({ visit, accounts, title, terms }: Books & { readonly title: strin
   );
 }
 
-/** Accounts of one material and unit. */
+/** Shows both sides of the accounts for one material and unit. */
 function Equation(props: Books) {
   const { visit, custody, accounts } = props;
   const { books, ownedBy, movements } = visit.words.custody.ledger;

@@ -1,4 +1,4 @@
-// Entries as a statement: what happened, how much, and what was in the lot afterwards.
+// Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, theftOf, type HeapTables } from '../../heaps/index.ts';
 import { anyLot, chainOf, lotById, type LinkRow } from '#custody';
 import {
@@ -26,7 +26,7 @@ interface OfEntry {
 }
 
 interface WithHeaps {
-  /** Tells a part that was taken from one that a keeper split off, and a heap from a single load. */
+  /** Needed to distinguish a theft from an ordinary split, and a heap from a single load. */
   readonly heaps: HeapTables;
 }
 
@@ -56,14 +56,14 @@ function Happened({ visit, row, heaps }: OfEntry & WithHeaps) {
   return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
 }
 
-/** Who signed for the lot. A handover leads to its record. */
+/** Says who signed for the lot. For a handover, it links to the handover's record. */
 function Signed({ visit, custody, link }: Reader & { readonly link: LinkRow }) {
   const entered = link.transfer === null ? undefined : enteredInWords(visit, custody.transfer.get(link.transfer));
   const text = signedOf(visit, link, anyLot(custody, link.lot)?.method as Method, entered);
   return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
 }
 
-/** Of a load, whether it is this lot or was added to it. */
+/** The source and ticket of an entry's load, which is either this lot or a lot merged into it. */
 function sourceOf({ visit, custody, heaps, row }: OfEntry & Reader & WithHeaps): (string | null)[] {
   const load =
     row.kind === 'merged' && !row.amount.startsWith('-')
@@ -74,7 +74,7 @@ function sourceOf({ visit, custody, heaps, row }: OfEntry & Reader & WithHeaps):
   return [provenance, ticket && visit.words.custody.tickets.ticket(ticket)];
 }
 
-/** Of a part that was split off this lot. */
+/** Says who received, or was offered, a part that was split off this lot. */
 function recipientOf({ visit, custody, row: { kind, amount, otherLot } }: OfEntry & Reader): string | undefined {
   if (kind !== 'split' || !amount.startsWith('-') || otherLot === null) return undefined;
   const { trace, movements } = visit.words.custody.ledger;
@@ -122,7 +122,7 @@ interface Listing extends Reader, WithHeaps {
   readonly page: Page<EntryRow>;
 }
 
-/** The entries of one lot say who signed for it. Those of several each name their lot. */
+/** For a single lot, entries say who signed for it. For several lots, each entry names its lot. */
 function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing & Pick<EntryFilter, 'lot'>) {
   const { movements } = visit.words.custody.ledger;
   const chain = lot ? chainOf(custody, visit.viewer, lot) : [];

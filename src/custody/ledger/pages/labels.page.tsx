@@ -5,7 +5,7 @@ import { quantityOf } from '#kernel';
 import { addressOf, askedIn } from '../../lots/pages/stock.ts';
 import { lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
 
-/** Three by seven on A4. */
+/** Three columns by seven rows on an A4 sheet. */
 export const LABELS_ON_A_SHEET = 21;
 
 export function LabelsPage({

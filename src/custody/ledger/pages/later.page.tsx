@@ -1,4 +1,4 @@
-// On a page of the past: the late entries and corrections that have changed its picture since.
+// When viewing the past, lists the late entries and corrections that have since changed the record of that time.
 import type { VNode } from 'preact';
 import { communityView, nameOfAnybody } from '#community';
 import {
@@ -18,7 +18,7 @@ import { lotName, lotNumber } from './links.tsx';
 
 const SHOWN = 3;
 
-/** Puts the notice above a page. The page itself stays as it was known at the time. */
+/** Adds the notice above a page. The page itself still shows what was known at the time. */
 export async function withLaterEntries(visit: Visit, views: Views, filter: EntryFilter, page: VNode): Promise<VNode> {
   if (!visit.isPast) return page;
   const { viewer, position, now, words } = visit;

@@ -1,4 +1,4 @@
-// The trace, the accounts, the list of movements and sheets of labels.
+// Routes for tracing a lot, checking the books, listing movements and printing labels.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { heapsView } from '../../heaps/index.ts';

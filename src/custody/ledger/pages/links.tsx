@@ -1,11 +1,11 @@
-// Addresses and names that the ledger's pages share.
+// URL, label and paging functions that the ledger's pages share.
 import { numberOf, type CustodyTables } from '#custody';
 import type { Page } from '#runtime';
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { numberShown } from '../../lots/pages/naming.ts';
 
-/** What every part of these pages is drawn with. */
+/** The props that every ledger component needs. */
 export interface Reader {
   readonly visit: Visit;
   readonly custody: CustodyTables;
@@ -20,7 +20,7 @@ export const lotNumber = (lot: string): string => numberShown(numberOf(lot)).rep
 export const lotName = (visit: Visit, lot: string): string => visit.words.materials.number(lotNumber(lot));
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 
-/** The page of a list in memory that the visit's cursor asks for. */
+/** Returns the page of an in-memory list that the request's `cursor` points to. */
 export function pageOf<R>({ query }: Visit, rows: readonly R[], size: number): Page<R> {
   const start = Math.max(0, Math.trunc(Number(query['cursor'])) || 0);
   return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };

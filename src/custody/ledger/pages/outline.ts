@@ -1,4 +1,4 @@
-// A trace of any size, cut down to what a person can read: the largest parts one by one, and the rest as sums.
+// Reduces a trace of any size to a readable outline: the largest parts individually, and the rest as totals.
 import type { TraceEnd, TraceStep } from '../index.ts';
 import { add, type Quantity } from '#kernel';
 
@@ -9,10 +9,10 @@ export interface Part {
   readonly share: Quantity;
 }
 
-/** A lot or a run, with the steps that lead on from it. */
+/** A node in the outline: a lot or a production run, with the steps that continue from it. */
 export interface Fork {
   readonly branches: { readonly step: TraceStep; readonly fork: Fork }[];
-  /** Steps that there is no room for. */
+  /** The steps that did not fit into the outline. */
   rest: readonly TraceStep[];
 }
 
@@ -37,7 +37,10 @@ export function summed<P extends Part>(parts: readonly P[], keyOf: (part: P) => 
 export const summedEnds = (ends: readonly TraceEnd[]): TraceEnd[] =>
   summed(ends, ({ kind, provenance, party }) => `${kind} ${provenance ?? party}`);
 
-/** The nearest steps get the room. A lot that is reached twice is continued only once. */
+/**
+ * Builds the outline breadth first, so the nearest steps get priority. A lot that is reached twice is expanded only
+ * once.
+ */
 export function outline(lot: string, steps: readonly TraceStep[], direction: Direction): Fork {
   const onward = Map.groupBy(largestFirst(steps), (step) => nearEnd(step, direction));
   const root: Fork = { branches: [], rest: [] };

@@ -1,4 +1,4 @@
-// The pages for tracing and adding up.
+// The ledger's pages: traces, accounts, movements and labels.
 import { heapsView } from '../../heaps/index.ts';
 import { entries, ledgerView } from '../index.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';

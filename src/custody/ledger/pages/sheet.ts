@@ -1,4 +1,4 @@
-// Amounts of material in CSV: what a keeper calls things comes first, and codes come last.
+// Prepares rows of material for spreadsheet export, with readable names first and ids and codes last.
 import { isMixed } from '../../heaps/index.ts';
 import { numberOf } from '#custody';
 import type { Unit } from '#kernel';
@@ -12,7 +12,7 @@ const isOfMaterial = (row: Row): row is Row & { readonly material: string; reado
 
 const labelOf = (lot: unknown): string | null => (typeof lot === 'string' ? numberShown(numberOf(lot)) : null);
 
-/** Other lists stay as they are. */
+/** Returns the rows unchanged if they are not about material. */
 export function withMaterialsNamed(visit: Visit, { custody, heaps }: Lookups, rows: readonly Row[]): readonly Row[] {
   if (!rows.every(isOfMaterial)) return rows;
   return rows.map(({ key, since, number, lot, otherLot, place, ...row }) => ({

@@ -1,4 +1,5 @@
-// Where a lot came from and where it went: the sums first, then the way there. `?steps=up` and `?ends=up` list all of either.
+// Shows where a lot came from and where it went: totals first, then the steps. `?steps=up` and `?ends=up` show the full
+// lists.
 import { seesBooksOf, type Trace, type TraceEnd, type TraceStep } from '../index.ts';
 import type { Quantity } from '#kernel';
 import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
@@ -25,13 +26,13 @@ const ON_A_PAGE = 100;
 type Side = Reader & { readonly trace: Trace; readonly direction: Direction };
 type Of<P = object> = P & { readonly side: Side };
 
-/** To one decimal place, or two significant digits for what is less than one. */
+/** Rounds to one decimal place, or to two significant digits for amounts below one. */
 function rounded({ words, say }: Visit, { amount, unit }: Quantity): string {
   const digits = String(Math.trunc(Number(amount))).length + 1;
   return words.units[unit](say.decimal(amount, digits), amount !== '1');
 }
 
-/** Names the material where it is not that of the traced lot. */
+/** Includes the material's name if it differs from the traced lot's. */
 function amountOf({ visit, custody, trace }: Side, { material, share }: Part): string {
   const amount = rounded(visit, share);
   return material === trace.material ? amount : visit.words.materials.of(amount, stuffOf(visit, custody, material));
@@ -88,7 +89,7 @@ const leadsToRun = ({ kind }: TraceStep, direction: Direction): boolean =>
 const endsAt = ({ trace, direction }: Side, id: string): TraceEnd[] =>
   summedEnds(trace[direction].ends.filter(({ lot, kind }) => lot === id && kind !== 'run-loss'));
 
-/** What begins or ends in the lot itself, listed with its steps so that together they add up. */
+/** Lists material that originates or ends in the lot itself. Together with the lot's steps, it adds up to the total. */
 function OwnEnds({ side, lot }: Of<{ readonly lot: string }>) {
   const { visit } = side;
   const { firstLoad } = visit.words.custody.ledger.trace;

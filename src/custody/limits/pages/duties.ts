@@ -1,4 +1,4 @@
-// Reports that are owed, as pages tell them.
+// Paths, permissions and look-ups for the reports that parties must file.
 import type { Clause } from '#community';
 import { actsAs, hasNoAccount, type Duty } from '#custody';
 import type { GovernanceTables } from '#governance';
@@ -9,7 +9,7 @@ export const MOST_DUTIES = 200;
 
 export const filingPath = ({ party, protocol, clause }: Duty): string => `/reports/due/${party}/${protocol}/${clause}`;
 
-/** A keeper passes on what a party without an account has reported. */
+/** A keeper may also file on behalf of a party that has no account. */
 export const mayFile = (visit: Visit, party: string): boolean =>
   !visit.isPast && (actsAs(visit, party, 'transfers') || (isKeeper(visit) && hasNoAccount(visit, party)));
 

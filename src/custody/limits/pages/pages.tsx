@@ -1,4 +1,4 @@
-// The pages for reports that clauses ask for.
+// The pages for the reports that reporting clauses require.
 import { isAbout } from '#community';
 import { FileReport } from '../../commands/index.ts';
 import { accounts, dutiesOf, dutiesShown, isRepresented } from '#custody';
@@ -40,7 +40,7 @@ export const reportsPages: CustodyPages = {
       ? []
       : [{ href: visit.to('/reports'), text: visit.words.custody.reports.title, isRare: true }],
 
-  /** Keepers are also reminded of what parties without an account owe. */
+  /** Keepers are also reminded of reports that are due from parties without an account. */
   async tasks(visit) {
     const tables = await visit.read(accounts);
     const own = partiesTended(visit).flatMap((party) => dutiesOf(tables, party, MOST_DUTIES));

@@ -1,4 +1,4 @@
-// The page of reports.
+// Routes for the list of due and filed reports.
 import { Controller } from '@nestjs/common';
 import { accounts, dutiesShown, reportsShown } from '#custody';
 import { protocolStatus } from '#governance';

@@ -83,7 +83,9 @@ export function ReportsPage({
   );
 }
 
-/** For a party's own page. undefined if it has nothing to do with reports, or the reader may not know. */
+/**
+ * The reports section of a party's page. Undefined if the party has none due or filed, or the reader may not see them.
+ */
 export async function reportsOfParty(visit: Visit, party: string) {
   if (!maySee(visit.viewer, ['community', { party }])) return undefined;
   const [tables, governance] = [await visit.read(accounts), await visit.read(protocolStatus)];

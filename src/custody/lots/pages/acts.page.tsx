@@ -14,7 +14,7 @@ import { offersOf, Passes, type Props } from './answers.page.tsx';
 import { Afterwards, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
 import { whoIs, whom } from './naming.ts';
 
-/** An offer that waits for somebody else. */
+/** Shows an open offer that someone other than the reader has to answer. */
 function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
   const {
     words: {
@@ -200,7 +200,7 @@ export function AskForm({ visit, action, as, children }: AskProps) {
   );
 }
 
-/** For who acts for a party, may not see the lot, and stands before it with its label. */
+/** The request form for a party's representative who has scanned a lot's label but may not see the lot itself. */
 export function Ask({
   visit,
   lot,
@@ -230,7 +230,7 @@ export function Ask({
   ) : null;
 }
 
-/** A member who acts for one of our places has other ways, too: this one is folded. */
+/** The request form, collapsed: members who act for one of our facilities have other ways to get the lot. */
 function AskToo({ visit, row, acts: { may } }: Props) {
   const { ask: words } = visit.words.materials;
   if (!may.ask.may || may.reply.may) return null;
@@ -244,7 +244,7 @@ function AskToo({ visit, row, acts: { may } }: Props) {
   );
 }
 
-/** Who else waits for it. */
+/** Lists the other parties' requests for this lot. */
 function Requested({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'acts'>) {
   const {
     words: {
@@ -286,7 +286,7 @@ function GiveUp({ visit, row, acts: { may } }: Props) {
   );
 }
 
-/** What can be done besides, beside the rest of the page. */
+/** The optional actions on a lot, shown beside the main content. */
 export const Possible = (props: Props) => (
   <>
     <Offered {...props} />

@@ -1,4 +1,4 @@
-// What the reader can do with a lot, as the page asks it of custody, and what the forms need to know.
+// Loads the actions that the reader may take on a lot, and the data that their forms need.
 import type { Clause } from '#community';
 import {
   closedTo,
@@ -21,25 +21,25 @@ import { recipientsOf, type Recipients } from './recipients.ts';
 
 export interface Acts {
   readonly may: LotMay;
-  /** The open offer, for who may see it. */
+  /** The open offer, if the reader may see it. */
   readonly offer: TransferRow | undefined;
-  /** What somebody still has to be who confirms the open offer. */
+  /** The roles from which the open offer still needs a confirmation. */
   readonly missing: readonly Role[];
-  /** Requests that wait for an answer, or are being answered, as far as the reader may see them. */
+  /** The unanswered requests, and those with an offer under way, that the reader may see. */
   readonly requests: readonly RequestRow[];
-  /** Where the lot is to be had from; absent for who cannot offer it. */
+  /** The parties that the lot can be offered to. Undefined if the reader cannot offer it. */
   readonly recipients: Recipients | undefined;
-  /** Parties that a rule keeps it from, with the rule's title. */
+  /** Parties that a rule bars from receiving the lot, each with the rule's title. */
   readonly closed: ReadonlyMap<string, string>;
-  /** What a clause shares the material out for. */
+  /** The purposes to which an allocation clause assigns the material. */
   readonly purposes: readonly string[];
 }
 
-/** Requests for a lot that are looked through. */
+/** The maximum number of requests to load for a lot. */
 const MOST = 100;
 const IS_WAITING = ['open', 'offered'];
 
-/** undefined in the past, and where there is no such lot. */
+/** Returns undefined when viewing the past, when signed out, or if the lot does not exist. */
 export async function actsOf(
   visit: Visit,
   tables: CustodyTables,
@@ -70,7 +70,7 @@ export async function actsOf(
   };
 }
 
-/** Codes that are no party's. */
+/** The purposes in the allocation clauses for a lot's material. A share that goes to a party's id is not a purpose. */
 export const purposesOf = ({ protocol }: GovernanceTables, { material }: LotRow): readonly string[] =>
   [...protocol.scan()].flatMap(({ clauses }) =>
     (clauses as readonly Clause[]).flatMap((clause) =>
@@ -80,12 +80,14 @@ export const purposesOf = ({ protocol }: GovernanceTables, { material }: LotRow)
     ),
   );
 
-/** Only for a party that the reader represents. Keepers work a facility in their own name. */
+/** Returns the party only if the reader represents it. Keepers act for a facility in their own name. */
 export const onBehalfOf = ({ viewer }: Visit, party: string): string | undefined =>
   viewer.parties.includes(party) ? party : undefined;
 
 const HOUR = 3_600_000;
 
-/** How long an offer can stand: instants, as no form could make them of a day. Full hours, so that a form that comes back has the same ones. */
+/**
+ * The expiry options for an offer, as timestamps. Rounded up to the hour, so that a rejected form offers the same ones.
+ */
 export const deadlines = ({ say }: Visit): readonly string[] =>
   [1, 7, 30].map((days) => instantOf((Math.ceil(say.now / HOUR) + days * 24) * HOUR));

@@ -18,7 +18,7 @@ import { FilledMaterial, materialOf } from './intake.form.ts';
 import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
 import { privateBuyers, privateBuyersCommand } from '../../sales/pages/possible.ts';
 
-/** In a list of recipients, where `NEW` stands for an outside party. */
+/** The "add a facility" option in a list of recipients. `NEW_OPTION` adds an outside party there. */
 export const NEW_FACILITY = ':facility';
 
 export const IsIdOrNew = (...others: readonly string[]) =>
@@ -52,14 +52,17 @@ export const mayCatalogue = ({ viewer: { roles } }: Visit): boolean =>
 export const catalogueIn = async (visit: Visit): Promise<Named[]> =>
   byName((await visit.read(materialCustody)).material.scan()).map(({ key, name }) => ({ id: key, name }));
 
-/** Whose a new place is. An officer who holds the community's material keeps it at the community's place, not their own. */
+/**
+ * The party that a new place will belong to. An officer who holds community material stores it at a community place,
+ * not at their own.
+ */
 export const hostFor = (
   visit: Visit,
   { custodian, owner }: { readonly custodian: string; readonly owner: string },
 ): string =>
   custodian === visit.viewer.person && owner === visit.community?.community && mayCatalogue(visit) ? owner : custodian;
 
-/** @throws Rejection MalformedRequest, which marks the field when the form comes back */
+/** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
 function typedName(property: string, name: string | undefined): string {
   if (name?.trim()) return name.trim();
   throw edgeRejections.MalformedRequest({
@@ -67,7 +70,7 @@ function typedName(property: string, name: string | undefined): string {
   });
 }
 
-/** Each method gives an id or a code. A name that is known already is not added twice, so a refused form can be sent again. */
+/** Each method returns an id or a code. An existing name is reused, so a rejected form can safely be resubmitted. */
 @Injectable()
 export class Adding {
   constructor(
@@ -97,7 +100,7 @@ export class Adding {
     return place === NEW ? this.place(visit, acting, typedName('newPlace', newPlace), host) : place;
   }
 
-  /** The shared entry for private buyers is registered when it is first chosen. */
+  /** Registers the shared party for private buyers the first time it is chosen. */
   async chosenRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
     if (to === privateBuyers(visit) && !visit.people.party.get(to)) {
       const name = WORDS[languageOf(visit.community?.language ?? null)].custody.sales.privateBuyers;
@@ -111,7 +114,7 @@ export class Adding {
     return known?.id ?? this.run(command, acting, derivedId(acting.commandId, 'party'));
   }
 
-  /** In the actor's own name, whoever the form itself acts for. */
+  /** Runs the command in the actor's own name, even if the form acts on behalf of a party. */
   private async run(command: object, { actor, dryRun }: Acting, commandId: string): Promise<string> {
     await this.visits.shown(await this.commands.run(command, { actor, commandId, ...defined({ dryRun }) }));
     return derivedId(commandId);

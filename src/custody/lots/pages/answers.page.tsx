@@ -71,7 +71,7 @@ function Answer({ visit, row, acts: { may, offer } }: Props) {
   );
 }
 
-/** An offer to somebody without an account would wait for ever. */
+/** Lets a keeper record a collection by a buyer without an account, whose offer would otherwise stay open for ever. */
 function Collected({ visit, row, acts: { offer, missing } }: Props) {
   const { collected: words } = visit.words.custody.sales;
   if (!offer || missing.length > 0 || row.container !== null || !hasNoAccount(visit, offer.to)) return null;
@@ -107,7 +107,9 @@ function Confirm({ visit, row, acts: { may, offer } }: Props) {
   );
 }
 
-/** What passes: custody alone, or ownership with it, where the reader can give that. Neither is preselected: a wrong one is hard to undo. */
+/**
+ * Asks whether ownership passes along with custody, if the reader can give it. No default: a mistake is hard to undo.
+ */
 export function Passes({
   visit,
   row,
@@ -148,7 +150,10 @@ export function Passes({
   );
 }
 
-/** A request that waits for the reader: met by an offer, or refused. `isAlone`: on a page that has said who asks, and what for. */
+/**
+ * Lets the reader answer a request with an offer or a refusal. Set `isAlone` if the page already shows who is asking
+ * and why.
+ */
 export function Reply({
   visit,
   row,
@@ -199,7 +204,7 @@ export function Reply({
   );
 }
 
-/** What waits for the reader: above everything else. */
+/** The offers and requests that await the reader's answer, shown at the top of the page. */
 export function Awaited(props: Props) {
   const {
     acts: { requests },

@@ -1,4 +1,4 @@
-// The pages of custody's capabilities, the most used first.
+// Combines the pages of custody's sub-features, with the most used first.
 import type { CustodyTables, LotRow } from '#custody';
 import type { Task } from '#personal/my-page';
 import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
@@ -43,7 +43,7 @@ export async function custodyTasks(visit: Visit): Promise<Task[]> {
   return (await Promise.all(ALL.map(async ({ tasks }) => tasks?.(visit) ?? []))).flat();
 }
 
-/** Their acts on a lot would be refused while it is on hold. */
+/** Sub-features whose actions are hidden while a lot is on hold, because they would be rejected. */
 const STOPPED_BY_HOLD = [
   salesPages,
   intakePages,

@@ -1,4 +1,4 @@
-// The catalogue: what we reclaim, how much of it there is for those who may know, and what rules say about it.
+// The catalogue page: each material, its rules, and its stock for readers who may see it.
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
 import { bindingOn, type GovernanceTables } from '#governance';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -18,7 +18,7 @@ export interface CatalogueSeen {
   readonly governance: GovernanceTables;
   readonly heading: Sentence;
   readonly rows: readonly MaterialRow[];
-  /** undefined for who is not told any. */
+  /** Undefined if the reader may not see any balances. */
   readonly balances: Balances | undefined;
   readonly next: string | undefined;
 }

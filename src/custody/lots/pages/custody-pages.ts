@@ -1,4 +1,4 @@
-// What a capability of custody adds to the pages: its own, and its part in those that they all share.
+// What a custody sub-feature contributes to the web pages: its own routes, and its parts of the shared pages.
 import type { VNode } from 'preact';
 import type { CustodyTables, LotRow } from '#custody';
 import type { Task } from '#personal/my-page';
@@ -8,29 +8,29 @@ import type { Visit } from '#web/visit.ts';
 export interface Link {
   readonly href: string;
   readonly text: string;
-  /** The stock page folds it away. */
+  /** If true, the stock page puts the link in a collapsed section. */
   readonly isRare?: boolean;
-  /** A lot's page shows it as a button. */
+  /** If true, a lot's page shows the link as a button. */
   readonly isMain?: boolean;
 }
 
 export interface LotParts {
-  /** What the reader can do with the lot, each on a page of its own. Left out when the past is read. */
+  /** Links to the pages where the reader can act on the lot. Omitted when viewing the past. */
   readonly acts?: readonly Link[];
-  /** What the reader has to know first: it stands under the heading. */
+  /** An important message, shown directly under the heading. */
   readonly notice?: VNode | undefined;
   readonly section?: VNode | undefined;
-  /** It holds several loads, so the source of the first is not shown as its own. */
+  /** True if the lot combines several loads. The first load's source is then not shown as the lot's source. */
   readonly isMixed?: boolean;
-  /** The page must not say that nothing is forbidden. */
+  /** If true, the page must not claim that the lot is free of restrictions. */
   readonly isOnHold?: boolean;
 }
 
 export interface CustodyPages extends Pick<FeaturePages, 'routes'> {
-  /** Ways in, shown with the stock. */
+  /** Links to the sub-feature's pages, shown on the stock page. */
   readonly links?: (visit: Visit) => readonly Link[];
-  /** Like any feature's tasks. The stock page shows them too. */
+  /** The reader's tasks, as for any feature. The stock page shows them too. */
   readonly tasks?: (visit: Visit) => Promise<readonly Task[]>;
-  /** For a lot that the reader may see. */
+  /** The sub-feature's parts of a lot's page. Called only if the reader may see the lot. */
   readonly onLot?: (visit: Visit, lot: LotRow, tables: CustodyTables) => LotParts | Promise<LotParts>;
 }

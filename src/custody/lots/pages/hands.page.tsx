@@ -10,7 +10,7 @@ const percent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
 
 const MINUTE = 60_000;
 
-/** `132 days`, `2 hours`. */
+/** Formats the length of a stay in its largest unit, such as `132 days` or `2 hours`. */
 function lengthOf({ words: { time } }: Visit, { from, to }: Stay): string {
   const { days, hours, minutes } = leftOf(to - from);
   return time.lasting([days > 0 ? [days, 'days'] : hours > 0 ? [hours, 'hours'] : [minutes, 'minutes']]);
@@ -22,10 +22,10 @@ function toldLength(visit: Visit, stay: Stay, isLast: boolean): string {
   return isLast ? (visit.isPast ? hands.untilThen : hands.untilNow)(lengthOf(visit, stay)) : lengthOf(visit, stay);
 }
 
-/** Less of the whole time cannot be seen. */
+/** A stay that is a smaller share of the timeline than this is too narrow to draw. */
 const SEEN = 0.004;
 
-/** Parts one after the other, every second one paler, so that neighbours are told apart. */
+/** Draws the stays as a bar. Every second segment is paler, so that neighbours can be told apart. */
 const Band = ({
   stays,
   kind,
@@ -98,7 +98,7 @@ const Above = ({ visit, placed }: { readonly visit: Visit; readonly placed: read
   </svg>
 );
 
-/** Days begin elsewhere earlier and later than in UTC: at noon it is the same one. */
+/** Ticks are at midnight UTC. Adding half a day gives the same date in the community's time zone. */
 const NOON = 43_200_000;
 
 function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly from: number; readonly to: number }) {
@@ -116,10 +116,12 @@ function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly fr
   );
 }
 
-/** From here on there is room for words before the bar, and little above it. */
+/**
+ * For a rule that starts beyond this share of the timeline, the label fits better to the left of its bar than above.
+ */
 const LATE = 0.5;
 
-/** Rules that bind the lot, each from when it came into force. */
+/** Draws a bar for each protocol that binds the lot, starting when the protocol came into force. */
 function Under({
   visit,
   bindings,

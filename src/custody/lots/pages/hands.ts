@@ -1,8 +1,10 @@
-// In whose hands a lot has been: its time as a bar, with a part for each stay, and marks for those that were too short to be seen.
+// Lays out a lot's custody timeline: a bar with one segment per stay, plus its labels and axis ticks.
 import type { LinkRow } from '#custody';
 import { msOf } from '#kernel';
 
-/** A time with one party. `at` and `part` are shares of the whole time, 0 to 1. */
+/**
+ * A period that a lot spent with one party. `at` (start) and `part` (length) are shares of the timeline, from 0 to 1.
+ */
 export interface Stay {
   readonly party: string;
   readonly from: number;
@@ -11,7 +13,7 @@ export interface Stay {
   readonly part: number;
 }
 
-/** Somebody's time with a lot, or as its owner, one after the other; the last one until a moment, ms. */
+/** Splits a custody chain into consecutive stays, by custodian or by owner. The last one ends at `until` (epoch ms). */
 export function staysOf(chain: readonly LinkRow[], by: 'custodian' | 'owner', until: number): Stay[] {
   const changes = chain.filter((link, i) => i === 0 || link[by] !== chain[i - 1]?.[by]);
   const begins = changes[0] ? msOf(changes[0].at) : until;
@@ -23,20 +25,21 @@ export function staysOf(chain: readonly LinkRow[], by: 'custodian' | 'owner', un
   });
 }
 
-/** Width of the bar that labels have to find room on, px, and of a letter. */
+/** In px: the assumed width of the bar, the width of one letter, and the padding of a label. */
 const [WIDTH, LETTER, AIR] = [900, 9.2, 10];
-/** Labels below the bar, on each side of its middle. */
+/** The maximum number of labels below each half of the bar. */
 const MOST_BELOW = 4;
 
 export interface Placed extends Stay {
   readonly name: string;
-  /** above: over its part of the bar; else in which line below it. */
+  /** 'above' puts the label over its segment. A number is the label's row below the bar. */
   readonly label: 'above' | number;
 }
 
 /**
- * Where each label goes: above its part where that is wide enough, else below, with a line that leads to it. Labels below are turned away from
- * the nearer end, and in lines such that no lead crosses another label. undefined: there are too many; then a list tells them.
+ * Puts each label above its segment if it fits, and otherwise below the bar with a leader line. Labels below run
+ * towards the middle, in rows chosen so that no leader line crosses another label.
+ * @returns undefined if there are too many labels; the page then shows a list instead
  */
 export function placedLabels(stays: readonly Stay[], nameOf: (party: string) => string): readonly Placed[] | undefined {
   const named = stays.map((stay) => ({ ...stay, name: nameOf(stay.party) }));
@@ -58,7 +61,7 @@ export interface Tick {
   readonly by: 'day' | 'month' | 'year';
 }
 
-/** Beginnings of years, months or days, few enough to be read. */
+/** Axis ticks at the start of years, months or days, spaced widely enough to be readable. */
 export function ticksOf(from: number, to: number): Tick[] {
   const days = (to - from) / DAY;
   const by = days > 800 ? 'year' : days > 45 ? 'month' : 'day';

@@ -1,4 +1,4 @@
-// A new material, as its page sends it.
+// The fields of the form for a new material, and the command that they become.
 import { IsWasteCode, RegisterMaterial } from '../../commands/index.ts';
 import { IsText, Optional } from '#validation';
 import { materialCodeOf, type Named } from '../../intake/pages/screens/index.ts';
@@ -12,7 +12,9 @@ export class FilledMaterial {
   readonly wasteCode?: string;
 }
 
-/** The catalogue wants a class for whatever has no waste code. Nobody chose this one, so pages do not show it. */
+/**
+ * The default product class, which the catalogue requires if there is no waste code. Pages hide it, as nobody chose it.
+ */
 export const UNCLASSIFIED = 'product';
 
 export function materialOf({ name, wasteCode }: FilledMaterial, catalogue: readonly Named[] = []): RegisterMaterial {

@@ -1,4 +1,4 @@
-// A lot's page: the address on its label, which opens it for good, with what the reader can do with it.
+// Routes for a lot's page, whose permanent URL is on the lot's label, and for the actions on that page.
 import { Controller } from '@nestjs/common';
 import { admissionsOf, isAbout, type Clause } from '#community';
 import {
@@ -37,7 +37,7 @@ import { inputsOf, numberShown } from './naming.ts';
 import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
 import { NotYetPage, ToldPage } from './told.page.tsx';
 
-/** Open votes on rules for a material that the reader has not voted in. */
+/** The open votes on rules for this material in which the reader has not voted yet. */
 function votesOn(
   { viewer, people, isPast }: Visit,
   governance: GovernanceTables,
@@ -163,7 +163,10 @@ export class LotPages {
     };
   }
 
-  /** A label tells everybody how things are now, and nothing of the past. Who acts for a party can ask for the lot. */
+  /**
+   * For readers who may not see the lot. Anyone may see its current summary, but not its past. A party's representative
+   * can also request the lot.
+   */
   private async told(visit: Visit, id: string): Promise<Html | SeeOther> {
     const { tables } = await this.views.read(materialCustody);
     const told = lotTold(tables, id) ?? notFound('lot', id);

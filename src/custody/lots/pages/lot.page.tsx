@@ -26,14 +26,14 @@ export interface LotSeen {
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
   readonly barriers: readonly StandingBarrier[];
-  /** Open votes on rules for this material that wait for the reader. */
+  /** The open votes on rules for this material that await the reader's ballot. */
   readonly votes: readonly { readonly proposal: string; readonly title: string }[];
-  /** How things are now, where the past is read. */
+  /** The lot's current state. Set only when viewing the past. */
   readonly present: Present | undefined;
-  /** undefined where the past is read. */
+  /** Undefined when viewing the past. */
   readonly acts: Acts | undefined;
   readonly refusal: RefusalExplained | undefined;
-  /** That the label's code opens. */
+  /** The URL in the label's QR code. */
   readonly address: string;
 }
 

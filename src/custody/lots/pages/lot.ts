@@ -1,4 +1,4 @@
-// One lot as a page shows it: who signed for it, the moments that it can be read as of, and what has changed since a past one.
+// The texts for a lot's page: its heading and origin, who signed for it, and what has changed since a past moment.
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol } from '#governance';
 import { quantityOf, type Instant } from '#kernel';
@@ -10,7 +10,7 @@ import { lotNumber, stuffOf, what, whom } from './naming.ts';
 
 export type Method = 'weighed' | 'counted' | 'estimated';
 
-/** A short name stays on one line. */
+/** Keeps a short name on one line, using non-breaking spaces. */
 const unbroken = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
 
 export function headingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
@@ -26,10 +26,10 @@ export function headingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sen
   );
 }
 
-/** How a lot can begin other than by intake. */
+/** The ways that a lot can originate other than by intake. */
 const isBeginning = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
 
-/** Where it is from, how its amount was found, and how it is kept. */
+/** Sentences that say where the lot came from, how it was measured, and how and where it is kept. */
 export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined, isMixed = false): readonly string[] {
   const { provenance, method, model, location, custodian, amount } = row;
   const {
@@ -44,7 +44,7 @@ export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined,
       ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])]
       : []),
     ...(intake && isBeginning(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
-    // A facility's place has its name.
+    // Omit the place if it has the same name as the facility that holds the lot.
     ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place(location)]),
   ];
 }
@@ -54,7 +54,10 @@ interface Signed {
   readonly text: string;
 }
 
-/** Who acted, and for whom, where that is somebody else. A person whom the reader may not know is called by the party. */
+/**
+ * Names who acted and, if different, the party they acted for. If the reader may not see the person, names only the
+ * party.
+ */
 function signer(visit: Visit, person: string, party: string): readonly [who: string, party?: string] {
   const name = visit.nameOf(person);
   return name === undefined || person === party ? [whom(visit, party)] : [name, whom(visit, party)];
@@ -64,7 +67,7 @@ export function signedOf(
   visit: Visit,
   { how, from, custodian, owner, formerOwner, by, offeredBy, confirmedBy }: LinkRow,
   method: Method,
-  /** Says who recorded the handover, if one side had no account. */
+  /** A sentence that says who recorded the handover, if one side had no account. */
   entered?: string,
 ): string {
   const { signed } = visit.words.materials;
@@ -94,7 +97,7 @@ export function signedOf(
   }
 }
 
-/** Its handovers, by who got it. */
+/** A timeline mark for each link in the custody chain, titled with the recipient. */
 export const marksOf = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[] =>
   chain.map(({ since, at, how, custodian }) => ({
     at: since,
@@ -108,7 +111,7 @@ export interface Present {
   readonly bindings: readonly BindingProtocol[];
 }
 
-/** What has come of it since the moment that is read: other hands, and other rules. */
+/** The handovers and new protocols since the moment being viewed. */
 export function changesSince(
   visit: Visit,
   then: readonly BindingProtocol[],
@@ -130,7 +133,7 @@ export function changesSince(
     .map((one) => ({ ...one, isAhead: false as const }));
 }
 
-/** How its amount and place differ today from the moment that is read. */
+/** Describes how the lot's amount and place today differ from the moment being viewed. */
 export function differencesSince(visit: Visit, then: LotRow, { row = then }: Present): readonly string[] {
   const { changed } = visit.words.materials;
   if (row.mergedInto !== null && then.mergedInto === null) return [changed.merged(lotNumber(row.mergedInto))];
@@ -140,6 +143,6 @@ export function differencesSince(visit: Visit, then: LotRow, { row = then }: Pre
   ];
 }
 
-/** Rules that bound it then, and do not any more. */
+/** The protocols that bound the lot at the moment being viewed, but no longer do. */
 export const rulesGone = (then: readonly BindingProtocol[], { bindings }: Present): readonly BindingProtocol[] =>
   then.filter(({ protocol }) => !bindings.some((one) => one.protocol === protocol));

@@ -1,4 +1,4 @@
-// What was sold stays on the books under its buyer's name. It must not be taken for the community's stock.
+// Separates the community's stock from sold material, which stays on the books under its buyer's name.
 import type { Balance, Balances, CustodyTables, LotsAsked } from '#custody';
 import { add, massOf, quantityOf, subtract } from '#kernel';
 import type { Visit } from '#web/visit.ts';
@@ -6,14 +6,14 @@ import type { Visit } from '#web/visit.ts';
 export const isOutsider = ({ people }: Visit, party: string): boolean =>
   (people.party.get(party)?.kind ?? 'facility') !== 'facility';
 
-/** A member looks at the whole stock, or at one material. */
+/** Whether a member is viewing the stock with no filter other than material. */
 const isOverview = ({ viewer }: Visit, asked: LotsAsked): boolean =>
   viewer.member && Object.entries(asked).every(([filter, value]) => filter === 'material' || value === undefined);
 
 const outside = (tables: CustodyTables, { material }: LotsAsked, claim: 'owned' | 'held') =>
   [...tables.outside.scan({ claim })].filter((row) => (material ?? row.material) === row.material);
 
-/** In an overview, the sums leave out what outside parties own. */
+/** In an overview, subtracts the material that outside parties own from the totals. */
 export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: LotsAsked, all: Balances): Balances {
   if (!isOverview(visit, asked)) return all;
   const owned = new Map(outside(tables, asked, 'owned').map((row) => [`${row.material} ${row.unit}`, row]));
@@ -26,14 +26,14 @@ export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: Lot
   return { balanced: all.balanced.flatMap(ours), unbalanced: all.unbalanced.flatMap(ours) };
 }
 
-/** How a heading begins. Only an overview can say "we have" once outsiders own something. */
+/** The opening words of the stock heading. Once outsiders own anything, only an overview may say "we have". */
 export function whoseStock(visit: Visit, tables: CustodyTables, asked: LotsAsked): string {
   const { has, booked } = visit.words.materials.stock;
   if (!visit.viewer.member) return has.you();
   return isOverview(visit, asked) || outside(tables, asked, 'owned').length === 0 ? has.us() : booked;
 }
 
-/** Sentences that follow an overview's heading: what outsiders hold of ours, and what they own besides. */
+/** The sentences after an overview's heading: how much of our material outsiders hold, and how much they own. */
 export function outsideNotes(visit: Visit, tables: CustodyTables, asked: LotsAsked): string[] {
   if (!isOverview(visit, asked)) return [];
   return (['held', 'owned'] as const).flatMap((claim) => {

@@ -1,10 +1,11 @@
-// A protocol names materials by their codes, so a similar material under a new name escapes it. Whoever adds one is told.
+// Warns anyone adding a material that protocols match materials by code, so a similar one under a new name is not
+// covered.
 import type { Clause } from '#community';
 import { materialCustody } from '#custody';
 import { protocolStatus } from '#governance';
 import type { Visit } from '#web/visit.ts';
 
-/** undefined if no protocol in force names a material. */
+/** Returns undefined if no protocol in force names a material. */
 export async function protectedHint(visit: Visit): Promise<string | undefined> {
   const [{ protocol }, { material }] = await Promise.all([visit.read(protocolStatus), visit.read(materialCustody)]);
   const clauses = [...protocol.scan()].flatMap((row) => row.clauses as readonly Clause[]);

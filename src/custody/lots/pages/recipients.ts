@@ -1,4 +1,4 @@
-// To whom a lot can be offered: the community's own places first, then carriers, outsiders and members.
+// Lists who a lot can be offered to: the community's facilities first, then carriers, outside parties and members.
 import { isActiveParty } from '#community';
 import { areManyMembers, membersNamed } from '#web/kit/members.ts';
 import { byName } from '#web/kit/order.ts';
@@ -15,11 +15,11 @@ export interface Recipients {
     readonly isClosed?: true;
     readonly recipients: readonly Recipient[];
   }[];
-  /** There are too many members to list: they are looked for by name. */
+  /** True if there are too many members to list, so the user must search by name. */
   readonly areMany: boolean;
 }
 
-/** @param closed parties that a rule keeps the material from, with the rule's title */
+/** @param closed parties that a rule bars from receiving the material, each with the rule's title */
 export async function recipientsOf(
   visit: Visit,
   custodian: string,

@@ -1,4 +1,4 @@
-// Requests: what parties have asked for and what became of it, and for who holds it, what waits for an answer.
+// Routes for material requests: their outcomes, and the ones that await the reader's answer.
 import { Controller } from '@nestjs/common';
 import { DeclineRequest, WithdrawRequest } from '../../commands/index.ts';
 import { lotById, materialCustody, mayTakeBack, requestById, requests, requestsTo, transferById } from '#custody';
@@ -16,7 +16,7 @@ import { RequestPage, RequestsPage } from './requests.page.tsx';
 import { whatWasAsked } from './requests.ts';
 
 const ROWS = 20;
-/** Open requests that are counted. */
+/** The maximum number of open requests to count. */
 const MOST = 100;
 
 @Controller()
@@ -129,7 +129,10 @@ export class RequestPages {
     return this.forms.carryOut(command, acting, `/requests/${command.request}`);
   }
 
-  /** Letters lead here: an offer is shown with its lot until it is accepted. Whoever is not signed in is asked to, whether there is one or not. */
+  /**
+   * The target of email links. Redirects to the lot until the offer is accepted, then to the handover record. Anonymous
+   * visitors are asked to sign in whether or not the offer exists.
+   */
   @Page('transfers/:transfer')
   async transfer(@Visiting() visit: Visit): Promise<SeeOther> {
     if (visit.viewer.person === undefined) membersOnly(visit.viewer);

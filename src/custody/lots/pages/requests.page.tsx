@@ -28,7 +28,7 @@ export interface RequestsSeen {
   readonly waiting: readonly TaskLine[];
   readonly rows: readonly RequestRow[];
   readonly next: string | undefined;
-  /** Refused at once, by a rule. */
+  /** Requests that a rule refused immediately. */
   readonly barred: readonly RefusedRequest[];
   readonly nextBarred: string | undefined;
 }
@@ -154,13 +154,13 @@ export interface RequestSeen {
   readonly tables: CustodyTables;
   readonly governance: GovernanceTables;
   readonly request: RequestRow;
-  /** For who may see it. */
+  /** Undefined unless the reader may see the lot. */
   readonly lot: LotRow | undefined;
   readonly acts: Acts | undefined;
-  /** Whom it is taken back for; undefined for who cannot. */
+  /** The party for which the reader can withdraw the request, if any. */
   readonly takesBack: string | undefined;
   readonly refusal: RefusalExplained | undefined;
-  /** When its state came about. */
+  /** When the request entered its current state. */
   readonly since: string;
 }
 

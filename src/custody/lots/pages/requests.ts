@@ -1,23 +1,25 @@
-// Requests, and what became of them.
+// Describes material requests and their outcomes.
 import { lotById, type Because, type CustodyTables, type RequestRow, type RequestState } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import { stuffOf, what, whoIs } from './naming.ts';
 
-/** `4.3 tonnes of glass cullet`; of a lot that the reader may not see, its material alone. */
+/**
+ * For example, `4.3 tonnes of glass cullet`. If the reader may not see the requested lot, only its material is named.
+ */
 export function whatWasAsked(visit: Visit, tables: CustodyTables, { lot, material, amount, unit }: RequestRow): string {
   if (amount !== null && unit !== null) return what(visit, tables, { material, amount, unit });
   const row = lot === null ? undefined : lotById(tables, visit.viewer, lot);
   return row ? what(visit, tables, row) : stuffOf(visit, tables, material);
 }
 
-/** Title of the protocol that a request fell away by, as it is or was called. */
+/** The title of the protocol that ended a request. Falls back to its code if the protocol is no longer in force. */
 function ruleOf({ protocol }: Pick<GovernanceTables, 'protocol'>, because: unknown): string | undefined {
   const code = (because as Because | null)?.protocol;
   return code === undefined ? undefined : (protocol.get(code)?.title ?? code);
 }
 
-/** Declining such a request only ends the deliveries. */
+/** Declining a request that already has loads only ends further deliveries. */
 export const hasLoads = ({ loads }: RequestRow): boolean => (loads as readonly string[]).length > 0;
 
 export function becameOf(visit: Visit, governance: Pick<GovernanceTables, 'protocol'>, request: RequestRow): string {

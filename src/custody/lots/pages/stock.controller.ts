@@ -1,4 +1,4 @@
-// The stock: what there is, lot by lot, and what waits for whoever looks at it.
+// Routes for the stock list, with the reader's pending tasks, and for the catalogue.
 import { Controller } from '@nestjs/common';
 import { anyLot, emptiedByNumber, materialCustody, offersTo, requestsTo, summing, type CustodyTables } from '#custody';
 import { protocolStatus } from '#governance';
@@ -19,11 +19,11 @@ import { askedIn, isNarrowed, listed } from './stock.ts';
 import { StockPage } from './stock.page.tsx';
 import type { TaskLine } from './waiting.tsx';
 
-/** Of each kind that waits; the lists behind them have the rest. */
+/** The maximum number of offers, and of requests, to show per party. Their own pages list the rest. */
 const MOST = 20;
 const MATERIALS = 60;
 
-/** Offers and requests to answer: for the reader, and for whom the reader acts. */
+/** The offers, requests and other custody tasks that await the reader or a party they represent. */
 async function waitingFor(visit: Visit, tables: CustodyTables): Promise<TaskLine[]> {
   const {
     viewer,

@@ -22,7 +22,7 @@ export interface StockSeen {
   readonly next: string | undefined;
 }
 
-/** What can be chosen: all, and the one that is chosen even where it is not among the others. */
+/** A filter drop-down whose first option means "all". */
 function Choice({
   name,
   label,
@@ -51,7 +51,10 @@ function Choice({
   );
 }
 
-/** Who can hold and own: the community, registered parties, the reader, and whoever is asked for. */
+/**
+ * The options for the custodian and owner filters: the community, the reader, registered parties and the current
+ * choices.
+ */
 function holdersIn(visit: Visit, ...chosen: readonly (string | undefined)[]): (readonly [string, string])[] {
   const { people, community, viewer } = visit;
   const parties = byName(people.party.scan()).map(({ key }) => key);
@@ -89,7 +92,10 @@ function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | '
   );
 }
 
-/** What has a mass, as bars of the largest; the rest below, as no bar can compare it. */
+/**
+ * Shows weighed materials as bars relative to the largest. Other materials follow without bars, as they cannot be
+ * compared.
+ */
 export function Sums({ visit, asked, stock: { weighed, unweighed } }: Pick<StockSeen, 'visit' | 'asked' | 'stock'>) {
   const { materials } = visit.words;
   if (weighed.length + unweighed.length === 0) return null;
@@ -214,7 +220,7 @@ export function Lots({ visit, tables, rows, next }: Pick<StockSeen, 'visit' | 't
   );
 }
 
-/** Where there is nothing to show: why, and the way on. */
+/** Explains why there is nothing to show, and offers to clear any filters. */
 function Empty({ visit, isNarrowed }: Pick<StockSeen, 'visit' | 'isNarrowed'>) {
   const {
     viewer,

@@ -1,4 +1,4 @@
-// The stock as a page shows it: what there is of all that is asked for, and the lots themselves.
+// Builds the stock page's data: the totals for the current filters, and the matching lots.
 import { heapsView, isMixed } from '../../heaps/index.ts';
 import {
   lotsFound,
@@ -17,7 +17,7 @@ import type { Visit } from '#web/visit.ts';
 import { stuffOf, whoIs } from './naming.ts';
 import { outsideNotes, whoseStock, withoutOutsiders } from './ours.ts';
 
-/** What a form or a link asks for. Fields that were left empty ask for nothing. */
+/** Reads the lot filters from the query string, ignoring empty ones. */
 export function askedIn({ query }: Pick<Visit, 'query'>): LotsAsked {
   const text = (name: string): string | undefined => query[name]?.trim() || undefined;
   const id = (name: string): string | undefined => (isUuid(text(name) ?? '') ? text(name) : undefined);
@@ -36,7 +36,7 @@ export interface Sum {
   readonly name: string;
   readonly amount: string;
   readonly lots: number;
-  /** Of the largest, 0 to 1; absent for what has no mass. */
+  /** The mass relative to the largest total, from 0 to 1. Absent for materials that have no mass. */
   readonly part?: number;
 }
 
@@ -75,7 +75,7 @@ function headingOf(
   return materials.stock.weighed(who, sum, lots(balanced), unweighed);
 }
 
-/** Of many litres nobody has an idea. */
+/** From this many litres on, cubic metres are easier to picture. */
 const CUBIC_METRES_FROM = 10_000;
 export const inLargeUnits = (quantity: Quantity): Quantity =>
   quantity.unit === 'LTR' && Number(quantity.amount) >= CUBIC_METRES_FROM ? convert(quantity, 'MTQ') : quantity;
@@ -98,7 +98,7 @@ export function stockOf(visit: Visit, tables: CustodyTables, asked: LotsAsked, a
   };
 }
 
-/** Address of the same list with another filter; without a page, as it begins anew. */
+/** The URL of the stock list with these filters. Without `cursor`, it starts at the first page. */
 export function addressOf(visit: Visit, { search, place, ...asked }: LotsAsked, cursor?: string): string {
   const query = new URLSearchParams(
     Object.entries({ search, ...asked, cursor }).flatMap(([name, value]) =>
@@ -111,7 +111,7 @@ export function addressOf(visit: Visit, { search, place, ...asked }: LotsAsked, 
 
 export const ROWS = 25;
 
-/** One page of the lots that are asked for, and the sums of them all. */
+/** Loads one page of the matching lots, and the totals across all of them. */
 export async function listed(visit: Visit, tables: CustodyTables, asked: LotsAsked) {
   const page = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
   return listing(visit, tables, asked, page, await inTurns(summing(tables, visit.viewer, asked)));

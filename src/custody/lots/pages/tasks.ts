@@ -11,7 +11,7 @@ import { facilitiesTended } from './worked.ts';
 
 const MOST = 20;
 
-/** `302 kg of timber`. */
+/** For example, `302 kg of timber`. */
 function lotNamed(visit: Visit, custody: CustodyTables, lotOrRequest: string): string {
   const row = custody.lot.get(lotOrRequest) ?? custody.emptied.get(lotOrRequest);
   if (row) return what(visit, custody, row);

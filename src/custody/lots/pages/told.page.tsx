@@ -1,4 +1,4 @@
-// What somebody reads who has scanned a label and may not see the lot: whose it is, and whom to turn to.
+// The page for somebody who scans a label but may not see the lot. It says who owns the lot and whom to contact.
 import type { LinkRow, LotTold } from '#custody';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -37,7 +37,7 @@ export function ToldPage({ visit, lot, told, acts, refusal }: ToldSeen) {
   );
 }
 
-/** A moment is read at which nobody had taken the lot in. */
+/** Shown when viewing a moment before the lot was taken in. */
 export function NotYetPage({ visit, intake }: { readonly visit: Visit; readonly intake: LinkRow }) {
   const { lot } = visit.words.materials;
   return (

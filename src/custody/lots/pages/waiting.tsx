@@ -1,4 +1,4 @@
-// What waits for the reader, one line each.
+// Lists the reader's pending tasks, one per line.
 import type { Task } from '#personal/my-page';
 
 export type TaskLine = Pick<Task, 'title' | 'href' | 'action'>;

@@ -1,4 +1,4 @@
-// Whose material the reader handles.
+// Finds the parties whose material the reader handles.
 import { actsAs, isRepresented } from '#custody';
 import { partiesNamed } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
@@ -11,11 +11,13 @@ export const partiesWorked = (visit: Visit): string[] => [
   ...new Set([...visit.viewer.parties.filter((party) => actsAs(visit, party, 'transfers')), ...facilitiesKept(visit)]),
 ];
 
-/** Facilities that nobody represents: their tasks fall to the keepers. */
+/**
+ * The facilities that have no representative, so their tasks fall to the keepers. Empty unless the reader is a keeper.
+ */
 export const facilitiesTended = (visit: Visit): string[] =>
   facilitiesKept(visit).filter((facility) => !isRepresented(visit, facility));
 
-/** The reader, and the parties whose tasks are theirs. */
+/** The parties whose tasks the reader should see, including the reader. */
 export const partiesTended = (visit: Visit): string[] => [
   ...[visit.viewer.person ?? '', ...visit.viewer.parties].filter((party) => actsAs(visit, party, 'transfers')),
   ...facilitiesTended(visit),

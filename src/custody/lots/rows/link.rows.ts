@@ -1,20 +1,20 @@
-// The chain of hands of each lot.
+// The rows that record each lot's chain of custody.
 import { instantOf, type Recorded } from '#kernel';
 import { facts, type Row, type RowsOf } from '#runtime';
 
 export const linkTables = {
-  /** Links of the chain of custody: the intake, and every time that custody or ownership passed. */
+  /** One row for the intake, and one for each change of custodian or owner. */
   link: facts(
     {
       lot: 'text',
       how: 'text',
-      /** Who has it from then on, and who had it before. */
+      /** The new custodian. `from` is the previous one. */
       custodian: 'text',
       from: 'text?',
-      /** Who owns it from then on, and who did before, where that was somebody else. */
+      /** The new owner. `formerOwner` is the previous one, if ownership changed. */
       owner: 'text',
       formerOwner: 'text?',
-      /** PersonIds of who took it over, who had offered it, and who had confirmed that. */
+      /** Ids of the people who accepted, offered and confirmed the transfer. */
       by: 'text',
       offeredBy: 'text?',
       confirmedBy: 'json',
@@ -25,7 +25,7 @@ export const linkTables = {
   ),
 };
 
-/** How a link of the chain came about. */
+/** The ways in which a link in the chain of custody can arise. */
 export const LINKS = [
   'taken-in',
   'found',

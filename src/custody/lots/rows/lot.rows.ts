@@ -1,4 +1,5 @@
-// Rows of lots, and how movements change them. An empty lot is in no list or sum, but its label still leads to it.
+// The lot rows, and how movements change them. An empty lot moves to a separate table, so it is in no list or total but
+// its label still finds it.
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, type Row, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lot.events.ts';
@@ -6,39 +7,39 @@ import type { LotMerged, LotSplit, QuantityBooked } from '../../movements/moveme
 import { changedHands, restocked, sourced, stockTables, type Stocked } from './stock.rows.ts';
 
 const columns = {
-  /** What people call it: the first eight digits of its id. */
+  /** The short number that people use: the first eight characters of the id. */
   number: 'text',
   material: 'text',
   /** Exact decimal. */
   amount: 'text',
-  /** UN/CEFACT Recommendation 20. */
+  /** A unit code from UN/CEFACT Recommendation 20. */
   unit: 'text',
   method: 'text',
   instrument: 'text?',
   ticket: 'text?',
   owner: 'text',
   custodian: 'text',
-  /** The community holds it for this person, who owns it or had custody: until the person is back. */
+  /** The suspended or former member for whom the community holds the lot in trust. */
   inTrustFor: 'text?',
-  /** Since when. */
+  /** When the current custodian took the lot over. */
   heldFrom: 'instant',
   location: 'text',
   place: 'text?',
   container: 'text?',
-  /** The lot that it went into. */
+  /** The lot that this one was merged into. */
   mergedInto: 'text?',
-  /** Materials whose restrictions it carries. */
+  /** The materials that the lot was made from. Their restrictions apply to it too. */
   madeOf: 'json?',
   provenance: 'text',
   model: 'text',
-  /** The open offer, and to whom. */
+  /** The open offer's id. `offeredTo` is its recipient. */
   transfer: 'text?',
   offeredTo: 'text?',
-  /** Ids of requests that wait for an answer. */
+  /** Ids of the requests that are waiting for an answer. */
   requests: 'json',
-  /** When a clause forbids it to be there any longer. */
+  /** The deadline by which the custodian must pass the lot on, if a clause sets one. */
   leaveBy: 'instant?',
-  /** Clauses by which it should have left. */
+  /** The clauses whose time limit the lot has exceeded. */
   overdue: 'json?',
 } as const;
 
@@ -55,7 +56,7 @@ export const lotTables = {
 type Rows = RowsOf<typeof lotTables>;
 type Lot = Row<typeof columns>;
 
-/** Eight digits are enough to find a lot by, and few enough to be read out. */
+/** Eight characters are enough to find a lot, and short enough to read aloud. */
 export const numberOf = (lot: string): string => lot.slice(0, 8);
 
 function lotIn(rows: Rows, id: string): Lot {
@@ -87,7 +88,7 @@ function openLot(rows: Rows, id: string, row: Lot): void {
   restocked(rows, { amount: '0', unit: row.unit }, row);
 }
 
-/** Changes anything but its amount. */
+/** Changes any of a lot's columns except its amount, and keeps the stock totals in step. */
 export function changeLot(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amount' | 'unit'>>): void {
   if (patch.custodian !== undefined || patch.owner !== undefined) {
     const before = stockedOf(rows, id);
@@ -96,7 +97,7 @@ export function changeLot(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amou
   tableWith(rows, id).change(id, patch);
 }
 
-/** Keeps the sums of the stock in step, and moves the row when the lot is emptied or filled again. */
+/** Changes a lot's amount and the stock totals. Moves the row to the other table if the lot is emptied or refilled. */
 function changeAmount(rows: Rows, id: string, patch: Partial<Omit<Lot, 'custodian' | 'owner'>>): void {
   const before = lotIn(rows, id);
   const after = { ...before, ...patch };

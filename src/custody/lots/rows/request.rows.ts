@@ -1,4 +1,4 @@
-// Rows of requests. One that names a lot is also listed with that lot until it is settled.
+// The request rows. A request for a specific lot is also listed in that lot's row until it is settled.
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, type RowsOf } from '#runtime';
 import type { RequestEvent } from '../request.events.ts';
@@ -8,22 +8,22 @@ export const requestTables = {
   request: temporal(
     {
       party: 'text',
-      /** A request names a lot or an amount. */
+      /** Null if the request is for an amount of a material. */
       lot: 'text?',
       material: 'text',
       amount: 'text?',
       unit: 'text?',
-      /** The lot's custodian, who has to answer; moves with custody while the request is open. */
+      /** The party that has to answer. It follows the lot's custodian while the request is open. */
       holder: 'text',
       purpose: 'text',
-      /** open, offered (an offer that answers it is open), then met, declined, withdrawn or lapsed */
+      /** `open`, or `offered` while an offer for it is open. Ends as `met`, `declined`, `withdrawn` or `lapsed`. */
       state: 'text',
       transfer: 'text?',
-      /** Every transfer that was offered for it. */
+      /** Ids of all the offers made for the request. */
       loads: 'json',
       requestedBy: 'text',
       requestedAt: 'instant',
-      /** The protocol that it lapsed by. */
+      /** The new protocol that made the request lapse, if any. */
       because: 'json?',
     },
     [['party'], ['lot'], ['holder', 'state']],
@@ -66,7 +66,7 @@ export function settleRequest(
   if (lot) changeLot(rows, lot, { requests: waitingFor(rows, lot).filter((id) => id !== request) });
 }
 
-/** Requests for a lot are answered by whoever holds it now. */
+/** Reassigns a lot's open requests to its new holder. */
 export function passRequests(rows: Rows, lot: string, holder: string): void {
   for (const request of waitingFor(rows, lot)) rows.request.change(request, { holder });
 }

@@ -1,29 +1,35 @@
-// What is in stock: how much there is of what, who holds it, and where it came from. Kept up with every change of a lot, so that nobody has to add up lots
-// to see it.
+// Running totals of the stock by material, holder and source. They are updated whenever a lot changes, so that reading
+// them needs no scan of the lots.
 import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '#kernel';
 import { temporal, type RowsOf } from '#runtime';
 
-/** An exact sum in the base unit of its dimension, and of how many lots. */
+/** The columns of a total: an exact sum in the base unit, and the number of lots in it. */
 const summed = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
 
 export const stockTables = {
-  /** By material and unit. It counts every change, and stays when no lot is left: what was worked out of the other tables holds until it changes. */
+  /**
+   * Keyed by material and unit. `changes` counts every change and the row is never removed, so results derived from the
+   * other tables stay valid until it changes.
+   */
   stock: temporal({ ...summed, changes: 'integer' }),
-  /** The community and registered parties. People are many and hold few lots each, so theirs are added up when somebody asks. */
+  /**
+   * The parties that get running totals: the community and registered parties. Individuals are many and hold few lots,
+   * so theirs are added up on demand.
+   */
   holder: temporal({}),
-  /** By holder, material and unit: what it has. */
+  /** Each holder's total, keyed by holder, material and unit. */
   holding: temporal({ ...summed, custodian: 'text' }, [['custodian']]),
   /** Carriers and external parties. */
   outsider: temporal({}),
-  /** By claim, material and unit: what outsiders own wherever it is, and what they only hold. */
+  /** Totals of the material that outsiders own (`owned`) or only hold (`held`), keyed by claim, material and unit. */
   outside: temporal({ ...summed, claim: 'text' }, [['claim']]),
-  /** By material, unit and provenance, of all that was taken in. */
+  /** Totals of everything ever taken in, keyed by material, unit and provenance. */
   source: temporal({ ...summed, provenance: 'text' }),
 };
 
 type Rows = RowsOf<typeof stockTables>;
 
-/** A lot, as far as it adds to the stock. */
+/** The fields of a lot that the stock totals depend on. */
 export interface Stocked {
   readonly material: string;
   readonly amount: string;
@@ -70,7 +76,7 @@ function sumOutside(rows: Rows, lot: Stocked, change: Quantity, lots: number): v
   else rows.outside.change(key, { amount: plus(sum, change), lots: sum.lots + lots });
 }
 
-/** A lot has another owner or custodian. */
+/** Updates the totals when a lot's owner or custodian changes. */
 export function changedHands(rows: Rows, before: Stocked, after: Stocked): void {
   passedTo(rows, before, after.custodian);
   if (before.amount === '0' || claimOn(rows, before) === claimOn(rows, after)) return;
@@ -78,7 +84,7 @@ export function changedHands(rows: Rows, before: Stocked, after: Stocked): void 
   sumOutside(rows, after, baseOf(after), 1);
 }
 
-/** A lot has another amount. A new lot had the amount zero before. */
+/** Updates the totals when a lot's amount changes. For a new lot, pass zero as the previous amount. */
 export function restocked(rows: Rows, before: Amount, after: Stocked): void {
   if (before.amount === '0' && after.amount === '0') return;
   const [change, lots] = [subtract(baseOf(after), baseOf(before)), countOf(after) - countOf(before)];
@@ -90,7 +96,7 @@ export function restocked(rows: Rows, before: Amount, after: Stocked): void {
   else rows.stock.open(key, { material: after.material, ...change, lots, changes: 0 });
 }
 
-/** A lot has another custodian, and there is as much of it as before. */
+/** Moves a lot's amount from the old custodian's total to the new one's. */
 function passedTo(rows: Rows, lot: Stocked, custodian: string): void {
   if (lot.amount === '0' || !(rows.holder.current(lot.custodian) ?? rows.holder.current(custodian))) return;
   const { material } = lot;
@@ -101,7 +107,7 @@ function passedTo(rows: Rows, lot: Stocked, custodian: string): void {
   rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
 }
 
-/** So much more has come from a source, or by a correction less. */
+/** Adds a quantity to a source's total. The quantity can be negative for a correction. */
 export function sourced(
   { source }: Rows,
   { material, provenance }: { readonly material: string; readonly provenance: string },

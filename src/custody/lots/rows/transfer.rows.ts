@@ -1,4 +1,4 @@
-// Rows of transfers: from the offer to what arrived, and the giver's answer for a difference.
+// The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
 import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
 import { temporal, type RowsOf } from '#runtime';
 import { differenceBetween } from '../../handovers/arrival.ts';
@@ -20,18 +20,18 @@ export const transferTables = {
       to: 'text',
       passes: 'text',
       request: 'text?',
-      /** offered, then accepted, declined, withdrawn or lapsed */
+      /** Starts as `offered`. Ends as `accepted`, `declined`, `withdrawn` or `lapsed`. */
       state: 'text',
       offeredBy: 'text',
       offeredAt: 'instant',
       expiresAt: 'instant?',
       settledBy: 'text?',
       settledAt: 'instant?',
-      /** PersonIds of second persons. */
+      /** Ids of the people who confirmed the offer as a second person. */
       confirmedBy: 'json',
-      /** The protocol that it lapsed by. */
+      /** The new protocol that made the offer lapse, if any. */
       because: 'json?',
-      /** What was offered. The other amounts have the same unit. */
+      /** The amount offered. The other amounts use the same unit. */
       amount: 'text',
       unit: 'text',
       arrived: 'text?',
@@ -41,23 +41,25 @@ export const transferTables = {
       reason: 'text?',
       evidence: 'json?',
       place: 'text?',
-      /** When the load left and arrived, if that was written down later. */
+      /** When the load left and when it arrived, if these were recorded later. */
       sentAt: 'instant?',
       arrivedAt: 'instant?',
-      /** tolerated; or open, then agreed or disputed */
+      /** Either `tolerated`, or `open` until the giver's answer makes it `agreed` or `disputed`. */
       difference: 'text?',
       explanation: 'text?',
       explainedBy: 'text?',
       explainedAt: 'instant?',
-      /** The keeper who entered it, and the parties that did not confirm it. */
+      /**
+       * The keeper who recorded the handover, and the parties it was recorded for. Those parties did not confirm it.
+       */
       enteredBy: 'text?',
       enteredFor: 'json?',
     },
     [['lot'], ['to', 'state'], ['from', 'state']],
   ),
-  /** By lot: those that are on offer now. */
+  /** The open offers, keyed by lot id. */
   onOffer: temporal({ transfer: 'text' }),
-  /** Transfers whose difference waits for the giver's answer. */
+  /** The transfers whose difference the giver has not yet explained. */
   unexplained: temporal({ from: 'text' }, [['from']]),
 };
 
@@ -129,7 +131,7 @@ export function confirmed({ data: { transfer, by } }: Of<'TransferConfirmed'>, r
   });
 }
 
-/** By now the lot contains exactly what is accepted. */
+/** Earlier events have already booked any difference, so the lot's amount is exactly the amount accepted. */
 function received({ data, actor, time }: Of<'OfferAccepted'>, rows: Rows): void {
   const { lot, transfer, from, arrival, place = null, occurredAt: arrivedAt = null } = data;
   const amount = ofLot(rows, lot, 'amount');
@@ -200,7 +202,7 @@ export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
 
 const ENDED = { OfferDeclined: 'declined', OfferWithdrawn: 'withdrawn', OfferLapsed: 'lapsed' } as const;
 
-/** The lot stays where it is, and a request waits again. */
+/** Ends an offer that was not accepted. The lot stays where it is, and its request is reopened. */
 export function calledOff({ type, data, actor, time }: Of<keyof typeof ENDED>, rows: Rows): void {
   const { lot, transfer, request } = data;
   const because = type === 'OfferLapsed' ? data.because : undefined;
@@ -233,7 +235,10 @@ export function explained(
   if (rows.unexplained.current(transfer)) rows.unexplained.close(transfer);
 }
 
-/** A giver's answer stays on record. A difference that is corrected away no longer waits for one. */
+/**
+ * Applies a corrected weight on arrival. An existing explanation is kept, and a difference that is now within the
+ * tolerance no longer needs one.
+ */
 export function reweigh({ transfer, arrived: weight }: NonNullable<Booking['reweighed']>, rows: Rows): void {
   const before = rows.transfer.current(transfer);
   if (!before) return;

@@ -1,4 +1,4 @@
-// A material's former names, a name that waits for a second steward, and the way to correct it.
+// Shows a material's former names, any new name that awaits a second steward, and the link for renaming it.
 import type { CustodyTables, MaterialRow } from '#custody';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';

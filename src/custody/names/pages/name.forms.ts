@@ -6,7 +6,7 @@ import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { lotName } from '../../lots/pages/naming.ts';
 
-/** A name that nothing has, for asking whether the reader may rename at all. */
+/** A name that is not in use, for the dry run that checks whether the reader may rename at all. */
 const SAMPLE = '?';
 
 export const materialNameForm = commandForm(RenameMaterial, {

@@ -1,4 +1,4 @@
-// Commands on facilities and their recipes.
+// Commands for facilities and their recipes.
 import {
   ArrayMaxSize,
   ArrayMinSize,

@@ -1,4 +1,4 @@
-// Routes of facilities and their recipes.
+// API routes for facilities and their recipes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { communityView } from '#community';
 import type { Viewer } from '#kernel';

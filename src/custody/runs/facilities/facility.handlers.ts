@@ -1,4 +1,4 @@
-// Who may describe a facility and keep its recipes, and what that is decided with.
+// The decider and command handler for describing a facility and managing its recipes.
 import {
   charter,
   CHARTER_STREAM,
@@ -42,7 +42,10 @@ function loadContext(
 
 type Context = ReturnType<typeof loadContext> & Act;
 
-/** The facility's party, if the actor may change it and names only materials of the catalogue. */
+/**
+ * Checks that the actor may change the facility and that all materials are in the catalogue. Returns the facility's
+ * party.
+ */
 function managed(context: Context, isTheirs = actsFor) {
   const { holder, standing, uncatalogued } = context;
   if (holder.kind !== 'facility' || !isKnown(holder.party)) throw runRejections.NoSuchFacility();
@@ -64,7 +67,7 @@ const managing = decider<FacilityEvent | PlaceEvent, Facility>()({
       { description }: Facility,
       context: Context,
     ) {
-      // Keepers work a facility, but do not decide what it is or when it closes.
+      // Keepers operate a facility, but may not change its description or close it.
       const { party, name } = managed(context, speaksFor);
       const possible = statesAfter(description?.state);
       if (!possible.includes(state)) return refuse(runRejections.FacilityStateOutOfOrder({ possible }));

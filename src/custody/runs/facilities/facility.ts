@@ -1,4 +1,5 @@
-// A facility: a party of the community's own, with what it takes, how much fits, its state and its recipes.
+// A facility is a party that belongs to the community. It has a state, a capacity, recipes and a list of materials that
+// it accepts.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold, type Quantity, type Rejection } from '#kernel';
 import { membersAnd } from '../../lots/lot.events.ts';
@@ -30,7 +31,7 @@ const NEXT: Readonly<Record<FacilityState, readonly FacilityState[]>> = {
   closed: [],
 };
 
-/** The first description may give any state. */
+/** The states that a facility may be given next. Its first description may use any state. */
 export const statesAfter = (state: FacilityState | undefined): readonly FacilityState[] =>
   state ? [state, ...NEXT[state]] : FACILITY_STATES;
 
@@ -39,9 +40,9 @@ export interface Description {
   readonly state: FacilityState;
   readonly place: string;
   readonly location: string;
-  /** Absent: any material. */
+  /** The materials that the facility accepts. If left out, it accepts any. */
   readonly takes?: readonly string[];
-  /** A mass. Absent: no limit. */
+  /** The largest input mass of a run. If left out, there is no limit. */
   readonly capacity?: Quantity;
 }
 
@@ -63,7 +64,7 @@ export const facilityEvents = describeEvents<FacilityEvent>({
 });
 
 export interface Facility {
-  /** Without one, a facility is in use and takes anything. */
+  /** Until it is described, a facility counts as in use and accepts any material. */
   readonly description?: Description;
   readonly recipes: readonly Recipe[];
 }
@@ -89,7 +90,7 @@ export const facilityFold: Fold<FacilityEvent | PlaceEvent, Facility> = {
   },
 };
 
-/** Why a facility cannot take a material now, if it cannot. */
+/** The rejection if the facility is not in use or does not accept the material. */
 export function turnedAway({ description }: Pick<Facility, 'description'>, material: string): Rejection | undefined {
   const { state = 'in-use', takes } = description ?? {};
   if (state !== 'in-use') return runRejections.FacilityNotInUse({ state });

@@ -1,4 +1,4 @@
-// What the reader can do at a facility. The deciders have the last word.
+// Decides which actions a facility's pages offer to the reader. The deciders still check for themselves.
 import { secondsFor } from '../../corrections/index.ts';
 import { actsAs } from '#custody';
 import type { RunShown } from '../index.ts';
@@ -9,7 +9,7 @@ export const mayMove = (visit: Visit, party: string): boolean => !visit.isPast &
 export const mayKeepRecipes = (visit: Visit, facility: string): boolean =>
   mayMove(visit, facility) || (!visit.isPast && visit.viewer.roles.includes('steward'));
 
-/** Keepers work a facility, but do not decide what it is. */
+/** Keepers may operate a facility, but may not change its description. */
 export const mayManage = (visit: Visit, facility: string): boolean =>
   mayKeepRecipes(visit, facility) &&
   (visit.viewer.parties.includes(facility) || visit.viewer.roles.includes('steward'));

@@ -1,4 +1,4 @@
-// Why a form about a run or a yield came back: the fields to mend, the rules that decided, or the lots that stand in the way.
+// Explains why a run or yield form was rejected: invalid fields, the rules that refused it, or the lots that block it.
 import type { VNode } from 'preact';
 import { numberOf } from '#custody';
 import type { Obstacle } from '../index.ts';

@@ -1,4 +1,4 @@
-// What the pages of facilities, runs and yields have in common.
+// Components and formatting shared by the pages of facilities, runs and yields.
 import type { CustodyTables } from '#custody';
 import type { Quantity, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
@@ -17,7 +17,7 @@ export const materialName = ({ custody }: Seen, code: string): string => custody
 export const catalogueOf = ({ custody }: Seen): (readonly [code: string, name: string])[] =>
   byName(custody.material.scan()).map(({ key, name }) => [key, name] as const);
 
-/** `80 kg of silk and 3 litres of oil`. */
+/** For example, `80 kg of silk and 3 litres of oil`. */
 export const amountsOf = (
   { visit, custody }: Seen,
   lines: readonly { readonly material: string; readonly quantity: Quantity }[],
@@ -38,7 +38,9 @@ export interface Segment {
   readonly class?: string;
 }
 
-/** Parts of a whole, side by side. The figures always stand beside it. */
+/**
+ * A bar that shows the parts of a whole. It is hidden from screen readers, since the figures always appear beside it.
+ */
 export function Band({ whole, segments }: { readonly whole: Quantity; readonly segments: readonly Segment[] }) {
   let end = 0;
   return (
@@ -61,7 +63,7 @@ export function Older({ visit, next }: { readonly visit: Visit; readonly next: s
   );
 }
 
-/** In place of an empty list. */
+/** Shown instead of an empty list. Non-members get a sign-in link. */
 export function Nothing({ visit, text }: { readonly visit: Visit; readonly text: string }) {
   return (
     <p class="big">
@@ -70,7 +72,7 @@ export function Nothing({ visit, text }: { readonly visit: Visit; readonly text:
   );
 }
 
-/** In place of a form that the reader cannot send. */
+/** Shown instead of a form that the reader may not submit. */
 export function NotYours({ visit, refusal }: { readonly visit: Visit; readonly refusal: Rejection }) {
   return <p class="big">{visit.isPast ? visit.words.custody.runs.past : refusalText(visit, refusal)}</p>;
 }

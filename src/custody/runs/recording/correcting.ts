@@ -1,4 +1,5 @@
-// Second looks at a run: reviewing an unusual balance, correcting amounts, and striking out a run that never happened.
+// Decides on reviewing a run with an unusual balance, correcting its amounts, and striking out a run that never
+// happened.
 import { isLargeDifference, isOnlyOfficer } from '#community';
 import {
   accept,
@@ -35,13 +36,13 @@ import {
 } from './run.ts';
 
 interface Context extends RunContext {
-  /** Who can confirm the correction or, without one, review the present figures. */
+  /** The people who may confirm the waiting correction or, if there is none, review the run. */
   readonly seconds: readonly string[];
-  /** What has become of each input and product. */
+  /** The history of each input and product since the run. */
   readonly lines: readonly TrailContext[];
 }
 
-/** What a correction books on one lot. */
+/** The change that a correction books on one lot. */
 interface Change extends LotLine {
   readonly cause: 'used' | 'made';
   readonly change: Quantity;
@@ -82,7 +83,7 @@ function obstacleTo(line: Change, { trail, lot }: TrailContext, run: Run): Obsta
   if (trail.measurement) return undefined;
   const left = add(lot.quantity, carriedForward(trail, line.change));
   if (isNegative(line.change)) return line.cause === 'made' && isNegative(left) ? 'used' : undefined;
-  // A heap that was emptied and refilled may have lost restrictions which the added material still has.
+  // A heap that was emptied and refilled may have lost restrictions that still apply to the added material.
   const madeOf =
     line.cause === 'made'
       ? run.inputs.flatMap((input) => [input.material, ...(input.madeOf ?? [])])
@@ -90,7 +91,7 @@ function obstacleTo(line: Change, { trail, lot }: TrailContext, run: Run): Obsta
   return madeOf.every((material) => lot.madeOf?.includes(material)) ? undefined : 'merged';
 }
 
-/** Later holders cannot see the run, so their lot's line goes on record as a correction of its own. */
+/** Later holders cannot see the run, so the change to their lot is recorded as a separate correction. */
 function toLaterHolders(line: Change, { reason, by: proposedBy }: RunCorrection, context: TrailContext): OnRunStream[] {
   if (!hasChangedHands(context)) return [];
   const { lot, cause, material, quantity: was, change } = line;
@@ -110,7 +111,7 @@ function toLaterHolders(line: Change, { reason, by: proposedBy }: RunCorrection,
   return [correctionMade(terms, context), ...correctedTakings(context.trail, change)];
 }
 
-/** A quota judges one line at a time, so two lines could exceed it together. */
+/** The quota check sees one line at a time, so two increases on the same account could exceed the quota together. */
 function assertOneRisePerAccount(changes: readonly Change[], context: Context): void {
   const accountsOf = (line: Change) => [
     ...new Set(takingsOn(contextOf(line, context).trail).map(({ party }) => party)),
@@ -119,7 +120,10 @@ function assertOneRisePerAccount(changes: readonly Change[], context: Context): 
   if (new Set(accounts).size < accounts.length) throw runRejections.RaiseOneLotAtATime();
 }
 
-/** Each line is booked like any corrected entry: on the lot that has the material now, and against a count made since. */
+/**
+ * Books each changed line like any corrected entry: on the lot that now holds the material, and against any later
+ * count.
+ */
 function booked(run: Run, correction: RunCorrection, context: Context): Decision<OnRunStream> {
   const movement = new Movement(context, context.lots);
   const changes = changesBetween(run, correction);
@@ -144,7 +148,10 @@ function booked(run: Run, correction: RunCorrection, context: Context): Decision
   );
 }
 
-/** People correct their own small slips alone, as long as the products are untouched, no count is affected and no review is due or done. */
+/**
+ * People may correct their own small mistakes alone, as long as the products are untouched, no count is affected, and
+ * the run never needed a review.
+ */
 function needsSecond(run: Run, figures: Figures, context: Context): boolean {
   if (isOnlyOfficer(context)) return false;
   const { actor, charter, lots } = context;
@@ -172,7 +179,7 @@ function correctable(state: Run | null, context: Context): Run {
 
 function correct(run: Run, figures: Figures, reason: string, context: Context): Decision<OnRunStream> {
   const correction = { correction: context.newId(), reason, by: context.actor, ...figures };
-  // Tried first, so that nobody is asked to confirm what cannot be booked.
+  // Try the booking first, so that nobody is asked to confirm an impossible correction.
   const decision = booked(run, correction, context);
   return needsSecond(run, figures, context)
     ? accept({ type: 'RunCorrectionProposed', data: { ...ofRun(run), ...correction } })

@@ -1,4 +1,4 @@
-// Recording a run: its inputs are used up and its products registered, all in one append.
+// Decides on recording a run. Its inputs are used up and its products are registered in one append.
 import { isKnown, type Charter } from '#community';
 import { accept, compare, decider, defined, dimensionOf, negated, Rejection, type Act } from '#kernel';
 import { sharingsOf } from '../../limits/yield.ts';
@@ -19,7 +19,7 @@ import { runFold, type LotLine, type Run, type OnRunStream } from './run.ts';
 export interface RunContext extends MovementContext, Act {
   readonly operator: Holder;
   readonly facility: Facility;
-  /** By material: what decides whether the facility and the owner may have more of it. */
+  /** The state needed to check whether the facility and the owner may have each product, keyed by material. */
   readonly intakes: ReadonlyMap<string, Omit<IntakeContext, keyof Act>>;
 }
 
@@ -31,7 +31,7 @@ function intakeOf(material: string, context: RunContext): IntakeContext {
   return { ...context, ...intake };
 }
 
-/** The facility's party, if the actor acts for it. */
+/** Checks that the actor acts for the facility, and returns the facility's party. */
 export function operated(context: RunContext) {
   const { operator, membership } = context;
   if (operator.kind !== 'facility' || !isKnown(operator.party)) throw runRejections.NoSuchFacility();
@@ -64,13 +64,16 @@ function ownerOf([first, ...others]: readonly HeldLot[]): string {
   return first.owner;
 }
 
-/** A product can claim no more than its weakest input, and has no single identity once lots are mixed. */
+/**
+ * A product gets the weakest chain-of-custody model of its inputs. It cannot be identity-preserved if several lots are
+ * mixed.
+ */
 function modelOf(lots: readonly HeldLot[]): CustodyModel {
   const weakest = CUSTODY_MODELS.findLast((model) => lots.some((lot) => lot.model === model)) ?? 'segregated';
   return weakest === 'identity-preserved' && lots.length > 1 ? 'segregated' : weakest;
 }
 
-/** Reworking what a clause has already shared out gives nobody a larger share. */
+/** Whether the clause already shares out all the inputs. If so, the product must not increase the shares again. */
 const isRework = ({ protocol, clause }: ClauseInForce, lots: readonly HeldLot[], charter: Charter): boolean =>
   lots.every(({ material }) =>
     sharingsOf(charter, material).some((one) => one.protocol === protocol && one.clause.id === clause),

@@ -1,4 +1,4 @@
-// Routes of runs.
+// API routes for runs.
 import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {

@@ -1,4 +1,4 @@
-// What commands on runs are decided with.
+// Command handlers for runs.
 import { loadSeconds } from '#community';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
@@ -23,7 +23,7 @@ import { runStream } from './run.ts';
 interface Concerned {
   readonly facility: string;
   readonly lots: readonly string[];
-  /** Lines of which there may be more afterwards. */
+  /** The lines whose amount may increase, and so must be checked against the protocols. */
   readonly growing: readonly { readonly material: string }[];
 }
 
@@ -55,7 +55,7 @@ export const runBindings = [
       const lines = [...inputs, ...outputs].map(({ lot }) =>
         loadTrailContext({ lot, entry: entries[lot], proposedBy }, load, act),
       );
-      // The append touches these corrections, so it has to be guarded on them.
+      // The append also writes to these corrections' streams, so load them to guard against concurrent changes.
       for (const { trail } of lines.filter(hasChangedHands))
         load(correctionFold, correctionStream(lineCorrectionId(act, trail.entry.lot)));
       const lots = [...new Set(lines.flatMap(({ trail }) => [trail.entry.lot, trail.end]))];

@@ -1,4 +1,5 @@
-// A run: lots go into a facility, and products and losses come out. These events state the balance; the lots' own events move the material.
+// In a run, a facility turns input lots into products and losses. These events record the mass balance, while the lots'
+// own events move the material.
 import type { PartyId } from '#community';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CorrectionEvent } from '../../corrections/correction.events.ts';
@@ -9,20 +10,20 @@ import type { Batch, Line, Recipe } from '../balance.ts';
 
 export const runStream = (run: string): string => `run-${run}`;
 
-/** `unusual`: outside the tolerance, and waiting for a review. */
+/** An `unusual` run is outside its tolerance and is waiting for a review. */
 export const RUN_STATES = ['balanced', 'unusual', 'reviewed', 'struck-out'] as const;
 export type RunState = (typeof RUN_STATES)[number];
 
 export interface LotLine extends Line {
   readonly lot: LotId;
-  /** What an input was made of when it went in. */
+  /** For an input, the materials that it was made from at the time of the run. */
   readonly madeOf?: readonly string[];
 }
 
 export interface OfRun {
   readonly run: string;
   readonly facility: PartyId;
-  /** Of all inputs, and so of the products. */
+  /** The owner of all the inputs, who also owns the products. */
   readonly owner: PartyId;
 }
 
@@ -33,7 +34,7 @@ export interface Figures extends Batch<LotLine> {
 export interface RunCorrection extends Figures {
   readonly correction: string;
   readonly reason: string;
-  /** Who entered it. */
+  /** The person who entered the correction. */
   readonly by: string;
 }
 
@@ -44,7 +45,7 @@ export type RunEvent =
   | Event<'RunCorrectionDropped', OfRun & { readonly correction: string }>
   | Event<'RunCorrected', OfRun & RunCorrection>;
 
-/** Everything that is appended to a run's stream. */
+/** Every event that can be appended to a run's stream. */
 export type OnRunStream = RunEvent | AnyLotEvent | CorrectionEvent | AccountEvent;
 
 export const audienceOfRun = ({ facility, owner }: Omit<OfRun, 'run'>) => membersAnd(facility, owner);
@@ -59,12 +60,15 @@ export const runEvents = describeEvents<RunEvent>({
 
 export interface Run extends OfRun, Figures {
   readonly recipe?: Recipe;
-  /** Who entered the present figures. */
+  /** The person who entered the current figures. */
   readonly by: string;
-  /** The figures as first recorded or last confirmed. Small corrections add up against these. */
+  /**
+   * The figures as first recorded or last confirmed. Corrections are compared with these, so small ones cannot add up
+   * unnoticed.
+   */
   readonly agreed: Figures;
   readonly waiting?: RunCorrection | undefined;
-  /** The position at which each lot was first booked in the run. */
+  /** The log position of each lot's original entry in this run. */
   readonly entries: Readonly<Record<LotId, number>>;
 }
 

@@ -1,4 +1,4 @@
-// Routes of the accounts of districts and purposes.
+// API routes for the shares and deliveries of districts and purposes.
 import { Controller, Get } from '@nestjs/common';
 import { communityShown, communityView } from '#community';
 import {

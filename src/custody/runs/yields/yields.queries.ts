@@ -1,4 +1,5 @@
-// The account of a district or a purpose: its shares, and what was claimed, was delivered or went back.
+// Queries for a district's or purpose's account: its shares, and the material that is on offer, delivered or not
+// accepted.
 import { isAbout, paging, type Allocation, type Clause, type Fraction, type PageOf } from '#community';
 import { protocolStatus } from '#governance';
 import {
@@ -57,7 +58,7 @@ export interface Delivery {
 const read = async <T extends Tables>({ views, position }: YieldsAsked, view: View<T>) =>
   (await views.read(view, { asOf: position, waitFor: position })).tables;
 
-/** Every share in force that the viewer may see, even if nothing has come in yet. */
+/** Lists the shares in force that the viewer may see, even those with no intake yet. */
 export async function yieldShares(asked: YieldsAsked): Promise<YieldShare[]> {
   const { viewer, community: owner, now } = asked;
   const [governance, books, { lot }, { delivery }] = await Promise.all([
@@ -92,7 +93,10 @@ export async function yieldShares(asked: YieldsAsked): Promise<YieldShare[]> {
   );
 }
 
-/** What the community has offered to an account, newest first. Each lot is read as it was then, since it may be used up by now. */
+/**
+ * Lists the community's offers to an account, newest first. Each lot is read as of the offer's last change, since it
+ * may be used up by now.
+ */
 export async function deliveriesTo(asked: YieldsAsked, account: string, page: PageOf): Promise<Page<Delivery>> {
   if (!maySee(asked.viewer, membersAnd(account))) return { rows: [] };
   const found = (await read(asked, production)).delivery.list({

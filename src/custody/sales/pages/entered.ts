@@ -1,8 +1,8 @@
-// How a handover reads that a keeper recorded for somebody without an account.
+// Describes a handover that a keeper recorded on behalf of somebody without an account.
 import type { TransferRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
 
-/** undefined if both sides answered for themselves. */
+/** Returns undefined if both sides acted for themselves. */
 export function enteredInWords(visit: Visit, transfer: TransferRow | undefined): string | undefined {
   if (!transfer?.enteredBy) return undefined;
   const absent = (transfer.enteredFor as readonly string[]).map((party) => visit.name(party));

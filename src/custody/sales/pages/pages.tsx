@@ -7,7 +7,9 @@ import { enteredInWords } from './entered.ts';
 import { buyersOf, isFree, isKeeper, mayComeBack } from './possible.ts';
 import { SalePages } from './sale.controller.ts';
 
-/** What a keeper has just recorded, or who could record something. */
+/**
+ * Describes the lot's last handover if a keeper recorded it, or else tells members that only keepers can record a sale.
+ */
 function noticeOf(visit: Visit, lot: LotRow, tables: CustodyTables): string | undefined {
   const { sales } = visit.words.custody;
   const [latest] = transfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;

@@ -1,11 +1,14 @@
-// Who a lot can be sold to, and whether it can come back. The commands have the last word.
+// Decides who a lot can be sold to, and whether it can be returned. The commands still check for themselves.
 import { actsAs, hasNoAccount, type LotRow } from '#custody';
 import { derivedId } from '#kernel';
 import { NEW } from '#web/kit/form.tsx';
 import { partiesNamed, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** Parties' names are public, so private people share one entry. Its id is fixed, so it is registered only once. */
+/**
+ * Party names are public, so all private buyers share one party. Its command id is fixed, so it is registered only
+ * once.
+ */
 export const privateBuyersCommand = ({ community }: Visit): string =>
   derivedId(community?.community ?? '', 'private buyers');
 
@@ -21,11 +24,11 @@ export const isFree = ({ isPast }: Visit, { amount, transfer, container, inTrust
 
 export interface Buyers {
   readonly listed: readonly Named[];
-  /** Otherwise only the lot's holder can buy it. */
+  /** If false, only the lot's current custodian can buy it. */
   readonly isOpenToAll: boolean;
 }
 
-/** undefined if the reader cannot sell the lot to anybody. */
+/** Returns undefined if the reader cannot sell the lot to anybody. */
 export function buyersOf(visit: Visit, lot: LotRow): Buyers | undefined {
   const { owner, custodian } = lot;
   if (!isFree(visit, lot) || !actsAs(visit, owner, 'transfers')) return undefined;
@@ -47,7 +50,10 @@ export function buyersOf(visit: Visit, lot: LotRow): Buyers | undefined {
 export const mayComeBack = (visit: Visit, lot: LotRow): boolean =>
   isFree(visit, lot) && isKeeper(visit) && hasNoAccount(visit, lot.custodian);
 
-/** Whether the reader records the handover, rather than making an offer. `party`: what the choice came to, which may be too new for this visit to know. */
+/**
+ * Whether the reader records the handover as complete, rather than making an offer.
+ * @param party the id that `chosen` resolved to, which may be too new for this visit's views
+ */
 export const isRecordedFor = (visit: Visit, chosen: string, party = chosen): boolean =>
   isKeeper(visit) &&
   (visit.people.party.get(party) ? hasNoAccount(visit, party) : chosen === NEW || chosen === privateBuyers(visit));

@@ -1,4 +1,4 @@
-// Pages and forms for selling or giving away a lot, and for material that comes back.
+// Routes for selling or giving away a lot, and for recording a return.
 import { Controller } from '@nestjs/common';
 import { holdRejections } from '#community';
 import { OfferCustody } from '../../commands/index.ts';
@@ -32,7 +32,7 @@ async function seenBy(visit: Visit) {
   return { visit, row, tables, governance, refusal };
 }
 
-/** Before a new buyer is registered, whose name would be public although nothing was sold. */
+/** Call this before registering a new buyer, whose name would otherwise become public even though the sale fails. */
 async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
   const hold = holdOfLot(await visit.read(holdsView), row, visit.now);
   if (!hold) return;
@@ -40,7 +40,7 @@ async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
   throw holdRejections.LotOnHold({ lot: row.key, hold: key, location, by, until });
 }
 
-/** A part has become a lot of its own. */
+/** Uses the lot id from the event, because selling part of a lot creates a new one. */
 const lotHandedOver = (done: Acknowledgement): string => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
 
 @Controller('lots/:lot')

@@ -1,4 +1,4 @@
-// The fields of the forms for a sale and for material that comes back.
+// The fields of the sale and return forms.
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { IsIn } from 'class-validator';
 import type { LotRow } from '#custody';
@@ -27,7 +27,10 @@ export class FilledReturn extends IntersectionType(FilledLoad, ChosenPlace) {
   readonly passes!: RecordHandover['passes'];
 }
 
-/** What both forms say about the load. @throws Rejection MalformedRequest */
+/**
+ * Parses the fields that both forms share.
+ * @throws Rejection MalformedRequest
+ */
 export const loadIn = (visit: Visit, row: LotRow, { lot, purpose, amount, when }: FilledLoad) => ({
   lot,
   ...defined({

@@ -1,4 +1,4 @@
-// The forms for a sale or gift, and for material that comes back.
+// The forms for a sale or gift, and for a return.
 import type { ComponentChildren } from 'preact';
 import { hasNoAccount, type CustodyTables, type LotRow } from '#custody';
 import { quantityOf } from '#kernel';
@@ -70,7 +70,7 @@ function Submit({ visit, row, text, note }: Seen & { readonly text: string; read
 interface Selling extends Seen {
   readonly buyers: Buyers | undefined;
   readonly purposes: readonly string[];
-  /** The notice of a hold, which takes the form's place. */
+  /** If the lot is on hold, the notice to show instead of the form. */
   readonly onHold: ComponentChildren;
 }
 

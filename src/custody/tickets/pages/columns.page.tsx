@@ -1,4 +1,4 @@
-// The column step, as a file of tickets has it.
+// The column-mapping step for a file of weighbridge tickets.
 import type { ColumnReport } from '#community/sheets';
 import { defined } from '#kernel';
 import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
@@ -6,7 +6,7 @@ import { Carried, type Step } from './step.tsx';
 
 const named = (answers: readonly string[] = []): string[] => answers.filter((answer) => !answer.startsWith('='));
 
-/** Other columns raise other questions, so answers about units, amounts and unnamed lines are dropped. */
+/** Changing the columns changes the questions, so answers about units, amounts and unnamed lines are dropped. */
 function stepOf({ visit, kept, options: { place, custodian, owner, sheet, material, source } }: Step) {
   const options = { place, ...defined({ custodian, owner, sheet }), material: named(material), source: named(source) };
   return {

@@ -1,4 +1,4 @@
-// Loads that are dated before their heap's last count. No answer is preselected.
+// Asks whether loads dated before their heap's last stock count were included in it. No answer is preselected.
 import { exactAmount } from '#web/kit/amount.tsx';
 import { lotName } from '../../lots/pages/naming.ts';
 import { StepForm, type Step } from './step.tsx';

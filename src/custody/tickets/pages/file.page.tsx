@@ -1,4 +1,4 @@
-// A file that was taken in: the lots it made, and the lines it skipped.
+// The page of an imported ticket file: the lots it created, and the lines that were skipped.
 import { paging } from '#community';
 import type { Skipped, TicketTables } from '../index.ts';
 import { quantityOf } from '#kernel';

@@ -1,4 +1,4 @@
-// Lines that may already be on record, each beside the load that it resembles. No answer is preselected.
+// Shows each line that may be a duplicate beside the recorded load that it resembles. No answer is preselected.
 import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../index.ts';
 import { exactAmount } from '#web/kit/amount.tsx';
 import { materialName, StepForm, type Step } from './step.tsx';

@@ -1,4 +1,4 @@
-// Materials that a keeper adds to the catalogue while answering a file's questions.
+// Adds the new materials that a keeper names while answering questions about a ticket file.
 import { splitAnswer } from '../index.ts';
 import { checked, edgeRejections, type Acting, type Commands } from '#http';
 import { derivedId, Rejection } from '#kernel';
@@ -19,13 +19,16 @@ function problemsIn(error: unknown): readonly Problem[] {
   throw error;
 }
 
-/** Gives the answers with the new materials' codes. One that cannot be added loses its answer, so the keeper is asked again. */
+/**
+ * Returns the answers with the new materials' codes filled in. If a material cannot be added, its answer is dropped, so
+ * the keeper is asked again.
+ */
 export async function addMaterials({ material = [], added, show }: FilledUpload, commands: Commands, acting: Acting) {
   const answers = new Map(material.map(splitAnswer));
   const problems: Problem[] = [];
   let position = 0;
   for (const [written, means] of answers) {
-    // A keeper who goes back to the columns may find that this was no material at all.
+    // Add nothing if the keeper is going back to the column step: the value may turn out not to be a material.
     if (means === NEW_MATERIAL && show) answers.delete(written);
     if (means !== NEW_MATERIAL || show) continue;
     try {
@@ -34,7 +37,7 @@ export async function addMaterials({ material = [], added, show }: FilledUpload,
         { type: 'custom' },
       );
       const command = materialOf(filled as FilledMaterial);
-      // Two spellings that are given the same name and waste code make one material.
+      // The id derives from the command, so two spellings given the same name and waste code create one material.
       const done = await commands.run(command, {
         ...acting,
         commandId: derivedId(acting.commandId, JSON.stringify(command)),

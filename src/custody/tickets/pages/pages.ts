@@ -1,4 +1,4 @@
-// The pages for taking in files of tickets.
+// The pages for importing files of weighbridge tickets.
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { mayUpload } from './start.page.tsx';
 import { TicketFilePages } from './tickets.controller.ts';

@@ -1,4 +1,4 @@
-// What a file would record: totals to compare with the weighbridge's own, its first loads, and what is skipped.
+// Previews a ticket import: totals to compare with the weighbridge's own, the first loads, and the skipped lines.
 import { byReason, heapsFor, MOST_LISTED, NEW_HEAP, NO_HEAP, splitAnswer, type Intake } from '../index.ts';
 import { add, dimensionOf, quantityOf } from '#kernel';
 import { Field, Mend } from '#web/kit/form.tsx';
@@ -87,7 +87,7 @@ function WrongSums({ visit, checked }: Step) {
   );
 }
 
-/** Proposes the largest lot that is there, or else a new heap. */
+/** Preselects the largest existing heap at the place, or else a new heap. */
 function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake }) {
   const {
     visit,

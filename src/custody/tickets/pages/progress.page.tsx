@@ -1,4 +1,4 @@
-// A file that is accepted, while it is being recorded or the pages are catching up with it. It reads no view.
+// Shown while an accepted file is being recorded, or while the views catch up. It reads no view itself.
 import type { Progress } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 

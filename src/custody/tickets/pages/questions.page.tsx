@@ -1,4 +1,4 @@
-// What a file leaves open. No answer is preselected.
+// Asks the keeper about anything ambiguous in a ticket file. No answer is preselected.
 import { MOST_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../index.ts';
 import { UNITS } from '#kernel';
 import { exactAmount, exactNumber, unitName } from '#web/kit/amount.tsx';
@@ -26,7 +26,7 @@ function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly
 
 const WASTE_CODE = /\(?\b(\d\d ?\d\d ?\d\d\b(?: ?\*)?)\)?/;
 
-/** The style sheet shows the fields once the keeper chooses to add the material. */
+/** CSS reveals the name and waste code fields once the keeper chooses to add the material. */
 function UnknownMaterial({ step, written }: { readonly step: Step; readonly written: string }) {
   const { visit } = step;
   const { intake: words } = visit.words.materials;

@@ -1,4 +1,4 @@
-// Choosing a file, and what has to be corrected in it.
+// The page for choosing a ticket file, and the page that lists the errors in one.
 import { MOST_LISTED, TICKET_UPLOAD, type TicketFileOptions, type TicketTables } from '../index.ts';
 import { TABLE_TYPES } from '#web/kit/columns.tsx';
 import { FileField } from '#web/kit/file.tsx';

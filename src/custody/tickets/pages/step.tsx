@@ -1,4 +1,4 @@
-// What the steps of taking in a file share.
+// Components shared by the steps of a ticket file import.
 import type { ComponentChildren } from 'preact';
 import type { CustodyTables } from '#custody';
 import { LEFT_OUT, type CheckedUpload, type Intake, type Skipped, type TicketFileOptions } from '../index.ts';
@@ -19,19 +19,19 @@ export interface Step extends Seen {
   readonly options: TicketFileOptions;
   readonly checked: CheckedUpload;
   readonly kept: string;
-  /** For those who add a material that no protocol covers. */
+  /** Warns a keeper who adds a material that existing protocols will not cover it. */
   readonly protectedHint: string | undefined;
 }
 
 export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
 
-/** Pounds leave many decimals in kilograms. Pages show them to the gram. */
+/** Rounds kilograms to the gram, because converting from pounds leaves many decimals. */
 export const loadAmount = (visit: Visit, { amount, unit }: Quantity): string =>
   exactAmount(visit, { amount: unit === 'KGM' ? String(Number(Number(amount).toFixed(3))) : amount, unit });
 
 /** Hidden fields with the file and the answers so far. */
 export function Carried({ options, kept }: Pick<Step, 'options' | 'kept'>) {
-  // Only recording asks about counts, so that is not carried.
+  // `inCount` is not carried forward, because only the final recording step asks about stock counts.
   const { material = [], source = [], heap = [], except = [], column, lines, inCount: _, ...single } = options;
   return (
     <>
@@ -46,7 +46,7 @@ export function Carried({ options, kept }: Pick<Step, 'options' | 'kept'>) {
   );
 }
 
-/** Belongs in a `StepForm`. */
+/** Shows how the file's columns were read. Place it inside a `StepForm`. */
 export function HowRead({ visit, checked }: Step) {
   const { columns } = checked.findings;
   const words = visit.words.custody.tickets.columns;
@@ -99,7 +99,7 @@ export function MaterialChoice({
   );
 }
 
-/** `1, 5–7, 9`. */
+/** Formats line numbers as ranges, such as `1, 5–7, 9`. */
 function ranges(lines: readonly number[]): string {
   const firsts = lines.filter((line, at) => lines[at - 1] !== line - 1);
   const lasts = lines.filter((line, at) => lines[at + 1] !== line + 1);

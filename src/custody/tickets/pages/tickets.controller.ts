@@ -1,4 +1,4 @@
-// Taking in a file: choose it, answer its questions, see what it would record, record it.
+// Routes for importing a ticket file: choose it, answer questions about it, preview it and record it.
 import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
@@ -36,7 +36,7 @@ import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
 import { FilledUpload, sourceRefusal, uploadOf } from './upload.form.ts';
 
-/** A file that takes longer to record gets a page of progress. In ms. */
+/** If recording a file takes longer than this, a progress page is shown. */
 const PATIENCE = 2_000;
 
 @Controller('ticket-files')

@@ -1,4 +1,4 @@
-// What the forms of a ticket file send. Each step carries the file and the answers so far to the next.
+// The fields of the ticket import forms. Each step passes the file and the answers so far on to the next.
 import { IntersectionType, OmitType } from '@nestjs/mapped-types';
 import { Transform } from 'class-transformer';
 import { IsArray, IsIn, IsObject, IsString, Matches } from 'class-validator';
@@ -11,10 +11,10 @@ import { ChosenPlace } from '../../lots/pages/adding.ts';
 
 const LONGEST_SOURCE = 200;
 
-/** In place of a material code. */
+/** Used instead of a material code when the keeper chooses to add the material. */
 export const NEW_MATERIAL = '-new';
 
-/** A name in a file may contain any character, and a field's name may not. */
+/** Hex-encodes a name from the file, because it may contain characters that a field name may not. */
 export const fieldKey = (written: string): string => `x${Buffer.from(written).toString('hex')}`;
 export const sourceField = (written: string): string => `named.${fieldKey(written)}`;
 export const materialFields = (written: string): string => `added.${fieldKey(written)}`;
@@ -34,17 +34,17 @@ export class FilledUpload extends IntersectionType(OmitType(TicketFileOptions, [
   @IsArray()
   readonly named: readonly string[] = [];
 
-  /** Asks for the column step although nothing is unclear. */
+  /** Requests the column-mapping step even though no column is ambiguous. */
   @Optional()
   @IsIn(['columns'])
   readonly show?: 'columns';
 
-  /** Sent by heap: whether it held the file's early loads when it was counted. */
+  /** One answer per heap: whether its last stock count included the file's earlier loads. */
   @Transform(({ value }: { value: object }) => Object.entries(value).map((answer) => answer.join('=')))
   @Matches(/^[0-9a-f-]{36}=(yes|no)$/, { each: true })
   readonly counted: readonly string[] = [];
 
-  /** Each is checked only if its material is to be added. */
+  /** The details of new materials. Each is validated only if the keeper chose to add that material. */
   @IsObject()
   readonly added: Readonly<Record<string, object>> = {};
 }
@@ -55,7 +55,7 @@ const latest = (answers: readonly string[]): string[] =>
 
 const isTooLong = (answer: string): boolean => splitAnswer(answer)[1].length > LONGEST_SOURCE;
 
-/** Source names that are too long are not used. The page comes back with them, and still has the file. */
+/** Rejects source names that are too long. The page is shown again with those names, and keeps the file. */
 export function sourceRefusal({ named }: FilledUpload): Rejection | undefined {
   const problems = named.filter(isTooLong).map((answer) => ({
     property: sourceField(splitAnswer(answer)[0]),

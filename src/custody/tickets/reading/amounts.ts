@@ -1,8 +1,8 @@
-// Amounts as files write them: `11’260`, `0,45 t`, `ca. 50`, `320-`, `1.64E+03`.
+// Parses amounts as they appear in files: `11’260`, `0,45 t`, `ca. 50`, `320-`, `1.64E+03`.
 import { AMOUNT, defined, inProportion, quantity, type Quantity, type Unit } from '#kernel';
 
 export interface WrittenAmount {
-  /** In plain notation, by the decimal marks with which it can be read. */
+  /** The amount in plain notation, for each decimal mark that gives a valid reading. */
   readonly readings: { readonly point?: string; readonly comma?: string };
   readonly unit: string;
   readonly isNegative: boolean;
@@ -14,20 +14,23 @@ const WRITTEN = /^([-−–+]?) ?([.,]?\d(?:[\d.,'’ ]*\d)?)(-?) ?(\p{L}[\p{L}\
 const WITH_POINT = /^(\d*|[1-9]\d{0,2}(?:[,'’ ]\d{3})+)(?:\.(\d+))?$/;
 const WITH_COMMA = /^(\d*|[1-9]\d{0,2}(?:[.'’ ]\d{3})+)(?:,(\d+))?$/;
 const WITH_EXPONENT = /\d+(?:[.,]\d+)?E[+-]?\d\d?(?!\d)/i;
-/** As many as a quantity can have. */
+/** The most decimal places that a quantity can have. */
 const DECIMALS = 9;
 
 function plain(digits: string, notation: RegExp): string | undefined {
   const [, whole, fraction = ''] = notation.exec(digits) ?? [];
   if (whole === undefined) return undefined;
   const exact = `${BigInt(whole.replace(/\D/g, ''))}.${fraction}`;
-  // Binary arithmetic leaves noise in the last digits: 310.20000000000005.
+  // Round away floating-point noise, as in 310.20000000000005.
   const rounded = fraction.length > DECIMALS ? Number(Number(exact).toPrecision(13)).toFixed(DECIMALS) : exact;
   const amount = rounded.replace(/\.?0*$/, '');
   return AMOUNT.test(amount) ? amount : undefined;
 }
 
-/** Keeps the decimal mark, with so many decimals that it cannot be taken to separate thousands. */
+/**
+ * Expands scientific notation. Keeps the decimal mark, with enough decimals that it cannot be mistaken for a thousands
+ * separator.
+ */
 const withoutExponent = (text: string): string =>
   text.replace(WITH_EXPONENT, (number) =>
     Number(number.replace(',', '.'))
@@ -45,7 +48,7 @@ export function writtenAmount(text: string): WrittenAmount | undefined {
   return { readings, unit, isNegative: /[-−–]/.test(`${sign}${trailingSign}`), isEstimate: ESTIMATE.test(text) };
 }
 
-/** Units that lots are not kept in, by their UN/CEFACT codes: pound, short ton and long ton. */
+/** Kilograms per pound, short ton and long ton, by UN/CEFACT code. Lots are never stored in these units. */
 const KILOGRAMS_IN = { LBR: '0.45359237', STN: '907.18474', LTN: '1016.0469088' } as const;
 export type FileUnit = Unit | keyof typeof KILOGRAMS_IN;
 

@@ -1,9 +1,10 @@
-// Dates and times as files write them: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`, `46077.5`.
+// Parses dates and times as they appear in files: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`,
+// `46077.5`.
 import { defined } from '#kernel';
 import { nameKey } from './vocabulary.ts';
 
 export interface WrittenDate {
-  /** As `2026-05-20`, by the orders in which it can be read. */
+  /** The date as `2026-05-20`, for each order of day and month that gives a valid reading. */
   readonly readings: { readonly 'day-first'?: string; readonly 'month-first'?: string };
   /** `07:55`, followed by the offset if the file has one. Empty if there is no time. */
   readonly time: string;
@@ -68,12 +69,14 @@ function timeIn(text: string): string | undefined {
   return `${twoDigits(hour)}:${minutes}${offset.replace(/utc|z/i, 'Z')}`;
 }
 
-/** Spreadsheets count days from 30 December 1899. Only counts that fall in the years 2009 to 2064 are taken for dates. */
+/**
+ * Spreadsheets count days from 30 December 1899. Only numbers that fall in the years 2009 to 2064 are read as dates.
+ */
 const SERIAL_DAY = /^[45]\d{4}(?:[.,]\d+)?$/;
 const PART_OF_DAY = /^0[.,]\d{3,}$/;
 const WEEKDAY = /^[\p{L}.-]+, |^\p{L}{2,3}\.? (?=\d+[./-])/u;
 
-/** Undoes what programs do to a cell: serial numbers, and the `#` that databases put around a date. */
+/** Converts a spreadsheet's serial number to a date or time, and strips the `#` that databases put around dates. */
 function spelledOut(cell: string): string {
   if (!SERIAL_DAY.test(cell) && !PART_OF_DAY.test(cell)) return cell.replace(/^#(.+)#$/, '$1');
   const seconds = Math.round(Number(cell.replace(',', '.')) * 86_400);
@@ -98,14 +101,14 @@ export function writtenDate(writtenDay: string, writtenTime: string): WrittenDat
 
 export const isTimeOfDay = (cell: string): boolean => TIME.exec(cell)?.index === 0;
 
-/** Turns a zone's days and times into ms. A ticket without a time is put at noon. */
+/** Returns a function that converts a local date and time to epoch milliseconds. A missing time counts as noon. */
 export function clockIn(timeZone: string): (day: string, time: string) => number {
   const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
   const offsetAt = (ms: number): string => format.format(ms).split('GMT')[1] || 'Z';
   return (day, time) => {
     const local = `${day}T${time || '12:00'}`;
     if (/[Z+-]/.test(time)) return Date.parse(local);
-    // The first estimate may fall on the other side of a clock change.
+    // Look up the offset twice, because the first estimate may fall on the wrong side of a daylight saving change.
     const estimate = Date.parse(local + offsetAt(Date.parse(`${local}Z`)));
     return Date.parse(local + offsetAt(estimate));
   };

@@ -1,4 +1,4 @@
-// What each row says: its day, its net amount, and whether it is an intake at all.
+// Reads each row of a ticket file: its date, its net amount, and whether it is an intake at all.
 import { AMOUNT, compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '#kernel';
 import { MOST_LINES } from '../rejections.ts';
 import { measured, writtenAmount } from './amounts.ts';
@@ -10,18 +10,18 @@ export interface Entry {
   readonly lines: readonly [number, ...number[]];
   readonly day: string;
   readonly time: string;
-  /** These four are as written, and may be empty. */
+  /** The next four fields are copied as written, and may be empty. */
   readonly ticket: string;
   readonly material: string;
   readonly wasteCode: string;
   readonly source: string;
-  /** Without its sign. */
+  /** Never negative. A minus sign sets `state` instead. */
   readonly quantity: Quantity;
   readonly isEstimate: boolean;
   readonly state: 'incoming' | 'cancelled' | 'negative';
 }
 
-/** The notation that all cells with only one reading agree on. */
+/** Infers the file's notation from the cells that can be read only one way. Undefined unless they all agree. */
 function shownBy<Way extends string>(cells: readonly Partial<Record<Way, string>>[]): Way | undefined {
   const ways = new Set(
     cells
@@ -32,14 +32,17 @@ function shownBy<Way extends string>(cells: readonly Partial<Record<Way, string>
   return ways.size === 1 ? [...ways][0] : undefined;
 }
 
-/** A heading such as "No." may stand over ticket numbers or row numbers. Sorting and filtering leave the latter in any order. */
+/**
+ * A heading such as "No." can mean ticket numbers or row numbers. Row numbers may be in any order after sorting, so ask
+ * if any number is small enough to be one.
+ */
 function numbersIn(rows: readonly Row[], findings: Findings): Notation['numbers'] {
   const vague = rows.filter(({ heading, cell }) => heading('ticket')?.isAnyNumber && /[1-9]/.test(cell('ticket')));
   const small = vague.find(({ cell }) => Number(numberKey(cell('ticket'))) <= MOST_LINES);
   return small ? findings.ask({ about: 'numbers', line: small.line, text: small.cell('ticket') }) : 'tickets';
 }
 
-/** Too long, garbled, or a long number that a spreadsheet has rounded. */
+/** Matches text that is too long or garbled, and long numbers that a spreadsheet has rounded. */
 const DAMAGED = /^.{201}|[\p{Cc}\ufffd]|Ã[\u00a1-\u00bf]|^\d[.,]\d+E\+\d+$/u;
 
 export class EntryReader {
@@ -60,11 +63,11 @@ export class EntryReader {
     this.findings = findings;
   }
 
-  /** Without an entry, the findings say why. */
+  /** Reads one row. If it returns undefined, the reason has been added to the findings. */
   read(row: Row): Entry | undefined {
     const { line, cell, date, state } = row;
     if (state !== 'incoming' && state !== 'cancelled') return this.findings.skip(state, line);
-    // "0" and "n/a" stand for a missing number.
+    // "0" and "n/a" mean that there is no ticket number.
     const ticket = this.notation.numbers !== 'rows' && /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';
     const names = { ticket, material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
     const damaged = Object.values(names).find((text) => DAMAGED.test(text));

@@ -1,4 +1,4 @@
-// What checking a file finds besides tickets: lines to skip, lines to correct, and questions for the keeper.
+// The findings from checking a ticket file: lines to skip, lines to correct, and questions for the keeper.
 import type { ColumnReport, Layout } from '#community/sheets';
 import { UNITS, type Instant, type Quantity } from '#kernel';
 
@@ -26,7 +26,7 @@ export interface Skipped {
   readonly lines: readonly number[];
 }
 
-/** One entry for each reason, starting with those that need the keeper's attention. */
+/** Groups skipped lines by reason, starting with the reasons that need the keeper's attention. */
 export const byReason = (skipped: readonly Skipped[]): Skipped[] =>
   SKIP_REASONS.flatMap((reason) => {
     const lines = [...new Set(skipped.flatMap((one) => (one.reason === reason ? one.lines : [])))].toSorted(
@@ -71,7 +71,7 @@ export const WEIGHTS = ['net', 'vehicle'] as const;
 export const NUMBERS = ['tickets', 'rows'] as const;
 export const LOOKALIKES = ['same', 'separate'] as const;
 
-/** How a file is written, where the file itself does not show it. */
+/** The keeper's answers about a file's notation, for cases that the file leaves ambiguous. */
 export interface Notation {
   readonly decimal?: (typeof DECIMAL_MARKS)[number] | undefined;
   readonly dates?: (typeof DATE_ORDERS)[number] | undefined;
@@ -81,7 +81,7 @@ export interface Notation {
   readonly numbers?: (typeof NUMBERS)[number] | undefined;
 }
 
-/** By the parameter that answers them. */
+/** Keyed by the parameter that answers each question. */
 const QUESTIONS = {
   sheet: 'Which of the workbook’s sheets has the tickets? Answer with sheet=NAME.',
   column:
@@ -101,7 +101,7 @@ const QUESTIONS = {
   confirmed: 'This amount is improbable. Correct the file, or answer with confirmed=true.',
 } as const;
 
-/** What a keeper can tell two loads apart by. */
+/** The details that let a keeper tell two loads apart. */
 export interface LoadFacts {
   readonly ticket?: string | null;
   readonly occurredAt: Instant;
@@ -113,10 +113,10 @@ export interface LoadFacts {
 
 export interface Question extends Partial<ColumnReport> {
   readonly about: keyof typeof QUESTIONS;
-  /** The first line that raises it, and what is written there. */
+  /** The first line that raises the question. `text` is what that line says. */
   readonly line: number;
   readonly text: string;
-  /** What the text would mean, by answer. */
+  /** What the text would mean under each possible answer. */
   readonly readings?: Readonly<Record<string, string>>;
   readonly quantity?: Quantity;
   readonly sheets?: readonly string[];
@@ -125,14 +125,14 @@ export interface Question extends Partial<ColumnReport> {
   readonly loads?: { readonly inFile: LoadFacts; readonly onRecord: LoadFacts };
 }
 
-/** A sum line that its lines do not add up to. The lines are recorded all the same. */
+/** A total in the file that does not match its lines. The lines are recorded anyway. */
 export interface WrongSum {
   readonly line: number;
   readonly stated: Quantity;
   readonly added: Quantity;
 }
 
-/** Of faults, and of questions, in one answer. */
+/** The most faults, and the most questions, in one response. */
 export const MOST_LISTED = 100;
 
 export class Findings {
@@ -140,9 +140,9 @@ export class Findings {
   readonly faults: Fault[] = [];
   readonly questions: (Question & { readonly message: string })[] = [];
   readonly wrongSums: WrongSum[] = [];
-  /** How the file was read, once its table has been found. */
+  /** How the columns were interpreted. Set once the file's table has been found. */
   columns: ColumnReport | undefined;
-  /** What to remember about its columns. */
+  /** The column layout to remember for later files. */
   layout: Layout | undefined;
   private readonly asked = new Set<string>();
 
@@ -156,7 +156,7 @@ export class Findings {
 
   fault(fault: FaultKind, line: number, text = ''): undefined {
     const last = this.faults.at(-1);
-    // A line with a column for each material is read once for each.
+    // A line with one column per material is read once for each material, so skip repeats of the same fault.
     if (last?.line === line && last.fault === fault) return;
     this.faults.push({ line, fault, text: text.slice(0, 120).toWellFormed(), message: FAULTS[fault] });
   }

@@ -1,4 +1,5 @@
-// Guesses what the columns of a ticket file hold. A known heading is trusted; anything less is a doubt that the keeper settles.
+// Guesses the meaning of each column in a ticket file. A known heading is trusted, and the keeper is asked to confirm
+// any other guess.
 import { FILTER, type SurveyedColumn, type Guess, type Meaning, type TableKind } from '#community/sheets';
 import { writtenAmount } from './amounts.ts';
 import { isTimeOfDay, writtenDate } from './dates.ts';
@@ -19,7 +20,7 @@ import {
   type Hint,
 } from './vocabulary.ts';
 
-/** `perMaterial`: the amount of the material that the heading names. */
+/** A `perMaterial` column holds the amount of the material named in its heading. */
 export const TICKET_MEANINGS = [
   'date',
   'time',
@@ -38,11 +39,11 @@ export type TicketMeaning = (typeof TICKET_MEANINGS)[number];
 export interface Clues {
   /** Whether the catalogue has a material of this name. */
   readonly isMaterial: (name: string) => boolean;
-  /** What the keeper has given for all lines, so that no column is needed. */
+  /** The values that the keeper has given for all lines, so that they need no column. */
   readonly supplied: readonly TicketMeaning[];
 }
 
-/** Known headings that can stand for a meaning, best first. */
+/** The known headings for each meaning, best first. */
 const HEADINGS: Readonly<Partial<Record<TicketMeaning, readonly Column[]>>> = {
   date: ['date'],
   time: ['time'],
@@ -55,7 +56,7 @@ const HEADINGS: Readonly<Partial<Record<TicketMeaning, readonly Column[]>>> = {
   tare: ['tare'],
   unit: ['unit'],
 };
-/** Known headings that give way to a more telling one, such as "Description" to "Material type". */
+/** Vague headings that lose to a more specific one. For example, "Material type" beats "Description". */
 const VAGUE: readonly (Column | undefined)[] = ['number', 'description', 'customer'];
 
 interface Candidate {
@@ -85,7 +86,7 @@ function holdsSerialNumbers({ seen, unit }: Candidate): boolean {
   return seen.isDistinct && rises && seen.mostly((cell) => /^[A-Z]{0,4}[-/]?\d{3,}$/i.test(cell));
 }
 
-/** Whether a line counts, where a known heading and a known word leave no doubt. */
+/** Whether a cell's line should be imported. Undefined unless a known heading and a known word make that certain. */
 function counts(heading: string, cell: string): boolean | undefined {
   const known = headingOf(heading)?.column;
   const state = stateIn(heading, cell);
@@ -95,11 +96,11 @@ function counts(heading: string, cell: string): boolean | undefined {
   return cell === '' || (state && state === 'incoming');
 }
 
-/** What a cell says about its line, if it is a known word. */
+/** The line's state according to this cell, if the cell contains a known word. */
 export function stateIn(heading: string, cell: string): ReturnType<typeof stateOf> {
   const known = headingOf(heading)?.column;
   if (saysCancelled(cell) || (headingWords(heading).some(saysCancelled) && !saysNo(cell))) return 'cancelled';
-  // Out, Ausgang, saída. In a status column, the same letters could mean anything.
+  // In a direction column, O, A and S mean out, Ausgang and saída. In a status column they could mean anything.
   return stateOf(known === 'direction' ? cell.replace(/^[oas]$/i, 'out') : cell);
 }
 
@@ -144,7 +145,7 @@ class Guessing {
     for (const column of this.free)
       if (mayDecideLines(column) || this.showsDirection(column)) column.guess = { meaning: FILTER };
     this.doubtUnknownColumns();
-    // Worth proposing, but not worth a question of their own.
+    // Suggest these columns only if the keeper is being asked about others anyway.
     if (this.columns.some(({ guess }) => guess.doubt)) {
       this.propose(
         'time',
@@ -158,7 +159,7 @@ class Guessing {
     return this.columns.map(({ guess }) => guess);
   }
 
-  /** Filled columns that have no meaning yet. */
+  /** The non-empty columns that have no meaning yet. */
   private get free(): Candidate[] {
     return this.columns.filter(({ guess, seen }) => !guess.meaning && !guess.doubt && seen.filled > 0);
   }
@@ -175,7 +176,7 @@ class Guessing {
     if (column && !this.holder(meaning)) column.guess = { meaning, doubt: meaning };
   }
 
-  /** Nothing is proposed, so the keeper has to choose. */
+  /** Marks the columns as candidates without suggesting one, so the keeper has to choose. */
   private doubt(meaning: TicketMeaning, columns: readonly Candidate[]): void {
     for (const column of columns) column.guess = { doubt: meaning };
   }
@@ -184,7 +185,7 @@ class Guessing {
     const named = (HEADINGS[meaning] ?? []).map((word) => this.columns.filter(({ known }) => known === word));
     const alike = named.find(({ length }) => length > 0) ?? [];
     const filled = alike.filter((column) => (meaning === 'date' ? holdsDates(column) : column.seen.filled > 0));
-    // Tonnes are often rounded, so kilograms go first.
+    // Prefer a column in kilograms, because tonnes are often rounded.
     const [first, ...others] = (filled.length > 0 ? filled : alike.slice(0, 1)).toSorted(
       (a, b) => Number(unitOf(b.unit) === 'KGM') - Number(unitOf(a.unit) === 'KGM'),
     );
@@ -195,7 +196,7 @@ class Guessing {
     else first.guess = { meaning };
   }
 
-  /** Whether two columns say the same in every line, if need be in kilograms and tonnes. */
+  /** Whether two columns have the same value in every line, converting tonnes to kilograms if needed. */
   private agree(one: Candidate, other: Candidate): boolean {
     const kilograms = ({ index, unit }: Candidate, cells: readonly string[]): number[] =>
       Object.values(writtenAmount(cells[index] ?? '')?.readings ?? {}).map((amount) =>
@@ -212,7 +213,7 @@ class Guessing {
     const [date, time] = [this.holder('date'), this.holder('time')];
     if ((date && holdsDates(date)) || (!date && time && holdsDates(time))) return;
     const dated = this.free.filter(holdsDates);
-    // A plain number is a date only under a heading that says so.
+    // A plain number counts as a date only if its heading suggests one.
     const found =
       dated.find(({ hint }) => hint === 'date') ??
       dated.find((column) => !column.seen.mostly((cell) => /^\d{5}$/.test(cell)));
@@ -279,11 +280,14 @@ class Guessing {
     this.propose('unit', units[0]);
   }
 
-  /** "Net" and "Amount" may be money, and "Weight" may be the whole vehicle's. */
+  /**
+   * Asks the keeper if the net column is uncertain: "Net" and "Amount" may be money, and "Weight" may include the
+   * vehicle.
+   */
   private doubtNet(net: Candidate): void {
     const isWeight = hasUnit(net) || (net.known === 'net' && namesWeight(net));
     const [gross, tare] = [this.holder('gross'), this.holder('tare')];
-    // Each line is checked against gross minus tare.
+    // No need to ask, because each line is checked against gross minus tare.
     if (gross && tare && (isWeight || net.known === 'net')) return;
     const isRival = (other: Candidate): boolean => {
       const kind = other.known ?? other.hint;
@@ -299,7 +303,10 @@ class Guessing {
     if (rivals.length > 0 || mayBeOther) this.doubt('net', [net, ...rivals]);
   }
 
-  /** Loads leave, too, if a source is also a destination, or a customer stands where the supplier is missing. */
+  /**
+   * Whether a column suggests that some loads are outgoing: a source also appears as a destination, or some lines have
+   * a customer instead of a supplier.
+   */
   private showsDirection({ seen, known }: Candidate): boolean {
     const source = this.holder('source')?.seen;
     if (!source || !seen.varies) return false;
@@ -308,7 +315,7 @@ class Guessing {
     return known === 'customer' && seen.hasGaps && source.hasGaps;
   }
 
-  /** While the material, the source or the ticket number is lacking, a column with an unknown heading may hold it. */
+  /** If no column was found for the material, source or ticket number, asks about the columns with unknown headings. */
   private doubtUnknownColumns(): void {
     const lacks = (meaning: TicketMeaning): boolean => !this.holder(meaning) && !this.clues.supplied.includes(meaning);
     if (lacks('ticket')) this.doubt('ticket', this.unknown.filter(holdsSerialNumbers).slice(0, 1));
@@ -318,7 +325,7 @@ class Guessing {
   }
 }
 
-/** @param lines those that look like loads, without titles and sums */
+/** @param lines The lines that look like loads, without titles and totals. */
 export function ticketTable(
   surveyed: readonly SurveyedColumn[],
   lines: readonly (readonly string[])[],
@@ -337,7 +344,7 @@ export function ticketTable(
     repeatable: ['perMaterial'],
     guesses: new Guessing(surveyed, lines, clues).guesses(),
     missing,
-    // "E" is Eingang or entrada, but beside "I" it is export.
+    // "E" means incoming (Eingang, entrada), unless the column also has "I", where it may mean export.
     counts: (heading, cell) => (/^e$/i.test(cell) && hasLetterI(heading) ? undefined : counts(heading, cell)),
   };
 }

@@ -1,4 +1,5 @@
-// From a file to its tickets: two weighings become one load, cancellations take their tickets along, and each ticket gets an identity.
+// Reads the tickets in a file. Pairs of weighings become one load, cancelled tickets are removed, and each ticket gets
+// an identity.
 import { compare, inBaseUnit, massOf, subtract } from '#kernel';
 import { NO_MEMORY, type ColumnAnswers } from '#community/sheets';
 import { EntryReader, type Entry } from './entries.ts';
@@ -8,7 +9,9 @@ import { wrongSums } from './sums.ts';
 import { nameKey, numberKey } from './vocabulary.ts';
 
 export interface Ticket extends Entry {
-  /** The same in every file that has the ticket. Lot ids derive from it, so its formula must never change. */
+  /**
+   * Identical in every file that contains the ticket. Lot ids are derived from it, so its formula must never change.
+   */
   readonly identity: string;
 }
 
@@ -17,7 +20,10 @@ const amountOf = ({ quantity }: Entry): string => Object.values(inBaseUnit(quant
 const loadOf = (entry: Entry): string => `${materialOf(entry)}|${nameKey(entry.source)}|${amountOf(entry)}`;
 const timeOf = ({ day, time }: Entry): string => `${day} ${time}`;
 
-/** A cancellation removes the latest ticket with its number and amount. Without numbers, a negative line removes the latest equal load. */
+/**
+ * A cancellation removes the latest ticket with the same number and amount. A negative line without a number removes
+ * the latest identical load.
+ */
 function applyCancellations(entries: readonly Entry[], findings: Findings): Entry[] {
   const incoming = entries
     .filter(({ state }) => state === 'incoming')
@@ -43,7 +49,7 @@ function applyCancellations(entries: readonly Entry[], findings: Findings): Entr
     .map((entry) => (removed.has(entry) ? { ...entry, state: 'cancelled' } : entry));
 }
 
-/** Lines without a number may well be equal loads, so only numbered ones count as repeats. */
+/** Only numbered lines count as repeats, because unnumbered ones may be separate loads that look identical. */
 function withoutRepeats(entries: readonly Entry[], findings: Findings): Entry[] {
   const seen = new Set<string>();
   return entries.filter((entry) => {
@@ -53,7 +59,7 @@ function withoutRepeats(entries: readonly Entry[], findings: Findings): Entry[] 
   });
 }
 
-/** A column that just says "weight" may hold loads, or vehicles weighed on their way in and out. */
+/** Works out whether a column headed just "weight" holds net loads, or vehicles weighed on their way in and out. */
 function weightsIn(
   { heading, cell, line, namesVehicles }: Row,
   groups: readonly (readonly Entry[])[],
@@ -92,13 +98,19 @@ function findConflicts(loads: readonly Entry[], findings: Findings): void {
   }
 }
 
-/** A ticket is known by its number and day, or without a number by all it says. Several loads can share an identity. */
+/**
+ * A ticket is identified by its number and day, or by all its details if it has no number. Several loads can share an
+ * identity.
+ */
 const identified = (entry: Entry): Ticket => ({
   ...entry,
   identity: entry.ticket === '' ? `${timeOf(entry)}|${loadOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}`,
 });
 
-/** Cancelled and negative tickets come last: an earlier file may have recorded them. Yields so that other requests get their turn. */
+/**
+ * Cancelled and negative tickets are returned last, since an earlier file may have recorded them. Yields regularly so
+ * that other requests can run.
+ */
 export function* readTickets(
   csv: Buffer,
   notation: Notation & ColumnAnswers,

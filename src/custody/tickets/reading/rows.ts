@@ -1,4 +1,4 @@
-// From a file's tables to rows with named cells, without its titles and sums.
+// Turns a file's tables into rows with named cells, separating out titles and totals.
 import { columnStep, SurveyedColumn, type ColumnAnswers, type ColumnStep, type LayoutMemory } from '#community/sheets';
 import { writtenAmount } from './amounts.ts';
 import { writtenDate, type WrittenDate } from './dates.ts';
@@ -25,9 +25,9 @@ export interface Knowledge extends Clues {
 
 interface Heading {
   readonly unit: string;
-  /** Such as "No.", which may only count rows. */
+  /** True for a heading such as "No.", which may just number the rows. */
   readonly isAnyNumber: boolean;
-  /** Such as "Weight", which may be the whole vehicle's. */
+  /** True for a heading such as "Weight", which may include the vehicle. */
   readonly isAnyWeight: boolean;
 }
 
@@ -72,7 +72,9 @@ class RowReader {
     this.perMaterial = step.meanings.flatMap((meaning, index) => (meaning === 'perMaterial' ? [index] : []));
   }
 
-  /** One row, or one for each material that has its own column and an amount in it. */
+  /**
+   * A line usually gives one row. With a column per material, it gives one row for each material that has an amount.
+   */
   rowsOf(line: Line): SumRow[] {
     if (this.perMaterial.length === 0) return [this.rowOf(line)];
     const filled = this.perMaterial.filter((index) => !/^[0.,]*$/.test(line.cells[index] ?? ''));
@@ -103,7 +105,7 @@ class RowReader {
     };
   }
 
-  /** A cancellation goes before other reasons, because it takes an earlier line along. */
+  /** A cancellation takes priority over other states, because it also removes an earlier line. */
   private stateOf(cells: readonly string[]): Row['state'] {
     const states = this.step
       .objecting((index) => cells[index] ?? '')
@@ -120,7 +122,7 @@ function kindOf({ written }: Line, { cell }: SumRow, date: WrittenDate | undefin
   const hasAmount = MEASURES.some((measure) => writtenAmount(cell(measure)) && filled.includes(cell(measure)));
   if (!hasAmount && filled.length <= (date ? 1 : 2) && !/\d[;,|]\S|\S[;,|]\d/.test(filled.join(' ')))
     return filled.some(saysSum) ? 'sum' : 'title';
-  // A supplier may be called "Total", so the source only counts on a line without a material.
+  // A supplier may be called "Total", so search the source cell only if the line has no material or no date.
   const labels =
     cell('material') === '' || cell('date') + cell('time') === ''
       ? filled
@@ -159,7 +161,7 @@ function* stepFor(
   knowledge: Knowledge,
 ): Generator<void, ColumnStep<TicketMeaning>> {
   const filled = lines.map(({ cells }) => cells).filter((cells) => cells.filter(Boolean).length > 1);
-  // Titles and sums would spoil the samples. They rarely have a date.
+  // Sample the dated lines, because titles and totals would distort the samples and rarely have a date.
   const dated: (readonly string[])[] = [];
   for (const cells of filled) {
     if (cells.some((cell) => writtenDate(cell, ''))) dated.push(cells);
@@ -174,7 +176,7 @@ function* stepFor(
   return columnStep(surveyed, ticketTable(surveyed, loads, knowledge), answers, knowledge.layouts);
 }
 
-/** A table below the tickets that has no dates only adds them up. */
+/** A later table without dates is only a summary of the tickets above it. */
 const isSummary = ({ headings, lines }: Table): boolean =>
   !headings.some((heading) => hintIn(heading) === 'date') &&
   !lines.some(({ cells }) => cells.some((cell) => !writtenAmount(cell) && writtenDate(cell, '')));
@@ -210,7 +212,7 @@ export function* rowsIn(
       findings.skip('sum', ...table.lines.map(({ line }) => line));
       continue;
     }
-    // Answers are about the first table, so another one must need none.
+    // The keeper's answers apply to the first table, so any other table must be readable without them.
     const own = yield* stepFor(table, {}, knowledge);
     if (own.isClear) yield* read(table, own, found, findings);
     else findings.fault('headings', table.line, table.headings.join(', '));

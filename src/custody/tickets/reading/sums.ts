@@ -1,17 +1,22 @@
-// Compares a file's sum lines with the lines above them. A sum that disagrees points to lines that are lost or misread.
+// Compares a file's totals with the lines above them. A mismatch suggests that lines were lost or misread.
 import { inBaseUnit, type Quantity, type Unit } from '#kernel';
 import { writtenAmount } from './amounts.ts';
 import { EntryReader } from './entries.ts';
 import { Findings, type Notation, type WrongSum } from './findings.ts';
 import type { Row, SumRow } from './rows.ts';
 
-/** So many sums are checked. Each is held against the lines since every earlier one, which allows for nested subtotals. */
+/**
+ * The most totals to check. Each is compared with the lines since every earlier total, to allow for nested subtotals.
+ */
 const MOST_SUMS = 100;
 
-/** Running totals, by what they cover. Floating point will do: they only decide whether to warn. */
+/** Running totals, keyed by what they cover. Floating point is good enough, since they only decide whether to warn. */
 type Totals = Map<string, number>;
 
-/** Programs differ in what they add up: all lines, those that count, or in minus out; of everything, or of one material or source. */
+/**
+ * Adds a line to every total that a program might print: all lines, valid lines, in minus out, or one material or
+ * source.
+ */
 function addTo(totals: Totals, { state, cell }: Row, { amount, unit }: Quantity): void {
   const signed = writtenAmount(cell('net') || cell('gross'))?.isNegative ? -Number(amount) : Number(amount);
   const ways = {
@@ -38,7 +43,7 @@ export function* wrongSums(
   notation: Notation,
 ): Generator<void, WrongSum[]> {
   if (sums.length === 0) return [];
-  // What cannot be read here is no fault of a load, so these findings are dropped.
+  // Discard this reader's findings, because an unreadable total does not make any load invalid.
   const reader = new EntryReader(rows, notation, new Findings());
   const totals: Totals = new Map();
   const earlier: Totals[] = [];
@@ -46,7 +51,7 @@ export function* wrongSums(
   let next = 0;
   let usualUnit = '';
   for (const sum of sums.slice(0, MOST_SUMS)) {
-    // A sum above all lines covers the whole file.
+    // A total above the first load covers the whole file.
     const upTo = sum.line < (rows[0]?.line ?? 0) ? Infinity : sum.line;
     for (let row = rows[next]; row && row.line < upTo; row = rows[(next += 1)]) {
       const net = reader.netOf(row);

@@ -1,4 +1,4 @@
-// From a file's text to its tables: headings that may take two lines or come again, and subheadings between the loads.
+// Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
 import { CsvError, parse } from 'csv-parse/sync';
 import { MOST_COLUMNS, sheetText } from '#community/sheets';
 import { MOST_LINES, ticketRejections } from '../rejections.ts';
@@ -7,21 +7,21 @@ import { writtenDate } from './dates.ts';
 import type { Findings } from './findings.ts';
 import { headingOf, saysSum, unitOf, WARNING_WORDS } from './vocabulary.ts';
 
-/** Heading of the column that is added to a grouped report. It holds the subheading above each line. */
+/** The heading of an extra column added to grouped reports. It holds the subheading that each line falls under. */
 export const SUBHEADINGS = '(subheadings)';
 
 export interface Line {
   readonly line: number;
-  /** As in the file. */
+  /** The cells as they appear in the file. */
   readonly written: readonly string[];
-  /** One for each heading. */
+  /** Exactly one cell per heading. */
   readonly cells: readonly string[];
 }
 
 export interface Table {
   readonly line: number;
   readonly headings: readonly string[];
-  /** How many columns the file itself has. */
+  /** The number of columns in the file, not counting the added subheadings column. */
   readonly width: number;
   readonly lines: readonly Line[];
 }
@@ -79,14 +79,17 @@ const isHeadingLine = (cells: readonly string[]): boolean => !hasFigures(cells) 
 const isUnitLine = (cells: readonly string[]): boolean =>
   !hasFigures(cells) && cells.some(unitOf) && cells.every((cell) => cell.length <= 5 || unitOf(cell));
 
-/** Adds a second line of headings, such as units, except where that would spoil a known heading. */
+/**
+ * Joins a second heading line, such as units, to the first. Skips a column if that would make a known heading
+ * unrecognisable.
+ */
 const joined = (headings: readonly string[], below: readonly string[]): string[] =>
   headings.map((heading, index) => {
     const both = `${heading} ${below[index] ?? ''}`.trim();
     return headingOf(heading) && !headingOf(both) ? heading : both;
   });
 
-/** "Product: Slate" gives "Slate". Sums and page numbers are no subheadings. */
+/** "Product: Slate" gives "Slate". Totals and page numbers are not subheadings. */
 function subheadingIn(cells: readonly string[]): string | undefined {
   const filled = cells.filter(Boolean);
   const isLoad = filled.length === 2 && filled.some((cell) => writtenDate(cell, '')) && filled.some(writtenAmount);
@@ -96,7 +99,9 @@ function subheadingIn(cells: readonly string[]): string | undefined {
   return isOther ? undefined : text.replace(/^[\p{L} .]+: ?(?=\S)/u, '');
 }
 
-/** A report that is grouped by material or direction says so only between its lines. That becomes a column like any other. */
+/**
+ * Builds a table. If the report is grouped by subheadings, such as material or direction, they become an extra column.
+ */
 function tableOf(
   line: number,
   headings: readonly string[],
@@ -120,7 +125,7 @@ function tableOf(
   return { line, headings: isGrouped ? [...headings, SUBHEADINGS] : headings, width, lines };
 }
 
-/** Nearly always one. Another starts wherever the headings or their units change. */
+/** A file nearly always has one table. A new one starts wherever the headings or their units change. */
 export function* tablesIn(csv: Buffer, findings: Findings): Generator<void, Table[]> {
   const { lines = [], title = [], hasHeadings = true } = linesIn(csv, findings) ?? {};
   const [first] = lines;

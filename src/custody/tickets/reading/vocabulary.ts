@@ -10,10 +10,13 @@ const wordsIn = (text: string): string[] =>
     .replaceAll('ß', 'ss')
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
-/** Names are compared without case, accents and punctuation. The asterisk of a hazardous waste code counts. */
+/**
+ * Normalises a name for comparison, ignoring case, accents and punctuation. Keeps the asterisk of a hazardous waste
+ * code.
+ */
 export const nameKey = (text: string): string => wordsIn(text).join(' ') + (text.includes('*') ? '*' : '');
 
-/** Spreadsheets drop leading zeros and add thousands separators. */
+/** Normalises a ticket number, because spreadsheets drop leading zeros and add thousands separators. */
 export const numberKey = (ticket: string): string =>
   nameKey(ticket.replace(/[.,]00?$|(?<=\d)[.,'’ ](?=\d{3}\b)/g, '')).replace(/^0+(?=\d)/, '');
 
@@ -77,7 +80,7 @@ const MONEY = /[€£$%]/;
 /** A heading's words, without case and accents: `NetWeight` gives `net weight`. */
 export const headingWords = (text: string): string[] => wordsIn(text.replace(/(?<=[a-z])(?=[A-Z])/g, ' '));
 
-/** The unit that a heading names, or ''. A short one such as "t" or "to" counts only after other words, at the end. */
+/** The unit named in a heading, or ''. A short unit such as "t" or "to" counts only as the last of several words. */
 export function unitIn(heading: string): string {
   const words = headingWords(heading);
   const isPlaced = (word: string, at: number): boolean =>
@@ -91,7 +94,7 @@ export function withoutUnit(heading: string): string {
   return ending && unitOf(ending[1] ?? '') ? heading.slice(0, ending.index) : heading;
 }
 
-/** `Netto (kg)`, `weight_kg`, `Menge in t`. */
+/** Recognises a known heading, with an optional unit: `Netto (kg)`, `weight_kg`, `Menge in t`. */
 export function headingOf(text: string): { readonly column: Column; readonly unit: string } | undefined {
   if (MONEY.test(text)) return undefined;
   const column = columnNamed(text);
@@ -104,7 +107,10 @@ export function headingOf(text: string): { readonly column: Column; readonly uni
     : undefined;
 }
 
-/** What a heading that is not on the list may mean, by parts of its words. The first match counts. It only ever leads to a question. */
+/**
+ * Patterns that suggest what an unknown heading means. The first match wins, and the keeper is always asked to confirm
+ * it.
+ */
 const HINTS = {
   other:
     /price|preis|preco|prix|cost|\b(vat|mwst|ust|iva|tva|tax|fee|charge|rate|value|valor|eur|gbp|usd|chf)\b|wert\b|betrag|montant|pay|zahlung|\bpaid$|printed|manual|gedruckt|invoice|rechnung|driver|fahrer|motorista|operator|bediener|\buser|phone|address|adresse|morada|(vehicle|truck|customer|container|account|weight|tare) type|plate|\breg\b|kennzeichen/,
@@ -130,14 +136,14 @@ export type Hint = keyof typeof HINTS;
 export function hintIn(heading: string): Hint | undefined {
   const words = headingWords(heading).join(' ');
   if (MONEY.test(heading)) return 'other';
-  // "Void date" and "Cancelled by user" are filled only where a ticket does not count.
+  // Columns such as "Void date" and "Cancelled by user" are filled in only for cancelled tickets.
   if (/\b(void|an+ul)|cancel|storn|delet|losch/.test(words)) return 'filter';
-  // A producer is no product.
+  // Without this, "producer" would match the pattern for "product".
   if (/produ(cer|tor|cteur)/.test(words)) return 'source';
   return (Object.keys(HINTS) as Hint[]).find((hint) => HINTS[hint].test(words));
 }
 
-/** Cells that suggest that a line is no intake. A "sale" may be one: landfills sell disposal. */
+/** Words suggesting that a line is not an intake. They only warn: a landfill's "sale" of disposal is an intake. */
 export const WARNING_WORDS = warningWords({
   anywhere: `void cancel deleted storn ungültig ungultig gelöscht an+ul estorno outbound outgoing outward d[ei]spatch rejected
     reversal reversed duplicate fehlwiegung uitgaand warenausgang auslieferung verkauf`,

@@ -37,7 +37,7 @@ const openingForm = commandForm(OpenCallForHelp, {
     const { subject = '' } = visit.params;
     const occasion = OCCASIONS.find((one) => one === visit.params['occasion']);
     const cause = (occasion && (await causeShown(visit, { occasion, subject }))) ?? notFound('subject', subject);
-    // Somebody else may have been quicker.
+    // Show any running calls, in case somebody else has just opened one.
     const calls = (await callsFor(visit, subject)).filter(({ state }) => state !== 'ended');
     const running = h(
       'section',
@@ -65,7 +65,7 @@ const changingForm = commandForm(ChangeCallForHelp, {
     ...defined({ message: message ?? undefined }),
     where,
     until,
-    // Without the tallies: a new pledge is no change to the call.
+    // Leave out the tallies, so that a new pledge does not count as a change to the call.
     needs: needs.map(({ need, kind, what, amount, unit }) => ({ need, kind, what, amount, ...defined({ unit }) })),
   }),
   sample: ({ needs }, visit) => sampleOf(visit, needs),

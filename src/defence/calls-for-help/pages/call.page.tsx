@@ -1,4 +1,4 @@
-// A call for help: as its link shows it to anybody, and as members see it, with its pledges.
+// The two pages of a call for help: the public one behind its link, and the members' one with its pledges.
 import type { ComponentChildren } from 'preact';
 import type { Board, CallSeen, PledgeRow } from '../index.ts';
 import { isOrganiser } from '../../gatherings/index.ts';
@@ -69,7 +69,7 @@ function Layout({ above, below, form, ...props }: BoardProps & Parts) {
   );
 }
 
-/** Members see the same here as outsiders do, apart from the way to their own page. */
+/** Members see the same page as outsiders, plus a link to the members' page. */
 export function LinkPage(props: BoardProps) {
   const { visit, link } = props;
   const members = visit.viewer.member && (
@@ -103,7 +103,7 @@ function PledgeActs({ visit, board, pledge }: Pick<CallProps, 'visit' | 'board'>
   );
 }
 
-/** Those that are awaited come first. */
+/** Pledges that have not yet arrived are listed first. */
 function Pledges({ visit, board, pledges, organises }: CallProps & { readonly organises: boolean }) {
   const { pledges: words, pledgeStates } = visit.words.callsForHelp;
   const isHere = ({ state }: PledgeRow): number => Number(state === 'here');

@@ -57,7 +57,7 @@ export class CallLinkPages {
       if (!pledge && receipt === asked) throw callRejections.NoSuchPledge();
       return pledge ? [{ pledge, path: `${link}/pledges/${receipt}` }] : [];
     });
-    // A gathering's start is public. Nothing else about the occasion is shown.
+    // Show only the gathering's start time, which is public. Everything else about the occasion stays hidden.
     const from = seen.occasion === 'gathering' ? (await causeShown(visit, seen))?.from : undefined;
     const main = LinkPage({ visit, board: boardOf(seen), link, own, from });
     return this.pages.show(visit, { title: seen.title, scripts: ['share'], main });
@@ -74,7 +74,8 @@ export class CallLinkPages {
     this.hourly.take('pledge', request, PLEDGES_AN_HOUR);
     const command = await pledgeSent(visit, request, linkOf(visit));
     const receipts = receiptsIn(visit);
-    // Not to the pledge's own page: people pass on the address they are at, and that one can withdraw the pledge.
+    // Do not redirect to the pledge's own page: people share the URL they are on, and that one lets anybody withdraw
+    // the pledge.
     const { location } = await this.forms.carryOut(command, acting, ({ id }) => {
       receipts.push(receiptOf(this.secrets, id as string));
       return linkPath(this.secrets, command.call);

@@ -1,4 +1,4 @@
-// All calls for help, and what a new one can be made for.
+// The list of calls for help, and the occasions for which a new one can be opened.
 import type { CallSeen } from '../index.ts';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';

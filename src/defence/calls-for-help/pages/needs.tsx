@@ -1,4 +1,4 @@
-// The needs of a call: a bar for each, with what is here, on its way and missing.
+// Shows a call's needs, each with a bar for how much has arrived, is on its way and is missing.
 import type { Board, Tally } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 import { amountOf } from './wording.ts';

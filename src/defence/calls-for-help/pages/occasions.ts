@@ -1,4 +1,4 @@
-// What help can be called for, as pages name it: incidents, gatherings and voted rallies.
+// Titles and links for the occasions of a call for help: incidents, gatherings and voted rallies.
 import type { Occasion } from '../index.ts';
 import { gatheringById, gatheringsAhead, gatheringsView, isAhead, isOrganiser } from '../../gatherings/index.ts';
 import { mandatesView } from '#governance';
@@ -15,10 +15,10 @@ export interface Cause {
 export interface CauseShown extends Cause {
   readonly title: string;
   readonly href: string;
-  /** What a new call starts with. */
+  /** The default place and deadline for a new call. */
   readonly where: string;
   readonly until: Instant;
-  /** When helpers are first wanted, if that is not at once. */
+  /** When helpers are first needed. Omitted if they are needed now. */
   readonly from?: Instant;
 }
 
@@ -40,7 +40,7 @@ export async function causeShown(visit: Visit, { occasion, subject }: Cause): Pr
   return row && { ...cause, href: '/rallies', title: row.title, where: row.place, until: row.until };
 }
 
-/** Everything that the reader could call for help with now. */
+/** Every occasion for which the reader could open a call now. */
 export async function causesAtHand(visit: Visit): Promise<CauseShown[]> {
   const { viewer, now } = visit;
   const incidents = incidentsWhere(await visit.read(incidentsView), viewer, { state: 'open' }).rows;

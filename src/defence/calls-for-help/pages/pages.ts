@@ -1,4 +1,4 @@
-// Calls for help, and pledges.
+// The pages for calls for help and pledges.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { callForms } from './call.forms.ts';
 import { CallPages } from './calls.controller.ts';

@@ -1,4 +1,4 @@
-// The form with which somebody pledges, and the pledges that are theirs.
+// The pledge form, and the list of the reader's own pledges.
 import { PledgeHelp } from '../commands/index.ts';
 import type { Board, Link, PledgeRow } from '../index.ts';
 import { checked, typedIn } from '#http';
@@ -18,10 +18,10 @@ export function pledgeSent(visit: Visit, request: Parameters<typeof typedIn>[0],
 }
 
 const QUARTER = 900_000;
-/** The times that are offered, in quarters of an hour after the first. */
+/** The offered times, as quarter hours after the earliest one. */
 const STEPS = [0, 1, 2, 3, 5, 7, 11, 15, 23, 31, 47, 63, 79];
 
-/** Round times, from at least ten minutes ahead to the end of the call. */
+/** The arrival times to offer: on the quarter hour, from at least ten minutes ahead until the call ends. */
 function timesUntil({ now }: Visit, until: Instant): Instant[] {
   const first = Math.ceil(msOf(after(now, { minutes: 10 })) / QUARTER);
   return [...STEPS.map((step) => instantOf((first + step) * QUARTER)).filter((at) => at < until), until];
@@ -31,13 +31,13 @@ interface Props {
   readonly visit: Visit;
   readonly board: Board;
   readonly action: string;
-  /** When helpers are first wanted, if that is not at once. */
+  /** When helpers are first needed. Undefined if they are needed now. */
   readonly from: Instant | undefined;
   /** Organisers can enter a pledge for somebody who turns up or phones. */
   readonly forOthers?: boolean;
 }
 
-/** A list of times when help is needed within the day, and otherwise a calendar. */
+/** Shows a list of times if help is needed within a day, and otherwise a date picker. */
 function When({ visit, board: { until }, from }: Props) {
   const { say, now } = visit;
   const field = { visit, name: 'dueAt', label: visit.words.callsForHelp.pledge.dueAt };
@@ -101,7 +101,7 @@ export function PledgeForm(props: Props) {
 
 export interface OwnPledge {
   readonly pledge: PledgeRow;
-  /** The address of its own page. */
+  /** The path of the pledge's own page. */
   readonly path: string;
 }
 

@@ -1,4 +1,4 @@
-// Calls for help on the page of what they are for, and the way to open one. Only members see them.
+// The members-only section on an incident's or gathering's page that lists its calls for help and links to opening one.
 import type { VNode } from 'preact';
 import { callsView, callsWhere, type CallSeen } from '../index.ts';
 import { maySee } from '#kernel';
@@ -57,7 +57,7 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
   );
 }
 
-/** For the public list of voted rallies. */
+/** The button that opens a call for a rally. Only members see it on the public list of rallies. */
 export const CallForRally = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
   visit.viewer.member && !visit.isPast ? (
     <p class="acts">

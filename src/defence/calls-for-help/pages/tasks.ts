@@ -1,4 +1,4 @@
-// Calls for help on Today: those that still lack something, until the reader has pledged.
+// Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged.
 import { callsView, pledgesTo, runningCalls, type CallSeen } from '../index.ts';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { causeShown } from './occasions.ts';
 import { isOwn } from './pledge.form.tsx';
 
-/** How long before a gathering its call appears here. Until then it is on the gathering's page. */
+/** How long before a gathering its call appears on Today. Until then it is only on the gathering's page. */
 const AHEAD = { days: 7 };
 
 export async function callTasks(visit: Visit): Promise<Task[]> {

@@ -1,22 +1,22 @@
-// Needs and pledges in words.
+// Formats needs and pledges as text.
 import type { Board, Need, Pledge } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** `200 kg`, or `3`. */
+/** For example `200 kg`, or `3` if the need has no unit. */
 export const amountOf = ({ say }: Visit, { unit }: Need, amount: number): string =>
   unit === undefined ? say.number(amount) : `${say.number(amount)} ${unit}`;
 
-/** `Ice: 200 kg`. */
+/** For example `Ice: 200 kg`. */
 export const needNamed = (visit: Visit, need: Need, amount: number): string =>
   `${need.what}: ${amountOf(visit, need, amount)}`;
 
-/** Empty for a pledge that was withdrawn from a need that has been dropped since. */
+/** Returns an empty string if the pledge's need has since been dropped, which can happen after a withdrawal. */
 export function pledgeNamed(visit: Visit, { needs }: Board, pledge: Pledge): string {
   const need = needs.find((one) => one.need === pledge.need);
   return need ? needNamed(visit, need, pledge.amount) : '';
 }
 
-/** What is missing, or why nothing is. */
+/** Lists what is still missing, or says that the call has enough or has ended. */
 export function standingOf(visit: Visit, { state, needs }: Board): string {
   const words = visit.words.callsForHelp;
   if (state !== 'open') return words.states[state];

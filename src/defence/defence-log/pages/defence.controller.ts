@@ -1,4 +1,5 @@
-// Pages of defence: what was refused and by which rule, and sabotage with who corroborates it. They show what their API reads do, to the same people.
+// Defence pages: refused requests with the rules behind them, and sabotage reports with their witnesses. Visibility is
+// the same as in the API.
 import { Controller } from '@nestjs/common';
 import { heapsView, thefts, type TheftRow } from '#custody/heaps';
 import { materialCustody, openTo } from '#custody';
@@ -67,7 +68,7 @@ export class DefencePages {
   @Page('defence')
   async overview(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, words } = visit;
-    // Members see all, parties their own, and nobody else anything.
+    // Members see everything, and representatives see their own parties' records. Everybody else is refused.
     if (viewer.parties.length === 0) membersOnly(viewer);
     const [defence, governance, custody, siphoning] = await Promise.all([
       visit.read(defenceLog),
@@ -77,7 +78,7 @@ export class DefencePages {
     ]);
     const [party, after] = [visit.query['party'] || undefined, visit.query['cursor'] || undefined];
     const isList = party !== undefined || after !== undefined;
-    // Who acts for one party sees that party's alone: without the others in between, pages are full.
+    // If the viewer acts for just one party, filter by it, so that hidden rows do not leave pages half empty.
     const [own, ...others] = maySee(viewer, ['community']) ? [] : viewer.parties;
     const page = refusedRequests(defence, viewer, {
       party: party ?? (others.length === 0 ? own : undefined),
@@ -223,7 +224,7 @@ export class DefencePages {
     }));
   }
 
-  /** How often somebody was refused this week, and what waits for witnesses. */
+  /** The headline: current incidents, this week's refusals, and the reports that are waiting for witnesses. */
   private async headline(
     visit: Visit,
     defence: DefenceTables,

@@ -1,4 +1,4 @@
-// The list of denied offers, for members.
+// The page that lists denied offers, for members only.
 import { Controller } from '@nestjs/common';
 import { eachShown } from '#community';
 import { materialCustody, type DecidingBarrier, type DecidingClause } from '#custody';

@@ -1,4 +1,4 @@
-// Offers and sales by the community's own people that a protocol or a barrier stopped.
+// Lists the offers and sales that a protocol or a barrier stopped.
 import type { DeniedOfferRow } from '../index.ts';
 import type { Page } from '#runtime';
 import { openingPath } from '#history/cases/pages/subject.ts';

@@ -18,7 +18,7 @@ export interface ReportRow {
   readonly reportedAt: string;
   readonly isConfirmed: boolean;
   readonly missing: number;
-  /** The reader could corroborate it. */
+  /** Whether the viewer can corroborate this report. */
   readonly isMine: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface OverviewSeen {
 interface RefusedProps {
   readonly visit: Visit;
   readonly refused: Page<RefusedShown>;
-  /** PartyId that the list is narrowed to. */
+  /** The id of the party that the list is filtered by. */
   readonly party?: string | undefined;
 }
 
@@ -125,7 +125,7 @@ function Refused({ visit, refused, party }: RefusedProps) {
   );
 }
 
-/** The list of refused requests by itself: one party's, or a later page. */
+/** A page with only the refused requests, used for one party's list and for later pages. */
 export function RefusedPage(props: RefusedProps) {
   const { visit, party, refused } = props;
   const { defence, frame, siphoning } = visit.words;
@@ -149,7 +149,7 @@ export function RefusedPage(props: RefusedProps) {
   );
 }
 
-/** The other pages of defence, as far as the reader may open them. */
+/** Links to the other defence pages that the viewer may open. */
 function Ways({ visit }: { readonly visit: Visit }) {
   const { alerts, callsForHelp, gatherings, guardians, network } = visit.words;
   const isInside = seesEverybody(visit.viewer);

@@ -1,4 +1,4 @@
-// Pages of defence: refusals on record, sabotage.
+// Registers the defence pages and the tasks for corroborating sabotage.
 import { tasksFrom, type FeaturePages } from '#web/feature-pages.ts';
 import { DefencePages } from './defence.controller.ts';
 import { DeniedOfferPages } from './denied.controller.ts';

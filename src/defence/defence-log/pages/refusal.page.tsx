@@ -12,14 +12,14 @@ import type { RuleShown } from './refusal.ts';
 
 export interface RefusalSeen {
   readonly row: RefusedRequest;
-  /** The material within a sentence, and with its amount. */
+  /** The material's name, as used within a sentence. `what` adds the amount. */
   readonly stuff: string;
   readonly what: string;
   readonly rules: readonly RuleShown[];
   readonly cases: VNode | undefined;
-  /** Whether the reader acts for who asked. */
+  /** Whether the viewer acts for the party that made the request. */
   readonly isMine: boolean;
-  /** Codes of materials that nothing keeps from the party now, with their names. */
+  /** The codes and names of the materials that the party could request instead. */
   readonly instead: readonly { readonly code: string; readonly name: string }[];
 }
 
@@ -50,7 +50,7 @@ function Rule({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown
   );
 }
 
-/** What the party can have, and what it can do about the rule. */
+/** Shows what the party could request instead, and how it can challenge the rule. */
 function Instead({ visit, instead }: { readonly visit: Visit; readonly instead: RefusalSeen['instead'] }) {
   const {
     words: { defence },

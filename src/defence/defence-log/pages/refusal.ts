@@ -1,4 +1,4 @@
-// A refused request as a page tells it: what was asked, which rules kept it here, and how the votes on them went.
+// Prepares a refused request for its page: the rules that blocked it, and the votes that adopted them.
 import type { Clause } from '#community';
 import { explained } from '../refusal.ts';
 import type { RefusalOnRecord } from '../index.ts';
@@ -11,15 +11,15 @@ import type { Visit } from '#web/visit.ts';
 export interface RuleShown {
   readonly title: string;
   readonly to: string;
-  /** Why, as its proposers wrote it. */
+  /** The proposers' reasons for the rule. */
   readonly prose: string;
-  /** What it says, clause by clause: those that refused. */
+  /** The wording of each clause that refused the request. */
   readonly says: readonly string[];
-  /** The vote by which it was in force; absent for a guardian's order. */
+  /** The vote that adopted the rule. Left out for a guardian's order. */
   readonly vote?: {
     readonly to: string;
     readonly decidedAt: Instant;
-    /** Days until the request came. */ readonly days: number;
+    /** The number of days between the vote and the request. */ readonly days: number;
     readonly bar: RollShown | undefined;
   };
 }
@@ -53,7 +53,7 @@ function voteOf(
   };
 }
 
-/** `before`: governance as of the entry before the refusal, when the texts said what they said then. */
+/** `before` holds the governance tables just before the refusal, so that the rules are shown as they were then. */
 export function rulesOf(
   visit: Visit,
   refusal: RefusalOnRecord,

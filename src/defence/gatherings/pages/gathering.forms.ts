@@ -1,4 +1,4 @@
-// The forms with which a gathering is planned, changed and cancelled.
+// The forms for planning, changing and cancelling a gathering.
 import { materialCustody } from '#custody';
 import { CancelGathering, ChangeGathering, PlanGathering, PlannedItem } from '../commands/index.ts';
 import { gatheringById, gatheringsView, type GatheringSeen } from '../index.ts';

@@ -1,4 +1,4 @@
-// A gathering: announcements first, then what is on now and next.
+// The page of a gathering: announcements first, then what is on now and next.
 import type { ComponentChildren } from 'preact';
 import { isAhead, type GatheringSeen, type TimedItem } from '../index.ts';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
@@ -10,7 +10,7 @@ import { spanOf } from './list.page.tsx';
 interface Props {
   readonly visit: Visit;
   readonly gathering: GatheringSeen;
-  /** Whether the reader can act on it now. */
+  /** Whether the reader is an organiser and can still make changes. */
   readonly organises: boolean;
   readonly help: ComponentChildren;
   readonly material: ComponentChildren;
@@ -62,7 +62,7 @@ function Items({ visit, items, isOn }: { visit: Visit; items: readonly TimedItem
   ));
 }
 
-/** While the gathering is on, what is over is folded away. */
+/** While the gathering is on, finished items are collapsed. */
 function Programme({ visit, gathering: { programme, state } }: Props) {
   const words = visit.words.gatherings;
   const isOn = state === 'on';

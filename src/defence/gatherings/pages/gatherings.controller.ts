@@ -1,4 +1,4 @@
-// Pages of gatherings. They are public, apart from the calls for help and the material.
+// The pages for gatherings. They are public, except for the calls for help and the material report.
 import { Controller } from '@nestjs/common';
 import { materialCustody } from '#custody';
 import { PostAnnouncement, TakeDownAnnouncement } from '../commands/index.ts';

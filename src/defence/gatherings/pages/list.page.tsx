@@ -1,4 +1,4 @@
-// The list of gatherings, and those that Today shows.
+// The list of gatherings, and the gatherings section of the Today page.
 import type { VNode } from 'preact';
 import { gatheringsAhead, gatheringsView, type GatheringSeen } from '../index.ts';
 import type { Page } from '#runtime';
@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 
 const MOST_ON_TODAY = 3;
 
-/** `Saturday 20 January, 10:00 – 16:00`. */
+/** For example `Saturday 20 January, 10:00 – 16:00`. */
 export function spanOf({ say }: Visit, { startsAt, endsAt }: GatheringSeen): string {
   const isOneDay = say.daysFromNow(startsAt) === say.end.daysFromNow(endsAt);
   return `${say.moment(startsAt)} – ${isOneDay ? say.end.time(endsAt) : say.end.moment(endsAt)}`;

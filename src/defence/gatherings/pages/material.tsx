@@ -1,4 +1,4 @@
-// What came in, went out and was refused at a gathering. For members.
+// Shows members the material that came in, went out or was refused at a gathering.
 import type { CustodyTables } from '#custody';
 import type { MaterialReport, MaterialTotal } from '../index.ts';
 import { exactAmount } from '#web/kit/amount.tsx';

@@ -1,4 +1,4 @@
-// Gatherings and their programmes.
+// The pages for gatherings and their programmes.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { gatheringForms } from './gathering.forms.ts';
 import { GatheringPages } from './gatherings.controller.ts';

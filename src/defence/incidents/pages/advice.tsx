@@ -1,8 +1,8 @@
-// What to do first and whom to call, with or without a plan.
+// Tells somebody who raised an alarm what to do first and whom to call, using the site's plan if there is one.
 import type { IncidentKind, PlanRow } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** Mobile phones put it through to the emergency services in most countries. */
+/** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
 export const USUAL_NUMBER = '112';
 
 /** The zero in `+49 (0)30` is not dialled. */

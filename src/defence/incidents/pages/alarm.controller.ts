@@ -1,4 +1,4 @@
-// The page that raises the alarm, with a label or without one.
+// The page for raising the alarm, reached from a site's QR label or directly.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { RaiseAlarm } from '../commands/index.ts';
@@ -27,7 +27,7 @@ export class AlarmPages {
     if (visit.isPast) return new SeeOther(visit.to('/incidents'));
     const [sites, id] = [await readSites(visit), visit.params['site']];
     const site = id === undefined ? undefined : sites.one(id);
-    // A label that names nothing must still lead to the buttons.
+    // A label for an unknown site must still lead to the alarm buttons.
     if (id !== undefined && !site && visit.viewer.member) return new SeeOther('/alarm');
     const number = emergencyNumber(await visit.read(incidentsView));
     return this.pages.show(visit, {
@@ -46,7 +46,7 @@ export class AlarmPages {
     return this.raiseThere(command, acting);
   }
 
-  /** Going back and tapping another button raises another alarm, without a question. */
+  /** If somebody goes back and taps another button, that raises a second alarm without asking for confirmation. */
   @Form(':site', 'labelled')
   @ForLinkedPersons()
   raiseThere(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting): Promise<SeeOther> {

@@ -1,4 +1,4 @@
-// What a label opens: five buttons. The parts that are hidden at first belong to browser/alarm.island.ts.
+// The page that an alarm label opens, with five buttons. The alarm island reveals the parts that start hidden.
 import { ALARM_KINDS, type AlarmKind } from '../index.ts';
 import { Mend, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -7,9 +7,9 @@ import type { SiteShown } from './sites.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** The one on the label. */
+  /** The site on the scanned label, if any. */
   readonly site: SiteShown | undefined;
-  /** Without a label: those to choose from. */
+  /** The sites to choose from when no label was scanned. */
   readonly others: readonly SiteShown[];
   readonly number: string | null;
 }

@@ -1,4 +1,4 @@
-// Forms for closing an incident and for preparing for an alarm.
+// Forms for closing an incident, and for editing alarm plans and the emergency number.
 import { membersOnly } from '#governance';
 import { notFound } from '#http';
 import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../commands/index.ts';

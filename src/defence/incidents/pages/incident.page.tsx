@@ -1,4 +1,4 @@
-// One incident: what to do first, who does what, what is known, and how it ended.
+// The page of one incident: what to do first, who is doing what, what is known, and how it ended.
 import type { ComponentChildren } from 'preact';
 import type { EvidenceRow } from '../../defence-log/index.ts';
 import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
@@ -21,7 +21,7 @@ interface Props {
   readonly fileOf: (hash: string) => EvidenceRow | undefined;
   readonly mayClose: boolean;
   readonly mayDismiss: boolean;
-  /** What other features add: whom the alert reached, and sections for the wide and the narrow column. */
+  /** Slots filled by other features: who was reached by the alert, and sections for the wide and narrow columns. */
   readonly reached: ComponentChildren;
   readonly wide: ComponentChildren;
   readonly narrow: ComponentChildren;

@@ -1,4 +1,4 @@
-// Pages of incidents, and of the labels and plans that prepare for them.
+// The pages for incidents, alarm labels and alarm plans.
 import { Controller } from '@nestjs/common';
 import { alertsView } from '#personal/alerts';
 import { defenceLog } from '../../defence-log/index.ts';

@@ -1,4 +1,4 @@
-// The ways to the alarm and to incidents from other pages.
+// Links to the alarm and to incidents, for use on other pages.
 import type { ComponentChildren } from 'preact';
 import { assetPath } from '#http';
 import { incidentsView, incidentsWhere, seesIncidents } from '../index.ts';
@@ -9,7 +9,7 @@ import { incidentTitle } from './subject.ts';
 
 const MOST_SHOWN = 5;
 
-/** One open incident for a headline: an injury before anything else. */
+/** Picks one open incident for a headline, preferring one with an injury. */
 export async function incidentHeadline(visit: Visit): Promise<readonly Sentence[]> {
   if (!seesIncidents(visit.viewer)) return [];
   const { rows } = incidentsWhere(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
@@ -35,7 +35,7 @@ export async function incidentsOnDefence(visit: Visit): Promise<ComponentChildre
   );
 }
 
-/** For the page of a place or a facility. */
+/** The alarm links on the page of a place or a facility. */
 export function AlarmLinks({ visit, site }: { readonly visit: Visit; readonly site: string }) {
   const { raiseHere, plans } = visit.words.incidents;
   if (!visit.viewer.member) return null;
@@ -47,7 +47,7 @@ export function AlarmLinks({ visit, site }: { readonly visit: Visit; readonly si
   );
 }
 
-/** For the page of a sabotage report. Reports from before there were incidents have none. */
+/** Links a sabotage report's page to its incident. Reports made before incidents were introduced have none. */
 export async function incidentOfReport(visit: Visit, sabotage: string): Promise<ComponentChildren> {
   const [alarm] = seesIncidents(visit.viewer) ? (await visit.read(incidentsView)).alarm.scan({ sabotage }) : [];
   return (

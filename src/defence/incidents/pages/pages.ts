@@ -1,4 +1,4 @@
-// Alarms and incidents.
+// The pages and Today tasks for alarms and incidents.
 import { incidentsView, incidentsWhere } from '../index.ts';
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AlarmPages } from './alarm.controller.ts';

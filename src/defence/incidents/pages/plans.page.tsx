@@ -1,4 +1,4 @@
-// The labels to print, each with the plan behind it.
+// The printable alarm labels, each shown with its site's alarm plan.
 import { PREPARERS } from '../index.ts';
 import { Qr } from '#web/kit/qr.tsx';
 import { Reach } from '#community/people/pages/link.tsx';
@@ -9,7 +9,7 @@ import type { SiteShown } from './sites.ts';
 interface Props {
   readonly visit: Visit;
   readonly sites: readonly SiteShown[];
-  /** Only one site was asked for. */
+  /** Whether the page was requested for a single site. */
   readonly isOne: boolean;
   readonly number: string | null;
 }

@@ -1,4 +1,4 @@
-// The places and facilities that have a label, each with the plan that applies there.
+// The places and facilities that have an alarm label, each with its alarm plan.
 import { isActiveParty } from '#community';
 import { materialCustody } from '#custody';
 import { facilityById, production } from '#custody/runs';
@@ -15,9 +15,9 @@ import { byName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface SiteShown {
-  /** Of the facility, or else of the place. */
+  /** The facility's id, or the place's if there is no facility. */
   readonly key: string;
-  /** Every id that a label for it may carry. */
+  /** Every id that one of the site's labels may carry. */
   readonly ids: readonly string[];
   readonly name: string;
   readonly href: string;
@@ -25,9 +25,9 @@ export interface SiteShown {
 }
 
 export interface Sites {
-  /** undefined for an unknown id, and for readers who are not members. */
+  /** Returns undefined if the id is unknown or the reader is not a member. */
   one(id: string): SiteShown | undefined;
-  /** In the order of their names. */
+  /** Sorted by name. */
   all(): SiteShown[];
 }
 

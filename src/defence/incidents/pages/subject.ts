@@ -1,10 +1,10 @@
-// An incident as the subject of a page or a form.
+// Loads an incident and builds its title, for pages and forms.
 import { notFound } from '#http';
 import { incidentById, incidentsView, type IncidentRow } from '../index.ts';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** What all its alarms say is wrong. An injury comes first, whenever it was reported. */
+/** Lists the kinds of all the incident's alarms. An injury always comes first, even if it was reported later. */
 export const whatIsWrong = ({ words: { incidents } }: Visit, { kinds }: IncidentRow): string =>
   kinds
     .toSorted((a, b) => Number(b === 'hurt') - Number(a === 'hurt'))
@@ -14,7 +14,7 @@ export const whatIsWrong = ({ words: { incidents } }: Visit, { kinds }: Incident
 export const incidentTitle = (visit: Visit, row: IncidentRow): string =>
   row.location === null ? whatIsWrong(visit, row) : `${row.location}: ${whatIsWrong(visit, row)}`;
 
-/** The incident that the path names as `:incident`. */
+/** Loads the incident named by the path's `:incident` parameter. */
 export async function theIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {
   const id = visit.params['incident'] ?? '';
   const row = incidentById(await visit.read(incidentsView), visit.viewer, id) ?? notFound('incident', id);

@@ -1,4 +1,4 @@
-// The check at a gate: one large word, the reason, and the form for the next label.
+// The gate check page: the answer in one large word, the reason, and the form for the next label.
 import { ANY_OUTSIDER, type LotLeaving } from '#custody/leaving';
 import { anyLot, type CustodyTables } from '#custody';
 import type { GovernanceTables, mandatesView } from '#governance';
@@ -54,7 +54,7 @@ function Lot({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
   );
 }
 
-/** A form that only reads stays at the moment that is being read. */
+/** When viewing the past, this hidden field keeps a GET form at the same log position. */
 const Moment = ({ visit }: Pick<Props, 'visit'>) =>
   visit.isPast ? <input type="hidden" name="asOf" value={visit.position} /> : null;
 
@@ -85,7 +85,7 @@ function Answer(props: Props) {
   const { visit, checked } = props;
   const { check } = visit.words.network;
   const { answer, container, containerName, lots } = checked;
-  // Of a container that is stopped, only the lots that stop it.
+  // If a container may not leave, list only the lots that hold it back.
   const stopping = answer === 'no' ? ['refused'] : ['depends', 'not-for-sale'];
   const deciding = lots.filter(({ ground }) => answer === 'yes' || stopping.includes(ground));
   return (

@@ -1,4 +1,4 @@
-// The gates beside the map: which there are, marking one, and the way to the check.
+// The gates section beside the map: the list of gates, the form for marking one, and a link to the gate check.
 import { PostForm, Select } from '#web/kit/form.tsx';
 import type { NetworkSeen } from './seen.ts';
 

@@ -1,4 +1,5 @@
-// Where each place goes on the map. d3-force seeds its own random numbers, so the same network gives the same picture.
+// Lays out the places on the map. d3-force uses seeded random numbers, so the same network always gives the same
+// picture.
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import type { NetworkPlace } from '../index.ts';
 
@@ -12,7 +13,7 @@ export interface Frame {
   readonly size: Point;
   /** Half the width and height of the wall around the places. */
   readonly wall: Point;
-  /** The room that a place needs with its name. */
+  /** The space that a place and its name need. */
   readonly room: Point;
   /** The direction of the first gate, in radians. */
   readonly firstGate: number;
@@ -20,9 +21,9 @@ export interface Frame {
 
 export interface Placed extends Point {
   readonly place: NetworkPlace;
-  /** Where its name goes. A gate sits on the wall, and its name inside. */
+  /** Where the place's name is drawn. A gate sits on the wall, with its name on the inside. */
   readonly label: Point;
-  /** For a gate: the way out, in radians. */
+  /** For a gate: the outward direction, in radians. */
   readonly outwards?: number;
 }
 
@@ -32,7 +33,7 @@ export interface Link {
   readonly loads: number;
 }
 
-/** One picture for desks and one for phones, where the wide one's names would be too small to read. */
+/** A wide frame for desktops and a tall one for phones, where the names in the wide one would be too small to read. */
 export function framesFor(places: number): readonly Frame[] {
   const [wide, tall] = [Math.max(400, 340 + 14 * places), Math.max(380, 190 + 36 * places)];
   return [
@@ -53,12 +54,15 @@ export function framesFor(places: number): readonly Frame[] {
   ];
 }
 
-/** How far the wall is from the middle, as a share of its half axes: a rounded square, slightly uneven. */
+/**
+ * The wall's distance from the centre at an angle, relative to its half axes. The shape is a slightly uneven rounded
+ * square.
+ */
 const reach = (angle: number): number =>
   (Math.abs(Math.cos(angle)) ** 3 + Math.abs(Math.sin(angle)) ** 3) ** (-1 / 3) *
   (0.97 + 0.02 * Math.sin(3 * angle + 1) + 0.01 * Math.sin(5 * angle));
 
-/** The middle of the map is at 0, 0. */
+/** The point on the wall at an angle. The centre of the map is (0, 0). */
 export const onWall = (wall: Point, angle: number): Point => ({
   x: wall.x * reach(angle) * Math.cos(angle),
   y: wall.y * reach(angle) * Math.sin(angle),
@@ -80,7 +84,10 @@ function keepInside(bodies: readonly Body[], wall: Point): void {
   }
 }
 
-/** Busy routes pull harder, but only by each doubling of their loads: one more load rarely moves anything. */
+/**
+ * Runs the force simulation. A route's pull grows only when its loads double, so one more load rarely changes the
+ * layout.
+ */
 function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, room: number): void {
   const drawn = new Set(places.map(({ key }) => key));
   const links = places.flatMap(({ key, routes }, index) =>
@@ -89,7 +96,7 @@ function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, ro
       .map(({ other, loads }) => ({ source: key, target: other, pull: 0.012 * (1 + Math.floor(Math.log2(loads))) }))
       .toSorted((a, b) => a.target.localeCompare(b.target)),
   );
-  // Places without threads drift to the wall, and leave the spare room to the others.
+  // Places without routes drift to the wall, leaving more room for the others.
   const joined = new Set(links.flatMap(({ source, target }) => [source, target]));
   const radius = Math.max(room / 2, 0.9 * Math.sqrt((wall.x * wall.y) / Math.max(joined.size, 4)));
   const inwards = ({ id }: Body): number => (joined.has(id) ? 0.02 : -0.15);
@@ -113,7 +120,7 @@ function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, ro
     .force('x', forceX<Body>().strength(inwards))
     .force('y', forceY<Body>().strength(inwards));
   run(80);
-  // At last only the names count: none may cover another.
+  // Finish with only the collision force, so that no names overlap.
   for (const name of ['routes', 'apart', 'x', 'y']) simulation.force(name, null);
   simulation.force('room', forceCollide(room * 0.57));
   run(60);
@@ -122,7 +129,7 @@ function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, ro
 export function layOut(places: readonly NetworkPlace[], { wall, room, firstGate }: Frame): Placed[] {
   const gates = places.filter(({ gate }) => gate);
   const angles = new Map(gates.map(({ key }, i) => [key, firstGate + (2 * Math.PI * i) / gates.length]));
-  // Names are wider than high. The forces work on a map that is squeezed until each place needs a circle.
+  // Names are wider than they are tall, so simulate on a horizontally squeezed map where each place fits in a circle.
   const squeeze = room.y / room.x;
   const inner = { x: (wall.x - room.x * 0.55) * squeeze, y: wall.y - room.y * 0.6 };
   const bodies = places.map(({ key }): Body => {

@@ -1,4 +1,4 @@
-// The map: places inside a wall, joined by a thread for each load. Every place is a link that chooses it.
+// Draws the map: places inside a wall, joined by a thread for each load. Clicking a place selects it.
 import { framesFor, layOut, linksOf, type Frame, type Placed } from './layout.ts';
 import { coverOf, isChosen, toggling, type NetworkSeen } from './seen.ts';
 import { threadsOf, tuftAt, wallOf, waysTo } from './threads.ts';
@@ -7,7 +7,7 @@ const MOST_THREADS = 300;
 const LETTERS = 15;
 const LINE = 16;
 
-/** At most two lines. The place's link and the list have its whole name. */
+/** Wraps a name onto at most two lines, truncating if needed. The link's label and the list have the full name. */
 function linesOf(name: string): string[] {
   const lines: string[] = [];
   for (const word of name.split(/\s+/)) {

@@ -15,7 +15,7 @@ import { CheckPage, type Checked } from './check.page.tsx';
 import { NetworkPage } from './network.page.tsx';
 import { networkSeen } from './seen.ts';
 
-/** A label that was mistyped is answered on the page, with the form. */
+/** Returns a 4xx rejection instead of throwing it, so that a mistyped label is reported next to the form. */
 function refusalOnly(error: unknown): Rejection {
   if (error instanceof Rejection && error.status < 500) return error;
   throw error;

@@ -1,4 +1,4 @@
-// The network: its map, the barriers that stand, and the way to a new one.
+// The network page: the map, the active barriers, and links for proposing a new one.
 import { BarrierWays } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
 import { scopeInWords } from '#governance/sessions/pages/mandates/barriers.page.tsx';
 import { Mend } from '#web/kit/form.tsx';

@@ -1,4 +1,5 @@
-// What the network's page shows, and which places its reader has chosen. The choice is kept in the address.
+// Loads the data for the network page, including the places that the reader has selected. The selection is kept in the
+// URL.
 import { materialCustody, type CustodyTables } from '#custody';
 import { mandatesView } from '#governance';
 import {
@@ -22,7 +23,7 @@ const ROWS = 30;
 export interface NetworkSeen {
   readonly visit: Visit;
   readonly custody: CustodyTables;
-  /** By id, in the order of their names. */
+  /** All places by id, sorted by name. */
   readonly all: ReadonlyMap<string, NetworkPlaceRow>;
   readonly drawn: readonly NetworkPlace[];
   readonly listed: Page<NetworkPlace>;
@@ -30,7 +31,7 @@ export interface NetworkSeen {
   readonly barriers: readonly BarrierRow[];
 }
 
-/** The gates and the busiest places, in the order in which they were added. */
+/** Picks the gates and the busiest places for the map, keeping their order of registration. */
 function worthDrawing(rows: readonly NetworkPlaceRow[]): NetworkPlaceRow[] {
   const busiest = rows.toSorted((a, b) => b.loads - a.loads);
   const gates = busiest.filter(({ gate }) => gate).slice(0, MOST_GATES_DRAWN);
@@ -69,14 +70,14 @@ export async function networkSeen(visit: Visit): Promise<NetworkSeen> {
 
 export const isChosen = ({ chosen }: NetworkSeen, id: string): boolean => chosen.some(({ key }) => key === id);
 
-/** The same page with a place added to the choice, or taken out of it. */
+/** The URL of the same page with one place selected or deselected. */
 export function toggling(seen: NetworkSeen, id: string): string {
   const others = seen.chosen.map(({ key }) => key).filter((key) => key !== id);
   const places = isChosen(seen, id) ? others : [...others, id];
   return address(seen.visit, '/network', { places: places.join() || undefined, cursor: seen.visit.query['cursor'] });
 }
 
-/** How many of a place's lots the standing barriers cover. */
+/** Whether the active barriers cover all, some or none of a place's lots. */
 export function coverOf({ stored }: NetworkPlace): 'all' | 'some' | undefined {
   if (stored.every(({ covered }) => covered === 0)) return undefined;
   return stored.every(({ covered, lots }) => covered === lots) ? 'all' : 'some';

@@ -1,7 +1,7 @@
-// The map's lines as SVG paths. They look grown, but every bend follows from a place's id.
+// SVG paths for the map's lines. They look organic, but every bend is derived from a place's id.
 import { onWall, type Frame, type Link, type Point } from './layout.ts';
 
-/** Numbers from -1 to 1, always the same ones for the same seed. */
+/** A seeded generator of pseudo-random numbers from -1 to 1. */
 function wobbleOf(seed: string): () => number {
   let state = 1;
   for (const letter of seed) state = (state * 31 + letter.charCodeAt(0)) % 2_147_483_647;
@@ -50,7 +50,7 @@ export function tuftAt(at: Point, seed: string, length: number): string {
   return Array.from({ length: TUFTS }, (_, i) => hair(i)).join('');
 }
 
-/** The ways that lead from outside to a gate. */
+/** The branching roads that lead to a gate from outside. */
 export const waysTo = (gate: Point, seed: string, outwards: number, { name }: Frame): string =>
   branch(gate, outwards, name === 'wide' ? 41 : 24, 2, wobbleOf(seed));
 

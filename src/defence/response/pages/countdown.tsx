@@ -10,7 +10,7 @@ interface Props {
   readonly row: CountdownRow;
 }
 
-/** countdown.island.ts keeps the two numbers up to date. */
+/** The countdown island keeps the hours and minutes up to date in the browser. */
 function TimeLeft({ visit, incident, row }: Props) {
   const { countdown: words } = visit.words.response;
   const left = visit.until(row.endsAt);

@@ -1,11 +1,11 @@
-// Says who ordered a hold and until when: on pages, and in the refusal that a lot on hold meets.
+// Describes who ordered a hold and until when, for pages and for the `LotOnHold` rejection.
 import { holdsView } from '#custody/holds';
 import type { Measure } from '#governance';
 import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 interface Ordered {
-  /** Absent if a vote repeated it. */
+  /** Not set if the hold was renewed by a vote. */
   readonly by?: string | null;
   readonly location: string;
   readonly until: Instant;
@@ -17,11 +17,11 @@ export function holdInWords(visit: Visit, { by, location, until }: Ordered): str
   return by ? orderedBy(visit.nameFirst(by), location, end) : voted(location, end);
 }
 
-/** @param details of the rejection `LotOnHold` */
+/** @param details the details of a `LotOnHold` rejection */
 export const holdRefusal = (visit: Visit, details: object): string =>
   `${holdInWords(visit, details as Ordered)} ${visit.words.holds.onlyMoved} ${visit.words.holds.askSteward}`;
 
-/** Proposals are public, so only members are told where the lots of a repeated hold are. */
+/** Names the location that a proposal to renew a hold covers. Proposals are public, so only members get this. */
 export async function placeOfHold(visit: Visit, measure: Measure): Promise<readonly string[]> {
   if (measure.kind !== 'repeat-hold' || !visit.viewer.member) return [];
   const hold = (await visit.read(holdsView)).hold.get(measure.hold);

@@ -1,4 +1,4 @@
-// The hold on an incident's page: the lots that it covers, or the way to order or repeat it.
+// The hold section of an incident's page: the lots on hold, or links for ordering or renewing a hold.
 import type { ComponentChildren, VNode } from 'preact';
 import { isHolding, isSameSite, needsVoteUntil } from '#community';
 import { holdsView, lotsOnHold, recentHolds, type HoldRow } from '#custody/holds';
@@ -24,7 +24,7 @@ const Section = ({ title, children }: { readonly title: string; readonly childre
   </section>
 );
 
-/** @param isElsewhere whether to say where each lot is */
+/** @param isElsewhere whether to show each lot's location */
 function Lots({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRow[]; isElsewhere?: boolean }) {
   const more = lots.length - MOST_LISTED;
   return (
@@ -140,7 +140,7 @@ function Ordering({ visit, incident }: { readonly visit: Visit; readonly inciden
 export async function holdSection(visit: Visit, incident: IncidentRow): Promise<VNode | null> {
   const tables = await visit.read(holdsView);
   const isOpen = incident.state === 'open';
-  // An earlier incident's hold counts too while it keeps this one from having its own.
+  // A recent hold from an earlier incident at the same site blocks a new one, so show that hold instead.
   const recent = isOpen ? recentHolds(tables, visit.now).find((one) => isSameSite(one, incident)) : undefined;
   const canOrder = isOpen && !recent && !visit.isPast;
   if (canOrder) return <Ordering visit={visit} incident={incident} />;

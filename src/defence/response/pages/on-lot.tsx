@@ -1,4 +1,4 @@
-// A hold on the page of a lot: who ordered it, and what can still be done.
+// The hold notice on a lot's page: who ordered the hold, and which actions are still allowed.
 import { holdOfLot, holdsView } from '#custody/holds';
 import { actsAs, type LotRow } from '#custody';
 import type { Link, LotParts } from '#custody/lots/pages/custody-pages.ts';
@@ -7,7 +7,7 @@ import { possibleChanges } from '#custody/heaps/pages/possible.ts';
 import type { Visit } from '#web/visit.ts';
 import { holdInWords } from './hold-words.ts';
 
-/** undefined if the lot is free. */
+/** Returns undefined if the lot is not on hold. */
 export async function holdOnLot(visit: Visit, lot: LotRow): Promise<LotParts | undefined> {
   const hold = holdOfLot(await visit.read(holdsView), lot, visit.now);
   if (!hold || lot.mergedInto !== null) return undefined;

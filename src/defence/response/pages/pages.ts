@@ -1,4 +1,4 @@
-// Who does what in an incident.
+// The forms and Today tasks for responding to an incident.
 import { incidentsView, incidentsWhere } from '../../incidents/index.ts';
 import { responseView, tasksIn, type TaskRow } from '../index.ts';
 import type { Task } from '#personal/my-page';
@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { responseForms } from './response.forms.ts';
 import { taskStatus } from './task-list.tsx';
 
-/** The reader's own task, or anybody's that is overdue. */
+/** A task appears on Today if the reader has taken it, or if anybody's report on it is overdue. */
 function onToday(visit: Visit, task: TaskRow): Task | undefined {
   const { today } = visit.words.response;
   const href = `/incidents/${task.incident}#task-${task.key}`;

@@ -1,4 +1,4 @@
-// The parts of an incident's page that answer it: the countdown, the tasks and the hold.
+// The response sections of an incident's page: the countdown, the tasks and the hold.
 import type { IncidentRow } from '../../incidents/index.ts';
 import { responseView } from '../index.ts';
 import type { Visit } from '#web/visit.ts';

@@ -1,4 +1,4 @@
-// Who does what in an incident. The everyday steps are one tap; a refused one comes back on its own form.
+// An incident's task list. Common actions take one tap; if one is rejected, its full form is shown.
 import type { IncidentRow } from '../../incidents/index.ts';
 import { reportsOn, tasksIn, type ResponseTables, type TaskRow } from '../index.ts';
 import type { Instant } from '#kernel';
@@ -15,7 +15,7 @@ interface Props {
   readonly task: TaskRow;
 }
 
-/** Today goes without saying. */
+/** Omits the date if it is today. */
 const shortly = (visit: Visit, at: Instant): string =>
   visit.say.daysFromNow(at) === 0 ? visit.say.time(at) : visit.when(at);
 
@@ -31,7 +31,7 @@ export function taskStatus(visit: Visit, { state, by, reportBy, changedAt }: Tas
 function Steps({ visit, task }: Props) {
   const { response: words } = visit.words;
   const path = `/incidents/${task.incident}/tasks/${task.key}`;
-  // Screen readers hear which task each button is for.
+  // Tells screen readers which task each button belongs to.
   const about = { 'aria-describedby': `title-${task.key}` };
   const markDone = (
     <a href={`${path}/finish`} {...about}>

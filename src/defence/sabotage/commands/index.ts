@@ -1,3 +1,3 @@
-// Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
+// The commands that pages send. They are not in the main index, because worker threads cannot load decorators.
 export * from '../sabotage.commands.ts';
 export { FileEvidence } from '#community/evidence/evidence.commands.ts';

@@ -20,7 +20,7 @@ export interface ReportSeen {
   readonly incident?: ComponentChildren;
 }
 
-/** Only members see files. The reporter and the witnesses can add more. */
+/** Only members see the evidence files. The reporter and the witnesses can add more. */
 function Evidence({
   visit,
   seen: { report, evidence, noWitness },
@@ -93,7 +93,7 @@ function Corroborate({
   const {
     words: { defence },
   } = visit;
-  // That it is confirmed stands at the top.
+  // The page's heading already says that the report is confirmed.
   if (noWitness === 'past' || noWitness === 'confirmed') return null;
   if (noWitness !== undefined)
     return (

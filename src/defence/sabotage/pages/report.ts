@@ -1,8 +1,11 @@
-// A report of sabotage as a page tells it, and whether its reader could corroborate it.
+// Prepares a sabotage report for its page, and works out whether the viewer can corroborate it.
 import type { DefenceTables, EvidenceRow, SabotageReport } from '../../defence-log/index.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** Why there is no form: the reader has reported it, has corroborated it, is no member, or it is confirmed; `past`: an earlier moment is read. */
+/**
+ * Why the viewer cannot corroborate: they made the report, already corroborated it, are not a member, or are viewing
+ * the past, or it is already confirmed.
+ */
 export type NoWitness = 'reporter' | 'witness' | 'confirmed' | 'stranger' | 'past';
 
 export function witnessOf(
@@ -17,7 +20,7 @@ export function witnessOf(
   return report.state === 'confirmed' ? 'confirmed' : undefined;
 }
 
-/** Files as they are on record, in the report's order. */
+/** The report's evidence files, in the order that it lists them. */
 export const evidenceOf = (
   { evidence }: Pick<DefenceTables, 'evidence'>,
   { evidence: hashes }: SabotageReport,

@@ -1,4 +1,4 @@
-// Reporting sabotage from wherever one stands: where, what, and a photo.
+// The form for reporting sabotage on the spot: where it happened, what happened, and a photo.
 import { Controller } from '@nestjs/common';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsUUID, Matches } from 'class-validator';
 import { ReportSabotage } from '../commands/index.ts';
@@ -11,7 +11,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { TellingPage } from './telling.page.tsx';
 
-/** The same without evidence, too: there is not always a photo. */
+/** Like `ReportSabotage`, but the evidence is optional, because there is not always a photo. */
 class FilledReport {
   @IsUUID()
   readonly facility!: string;

@@ -1,4 +1,4 @@
-// What the figures of a summary are called, and where its entries lead.
+// Names and links for the materials, rules and entries in an outside party's summary.
 import type { CustodyTables } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Quantity } from '#kernel';
@@ -18,7 +18,7 @@ const MOST_REMEMBERED = 200;
 
 export type Naming = ReturnType<typeof naming>;
 
-/** A page names a few materials and rules many times over, so each is looked up once. */
+/** Caches the names of materials and rules, because a page repeats the same few many times. */
 export function naming(visit: Visit, custody: CustodyTables, governance: GovernanceTables) {
   const materials = new Remembered<string>(MOST_REMEMBERED);
   const rules = new Remembered<{ readonly text: string; readonly to?: string }>(MOST_REMEMBERED);

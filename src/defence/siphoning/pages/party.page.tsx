@@ -1,4 +1,4 @@
-// One outside party with its affiliates: the figures for each material, the patterns, and what members can do about it.
+// The page of one outside party and its affiliates: figures per material, suspicious patterns, and possible responses.
 import type { Page } from '#runtime';
 import type { Entry, PatternWithEntries, ReportedAttempt } from '../index.ts';
 import { BarrierWays } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
@@ -16,7 +16,7 @@ interface Props {
   readonly summary: SummarySeen;
   readonly patterns: readonly PatternWithEntries[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
-  /** Absent for readers outside the community. */
+  /** Undefined for readers outside the community. */
   readonly reports: Page<ReportedAttempt> | undefined;
 }
 
@@ -113,7 +113,9 @@ function Handovers({ visit, names, handovers }: Props) {
   );
 }
 
-/** What was refused or reported; failing that, whatever the party has asked for or received. */
+/**
+ * The materials that were refused or reported. If there are none, all those that the party has requested or received.
+ */
 function materialsAtStake({ summary: { materials }, reports }: Props): string[] {
   const refused = materials.filter((one) => one.refused > 0).map(({ material }) => material);
   const wanted = new Set([...refused, ...(reports?.rows ?? []).flatMap(({ material }) => material ?? [])]);

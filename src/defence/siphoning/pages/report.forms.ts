@@ -1,4 +1,4 @@
-// A member records an attempt made at the gate or by phone, or withdraws that report.
+// The forms for reporting an attempt made at the gate or by phone, and for withdrawing that report.
 import { materialCustody } from '#custody';
 import { defined } from '#kernel';
 import { ReportAttempt, WithdrawAttemptReport } from '../commands/index.ts';
@@ -19,7 +19,7 @@ export const reportForm = commandForm(ReportAttempt, {
   subject: ({ words }) => ({ title: words.frame.defence, href: '/defence' }),
   text: (words) => words.siphoning.form,
   pickers: {
-    // Expelled parties stay on the list: they can still turn up at the gate.
+    // Expelled parties stay in the list, because they can still turn up at the gate.
     party: ({ people }, search) =>
       named(
         [...people.party.scan()].filter(({ kind, standing }) => kind !== 'facility' && standing !== 'retired'),

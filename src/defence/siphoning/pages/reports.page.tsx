@@ -1,4 +1,4 @@
-// Attempts that members reported. Each is shown as that member's word.
+// Lists the attempts that members reported. Each is shown as that member's claim, not as fact.
 import type { Page } from '#runtime';
 import type { Channel, ReportedAttempt } from '../index.ts';
 import { excerpt } from '#web/kit/excerpt.ts';
@@ -10,7 +10,7 @@ interface Props {
   readonly visit: Visit;
   readonly names: Naming;
   readonly page: Page<ReportedAttempt>;
-  /** The party that a new report starts with. */
+  /** The party to preselect in a new report. */
   readonly party?: string;
 }
 

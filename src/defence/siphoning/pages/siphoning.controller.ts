@@ -40,7 +40,7 @@ export class SiphoningPages {
     const { viewer, people } = visit;
     if (viewer.parties.length === 0) membersOnly(viewer);
     const id = visit.params['party'] ?? '';
-    // A rule can refuse one of our own facilities too, but only outsiders have a summary.
+    // A rule can also refuse one of our own facilities, but only outside parties have a summary.
     if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
     const tables = await visit.read(siphoningView);
     const group = groupOf(tables, people, viewer, id) ?? notFound('party', id);

@@ -11,11 +11,11 @@ export type SummarySeen = Summary & { readonly trend: readonly number[] };
 export interface SummariesSeen {
   readonly names: Naming;
   readonly shown: readonly SummarySeen[];
-  /** Those that only get a link. */
+  /** The remaining parties, which are listed as links only. */
   readonly others: readonly Group[];
 }
 
-/** Of each list in a summary. The party's own page has the rest. */
+/** The maximum number of items in each of a summary's lists. The party's own page shows them all. */
 const MOST = 3;
 const [BAR, GAP, HEIGHT] = [14, 3, 40];
 

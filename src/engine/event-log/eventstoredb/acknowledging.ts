@@ -1,4 +1,4 @@
-// From an append to its acknowledgement: the cluster has it, and this replica's copy has numbered it as in effect.
+// Acknowledges an append once the cluster has stored it and this replica's local copy has found it to be in effect.
 import type { Clock } from '#kernel';
 import type { EncodedAppend } from '../append-encoding.ts';
 import { CommandAlreadyAppended, LogUnavailable, RevisionConflict } from '../errors.ts';
@@ -10,7 +10,7 @@ import type { Progress } from './progress.ts';
 
 type Refusal = Exclude<Sent, { kind: 'written' }>;
 
-/** Reason of the signal that an append's outcome got known; without one, each abort would make an exception of its own. */
+/** The abort reason once an append's outcome is known. Without a reason, every abort would allocate an exception. */
 const KNOWN = 'known';
 
 export class Acknowledger {
@@ -20,12 +20,12 @@ export class Acknowledger {
   private readonly clock: Clock;
   private readonly onShorter: () => void;
   private readonly onAcknowledged: (at: number) => void;
-  /** Of appends whose outcome is not known yet. */
+  /** The reject functions of appends whose outcome is not known yet. */
   private readonly abandoning = new Set<(error: Error) => void>();
 
   /**
-   * @param onShorter called when the cluster has less of a stream than the copy
-   * @param onAcknowledged called with the clock's monotonic time at which an append was sent that is now in the copy
+   * @param onShorter called when a stream is shorter in the cluster than in the local copy
+   * @param onAcknowledged called when an append reaches the local copy, with the monotonic time at which it was sent
    */
   constructor(
     copy: LocalCopy,
@@ -44,8 +44,8 @@ export class Acknowledger {
   }
 
   /**
-   * @param until clock's monotonic time to give up at
-   * @throws as EventLog.append
+   * @param until the deadline, in monotonic time
+   * @throws the same errors as EventLog.append
    */
   async append(request: AppendRequest, encoded: EncodedAppend, until: number): Promise<Appended> {
     const before = this.isArriving(encoded) ? undefined : this.foundAs(request, encoded);
@@ -59,7 +59,7 @@ export class Acknowledger {
     return appended;
   }
 
-  /** The copy will number nothing more: appends under way are of unknown outcome. */
+  /** Fails all pending appends with an unknown outcome. Called when the local copy stops following the cluster. */
   abandon(reason: string): void {
     for (const reject of this.abandoning) reject(new LogUnavailable(reason, 'unknown'));
   }
@@ -71,7 +71,10 @@ export class Acknowledger {
     return first?.stream === stream && first.revision === revisionOf(expected) + 1 && copied.length < types.length;
   }
 
-  /** Whichever comes first: the cluster's refusal, or the append itself through the copy, be its reply lost or not. */
+  /**
+   * Waits until the cluster refuses the append or the append reaches the local copy. The latter works even if the
+   * cluster's reply is lost.
+   */
   private async outcomeOf(encoded: EncodedAppend, until: number): Promise<'numbered' | Refusal> {
     const { promise, resolve, reject } = Promise.withResolvers<'numbered' | Refusal>();
     const numbered = this.copy.whenNumbered(encoded.commandId, encoded.attempt, encoded.types.length);
@@ -100,8 +103,9 @@ export class Acknowledger {
   }
 
   /**
-   * Where the command is in the log: its first result, if it was this very request. The cluster compares event ids alone: another
-   * replica, or an earlier sending, may have decided the same command to other data, which are then what is in effect.
+   * Returns the original result if this exact request is already in the log. The data must be compared here, because
+   * the cluster compares only event ids, and another replica or an earlier try may have decided the same command
+   * differently.
    * @throws CommandAlreadyAppended, RevisionConflict
    */
   private foundAs(request: AppendRequest, encoded: EncodedAppend): Appended | undefined {
@@ -120,7 +124,7 @@ export class Acknowledger {
     return undefined;
   }
 
-  /** What to tell of a void append: the guard that is not at its revision now, which sends the executor to decide again. */
+  /** Reports a void append as a conflict on the guard that failed, so that the executor decides again. */
   private voidConflict(request: AppendRequest): RevisionConflict {
     return (
       brokenGuard(this.copy.reader, request) ??
@@ -128,7 +132,7 @@ export class Acknowledger {
     );
   }
 
-  /** The cluster refused the append: once the copy knows why, so may the caller. */
+  /** After the cluster refuses an append, waits for the local copy to catch up before reporting the conflict. */
   private async refused(
     request: AppendRequest,
     encoded: EncodedAppend,
@@ -164,5 +168,5 @@ const saysTheSame = (found: readonly StoredEvent[], { types, datas, metadatas }:
       JSON.stringify(event.metadata) === metadatas[i],
   );
 
-/** -1 for 'none'. */
+/** Maps 'none' to -1. */
 const revisionOf = (revision: number | 'none'): number => (revision === 'none' ? -1 : revision);

@@ -1,7 +1,7 @@
-// Appends over one call that stays open, as the cluster takes them fastest: each settled by itself, or unknown when the call ends.
-//
-// The client has such a call too, but keeps what is pending in state of its module: one server's death settles, or hangs, the
-// appends of every client in the process, and a server that hangs is never timed out. Here both are this log's own.
+// Sends appends over one long-lived gRPC call, which is the cluster's fastest way. Each append gets its own reply, and
+// is of unknown outcome if the call ends first.
+// The client library has such a call too, but it tracks pending appends in module state and has no timeout, so one
+// failing server would fail or hang the appends of every client in the process.
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import shared from '@eventstore/db-client/generated/shared_pb.js';
 import streams from '@eventstore/db-client/generated/streams_pb.js';
@@ -14,7 +14,7 @@ import { openBatchAppend, within, type BatchAppendCall } from './connection.ts';
 import type { WireEvent } from './wire.ts';
 
 export interface StreamedAppend {
-  /** As the cluster names it. */
+  /** The stream's name in the cluster, with the namespace. */
   readonly stream: string;
   readonly expected: number | 'none';
   readonly events: readonly WireEvent[];
@@ -31,7 +31,7 @@ interface Pending {
   readonly reject: (error: Error) => void;
 }
 
-/** One call and what waits for its answers. */
+/** An open call, and the appends that are waiting for a reply on it. */
 interface Open {
   readonly call: BatchAppendCall;
   readonly pending: Map<string, Pending>;
@@ -47,14 +47,14 @@ export class AppendStream {
     this.client = client;
   }
 
-  /** @throws anything when the outcome is unknown, after `ms` at the latest */
+  /** Waits at most `ms`. Any error that it throws means that the outcome is unknown. */
   async append(append: StreamedAppend, ms: number): Promise<Answer> {
     const { call, pending } = await within(ms, (this.opening ??= this.open()));
     const correlation = randomUUID();
     const { promise, resolve, reject } = Promise.withResolvers<Answer>();
     const timer = setTimeout(() => {
       reject(new LogError(`no answer within ${ms} ms`));
-      // Whatever holds it up will hold up what comes after.
+      // Whatever blocks this append would block later ones too, so cancel the whole call.
       call.cancel();
     }, ms);
     pending.set(correlation, { resolve, reject });
@@ -102,7 +102,7 @@ function requestOf({ stream, expected, events }: StreamedAppend, correlation: st
 }
 
 function settle(pending: Map<string, Pending>, answer: BatchAppendResp): void {
-  // Not there: it was given up, and sent again by another way.
+  // If nobody is waiting, the append timed out and was resent in a call of its own.
   const waiting = pending.get(answer.getCorrelationId()?.getString() ?? '');
   if (!waiting) return;
   const error = answer.getError();

@@ -1,4 +1,5 @@
-// Appends to the cluster until the outcome is known: every error but a clean refusal may have been an append.
+// Retries an append until its outcome is known. After any error except a clear refusal, the events may have been
+// written.
 import {
   AccessDeniedError,
   MaxAppendSizeExceededError,
@@ -15,16 +16,19 @@ import type { EncodedAppend } from '../append-encoding.ts';
 import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
 import { clientEvent, wireEvents, type Naming, type WireEvent } from './wire.ts';
 
-/** How long an append may take on the call that all share, and in a call of its own, ms. Then it is sent again, with the same ids. */
+/**
+ * Timeouts for an append on the shared call and on a call of its own, in ms. After a timeout it is resent with the same
+ * ids.
+ */
 const SHARED_LIMIT = 2_000;
 const OWN_LIMIT = 3_000;
-/** Pause before an append of unknown outcome is sent again, ms: doubled from the first to the longest. */
+/** The delay before resending an append, in ms. It doubles each time, up to the maximum. */
 const FIRST_PAUSE = 10;
 const LONGEST_PAUSE = 500;
 
 export type Sent =
   | { readonly kind: 'written' }
-  /** The stream is at another revision. Nothing of this request was or will be written. */
+  /** The stream is at a different revision, so nothing from this request was or will be written. */
   | { readonly kind: 'conflict'; readonly actual: number | 'none' }
   /** The cluster has tombstoned the stream. */
   | { readonly kind: 'deleted' };
@@ -43,11 +47,11 @@ export class Appender {
   }
 
   /**
-   * Sends the very same request, with the same ids and the same expected revision, until the cluster says what became of it:
-   * first over the shared call, then each time in a call of its own, which no other append can hold up.
-   * @param until clock's monotonic time to give up at
-   * @param cancelled aborted when the outcome got known another way: what this settles with no longer matters
-   * @throws LogUnavailable 'unknown' when time ran out, 'none' when the cluster refuses the caller; AppendTooLarge
+   * Resends the identical request until the cluster reports an outcome. The first try uses the shared call. Each retry
+   * gets its own call, which no other append can block.
+   * @param until the deadline, in monotonic time
+   * @param cancelled aborts once the outcome is known by other means
+   * @throws LogUnavailable 'unknown' on a timeout, or 'none' if the credentials are refused; AppendTooLarge
    */
   send(request: EncodedAppend, until: number, cancelled: AbortSignal): Promise<Sent> {
     const events = wireEvents(request, this.clock);
@@ -58,7 +62,7 @@ export class Appender {
     );
   }
 
-  /** As `send`, for events that are in the cluster's form already. */
+  /** Like `send`, for events that are already in the cluster's format. */
   async sendEvents(
     { stream, expected, events }: StreamedAppend,
     until: number,
@@ -119,7 +123,7 @@ export class Appender {
 const bytesOf = (events: readonly WireEvent[]): number =>
   events.reduce((sum, { type, data, metadata }) => sum + Buffer.byteLength(type + data + metadata), 0);
 
-/** gRPC's PERMISSION_DENIED and UNAUTHENTICATED: the shared call was not let in, so nothing of it was written. */
+/** gRPC's PERMISSION_DENIED and UNAUTHENTICATED. The shared call was rejected outright, so nothing was written. */
 const REFUSALS: readonly unknown[] = [7, 16];
 
 const isRefusal = (error: unknown): boolean =>
@@ -128,7 +132,7 @@ const isRefusal = (error: unknown): boolean =>
 const revisionOf = ({ actualVersion }: WrongExpectedVersionError): number | 'none' =>
   typeof actualVersion === 'bigint' ? Number(actualVersion) : 'none';
 
-/** The client's errors are all named 'Error', some without a message. */
+/** Describes a client error. They are all named 'Error', and some have no message. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const type = 'type' in error && typeof error.type === 'string' ? error.type : '';

@@ -1,23 +1,23 @@
-// The cluster's clock, which stamps events, beside this machine's, by which deadlines fall due here: a replica whose clock is wrong would close
-// everybody's votes too early, or turn ballots away.
+// Compares this machine's clock with the cluster's, which timestamps events. A replica with a wrong clock would close
+// votes early or refuse valid ballots.
 import { ANY, jsonEvent } from '@eventstore/db-client';
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
 import { collect, within } from './connection.ts';
 
-/** The two may part by this much, ms: as much as a wall clock may jump. */
+/** How far the two clocks may differ, in ms. The same tolerance applies to jumps of the wall clock. */
 const TOLERANCE = 2_000;
-/** Between two looks, and after one that failed, ms. */
+/** The delay between checks, and before retrying a failed check, in ms. */
 const INTERVAL = 60_000;
 const AGAIN = 500;
-/** Longest time for a look, ms. */
+/** The timeout for a check, in ms. */
 const LOOK_LIMIT = 3_000;
-/** Looks that the cluster keeps. */
+/** How many of the checks' probe events the cluster keeps. */
 const KEPT = 100;
 
 export class ClusterClock {
   private readonly client: EventStoreDBClient;
-  /** A stream beside the product's: nobody follows it. */
+  /** The stream for probe events. It is outside the log's prefix, so no replica follows it. */
   private readonly stream: string;
   private readonly clock: Clock;
   private readonly onSeen: () => void;
@@ -26,7 +26,7 @@ export class ClusterClock {
   private looking: Promise<void> = Promise.resolve();
   private stopped = false;
 
-  /** @param onSeen called after the first look */
+  /** @param onSeen called after each successful check */
   constructor(client: EventStoreDBClient, namespace: string, clock: Clock, onSeen: () => void) {
     this.client = client;
     this.stream = `${namespace}-clock`;
@@ -44,12 +44,12 @@ export class ClusterClock {
     await this.looking;
   }
 
-  /** The cluster's clock has been seen. */
+  /** Whether the clocks have been compared at least once. */
   get seen(): boolean {
     return this.ahead !== undefined;
   }
 
-  /** How the two clocks have parted, in words; undefined while they agree, and before they were compared. */
+  /** Describes the clock skew. undefined if the clocks agree or have not been compared yet. */
   get parted(): string | undefined {
     const { ahead = 0 } = this;
     if (Math.abs(ahead) <= TOLERANCE) return undefined;
@@ -63,16 +63,19 @@ export class ClusterClock {
       wait = INTERVAL;
       this.onSeen();
     } catch {
-      // Out of reach: then nothing can be appended either, and what was found before stands.
+      // The cluster is unreachable, so nothing can be appended anyway. Keep the previous result.
     }
     if (this.stopped) return;
-    // Looked at soon again while they part: somebody is setting it right.
+    // While the clocks differ, check again soon, because somebody is probably fixing it.
     this.timer = setTimeout(() => this.start(), this.parted === undefined ? wait : AGAIN).unref();
   }
 
-  /** ms that this machine's clock is ahead at the least or, negative, behind: the event was stamped between its sending and the answer. */
+  /**
+   * The least amount by which this machine's clock is ahead (negative if behind), in ms. The cluster stamps a probe
+   * event at some point between our request and its reply.
+   */
   private async compare(): Promise<number> {
-    // Such a clock is the log's own, whatever the cluster's says.
+    // A simulated clock defines the log's time, so the cluster's clock does not matter.
     if (this.clock.kind === 'simulated') return 0;
     const sent = this.clock.now();
     const { nextExpectedRevision } = await within(

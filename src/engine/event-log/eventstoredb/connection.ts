@@ -1,10 +1,10 @@
-// The client of one EventStoreDB log: how appends travel, how reads end, how it is closed.
+// Sets up and closes the EventStoreDB client, and adds timeouts to its reads.
 import { EventStoreDBClient } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, ResolvedEvent, StreamingRead } from '@eventstore/db-client';
 import grpc from '@eventstore/db-client/generated/streams_grpc_pb.js';
 import { LogError } from '../errors.ts';
 
-/** Credentials and TLS are the connection string's; it is never part of an error, for it may hold a password. */
+/** The connection string sets credentials and TLS. It never appears in an error, because it may hold a password. */
 export function connect(connectionString: string): EventStoreDBClient {
   try {
     return OwnClient.configured(EventStoreDBClient.connectionString(connectionString));
@@ -15,25 +15,25 @@ export function connect(connectionString: string): EventStoreDBClient {
   }
 }
 
-/** Cancels what is open and closes the connection. */
+/** Cancels open calls and closes the connection. */
 export const disconnect = (client: EventStoreDBClient): Promise<void> => OwnClient.close(client);
 
-/** A call that appends and stays open, to the leader. */
+/** Opens a long-lived append call to the cluster's leader. */
 export const openBatchAppend = (client: EventStoreDBClient): Promise<BatchAppendCall> => OwnClient.batchAppend(client);
 
 export type BatchAppendCall = ReturnType<InstanceType<typeof grpc.StreamsClient>['batchAppend']>;
 
-/** How long closing waits for a connection that is just being made. */
+/** How long closing waits for a connection that is still being opened, in ms. */
 const CLOSING = 1_000;
 
-/** Reaches what the package keeps for subclasses of its client. */
+/** A subclass whose only purpose is to reach the client's protected members. */
 class OwnClient extends EventStoreDBClient {
-  /** Makes every append of the client's own a call of its own, without the module's state (see append-stream.ts). */
+  /** Makes the client send each append in its own call, avoiding its module-level batch state (see `AppendStream`). */
   static configured(client: EventStoreDBClient): EventStoreDBClient {
     const own = client as OwnClient;
     own.supports = () => Promise.resolve(false);
-    // The client does not await what it does about a failed call. Where no node can be found that fails, too, and nobody is there to hear it: the process
-    // would end while a cluster elects its leader. The next call looks for a node again.
+    // The client does not await its own error handler. If that finds no node, as during a leader election, the
+    // unhandled rejection would crash the process. Ignoring it is safe, because the next call looks for a node again.
     const { handleError } = own;
     own.handleError = (...failed) => handleError(...failed).catch(() => {});
     return client;
@@ -55,7 +55,7 @@ class OwnClient extends EventStoreDBClient {
   }
 }
 
-/** Rejected when `ms` pass first; what comes later is dropped. */
+/** Rejects after `ms` unless the promise settles first. A later result is ignored. */
 export async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
@@ -70,8 +70,8 @@ export async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
 }
 
 /**
- * Everything a read gives. Reads have no deadline of their own: one that takes longer than `ms` is cancelled.
- * @throws the client's errors; LogError when `ms` pass
+ * Collects all events of a read. The client's reads have no deadline, so this cancels the read after `ms`.
+ * @throws the client's errors, or LogError on a timeout
  */
 export async function collect<E extends ResolvedEvent | AllStreamResolvedEvent>(
   read: StreamingRead<E>,

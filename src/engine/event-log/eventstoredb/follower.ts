@@ -1,4 +1,5 @@
-// Follows the cluster's $all into the local copy: takes events off at once, reconnects by itself, neither skips nor repeats.
+// Copies the cluster's $all stream into the local copy. It reconnects automatically, and never skips or repeats an
+// event.
 import { streamNameFilter } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, AllStreamSubscription, EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
@@ -9,21 +10,23 @@ import { Handover } from './handover.ts';
 import { verifyLastCopied } from './history.ts';
 import { positionOf, START, type Naming } from './wire.ts';
 
-/** Pause before the next connection, ms: doubled from the first to the longest, with jitter. */
+/** The delay before reconnecting, in ms. It doubles each time, up to the maximum, with jitter. */
 const FIRST_PAUSE = 5;
 const LONGEST_PAUSE = 1_000;
-/** How long a subscription that is not wanted any more may take to end, ms. */
+/** The timeout for unsubscribing, in ms. */
 const ENDING = 1_000;
 
-/** The subscription gives an event at or before the last one: the log went back, or starts beyond its own end. */
+/**
+ * The subscription delivered an event out of order: the cluster's log was rolled back, or we subscribed past its end.
+ */
 class WentBack extends Error {}
-/** The copy does not keep up: let it. */
+/** The local copy cannot keep up, so the subscription pauses until it has. */
 class BufferFull extends Error {}
 
 export class Follower {
-  /** Set once the copy holds another history than the cluster: nothing is followed any more. */
+  /** Set if the local copy's history differs from the cluster's. Following then stops for good. */
   diverged: LogDiverged | undefined;
-  /** Why the cluster is not followed right now, and since when (the clock's monotonic time); undefined while it is. */
+  /** While disconnected: the reason, and the monotonic time at which the interruption began. */
   interruption: { readonly reason: Error; readonly since: number } | undefined;
   private readonly client: EventStoreDBClient;
   private readonly naming: Naming;
@@ -33,10 +36,10 @@ export class Follower {
   private readonly stopping = new AbortController();
   private running: Promise<void> | undefined;
   private endSubscription: ((reason?: Error) => void) | undefined;
-  /** Position up to which the subscription has delivered or passed over everything. */
+  /** The position up to which the subscription has delivered or skipped every event. */
   private passed = -1n;
 
-  /** @param onProgress called whenever the copy has numbered more, or the follower knows more */
+  /** @param onProgress called whenever the local copy or the follower's position advances */
   constructor(client: EventStoreDBClient, naming: Naming, copy: LocalCopy, clock: Clock, onProgress: () => void) {
     this.client = client;
     this.naming = naming;
@@ -56,12 +59,12 @@ export class Follower {
     await this.running;
   }
 
-  /** Ends the subscription and takes another: for one that delivers nothing. */
+  /** Replaces a stalled subscription with a new one. */
   resubscribe(reason: Error): void {
     this.endSubscription?.(reason);
   }
 
-  /** Everything up to this position in $all was handed over or is none of ours. */
+  /** Every event up to this position in $all is either in the local copy or belongs to another application. */
   get progress(): bigint {
     const copied = BigInt(this.copy.sourcePosition() ?? -1);
     return copied > this.passed ? copied : this.passed;
@@ -89,7 +92,7 @@ export class Follower {
     }
   }
 
-  /** One subscription, to its end. What it delivered is numbered when this settles. */
+  /** Runs one subscription until it ends, then waits until its events are in the local copy. */
   private async followOnce(onConfirmed: () => void): Promise<void> {
     const from = this.copy.sourcePosition();
     const handing = new Handover(this.client, this.naming, this.copy, this.onProgress, (position) =>

@@ -1,23 +1,23 @@
-// Between one subscription and the local copy: a bounded buffer of what was taken off and is not numbered yet.
+// A bounded buffer for events that a subscription has delivered but the local copy has not stored yet.
 import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-client';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
 import type { FollowedEvent, LocalCopy } from '../sqlite/local-copy.ts';
 import { refuseRetention, refuseTombstone, refuseUnfinishedRestore } from './history.ts';
 import { followedOf, type Naming } from './wire.ts';
 
-/** Beyond this many events, the subscription must end until the copy has numbered them. */
+/** With this many events buffered, the subscription must stop until the local copy has stored them. */
 const BUFFER_LIMIT = 20_000;
-/** Events handed to the copy at once, and how many such calls may overlap. */
+/** The batch size for writes to the local copy, and how many writes may be in flight. */
 const BATCH = 1_024;
 const OVERLAP = 3;
 
-/** Something to look up in the cluster. Nothing behind it is handed over until it has passed. */
+/** A check against the cluster. Later events stay in the buffer until it has passed. */
 type Check = () => Promise<void>;
 
 const isCheck = (item: FollowedEvent | Check): item is Check => typeof item === 'function';
 
 export class Handover {
-  /** Rejects when the copy or the history refuses an event. Never resolves. */
+  /** Rejects if the local copy refuses an event or a check fails. Never resolves. */
   readonly failed: Promise<never>;
   private readonly client: EventStoreDBClient;
   private readonly naming: Naming;
@@ -29,16 +29,16 @@ export class Handover {
   private checking = false;
   private scheduled = false;
   private over = false;
-  /** How many items were taken, and are done with. */
+  /** How many items have been received, and how many processed. */
   private taken = 0;
   private done = 0;
-  /** The last checkpoint, and how many items were taken before it. */
+  /** The latest subscription checkpoint, and how many items were received before it. */
   private checkpoint: { readonly position: bigint; readonly after: number } | undefined;
   private readonly onPassed: (position: bigint) => void;
 
   /**
-   * @param onNumbered called whenever the copy has numbered more
-   * @param onPassed called when everything up to a checkpoint is numbered or none of ours
+   * @param onNumbered called whenever the local copy has stored more events
+   * @param onPassed called once all our events up to a checkpoint are stored
    */
   constructor(
     client: EventStoreDBClient,
@@ -61,7 +61,7 @@ export class Handover {
     };
   }
 
-  /** @returns false when no more may be taken now; this one was. @throws LogDiverged */
+  /** Buffers an event. @returns false if the buffer is now full @throws LogDiverged */
   take({ event }: AllStreamResolvedEvent): boolean {
     if (!event || this.over) return true;
     const changed = this.naming.describedBy(event.streamId);
@@ -77,13 +77,13 @@ export class Handover {
     return this.waiting.length < BUFFER_LIMIT;
   }
 
-  /** The subscription has looked at everything up to here. */
+  /** Notes a checkpoint: the subscription has scanned everything up to this position. */
   pass(position: bigint): void {
     this.checkpoint = { position, after: this.taken };
     this.tellPassed();
   }
 
-  /** Waits until everything taken is numbered, or something failed. */
+  /** Waits until all buffered events are stored, or until an error occurs. */
   async finish(): Promise<void> {
     while (!this.over && (this.waiting.length > 0 || this.running.size > 0)) {
       this.handOver();
@@ -99,7 +99,7 @@ export class Handover {
     this.waiting.push(item);
     if (this.scheduled) return;
     this.scheduled = true;
-    // What arrives in one turn goes to the copy together.
+    // Events that arrive in the same tick are written as one batch.
     setImmediate(() => {
       this.scheduled = false;
       this.handOver();

@@ -1,4 +1,5 @@
-// Whether cluster and copy hold one history: checks of the last copied event, of retention, and of everything on demand.
+// Checks that the cluster and the local copy have the same history: by the last copied event, by retention settings, or
+// in full.
 import { FORWARDS, StreamDeletedError, StreamNotFoundError } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, EventStoreDBClient, RecordedEvent } from '@eventstore/db-client';
 import { eventIdOf } from '#kernel';
@@ -8,7 +9,7 @@ import type { LocalCopy } from '../sqlite/local-copy.ts';
 import { collect } from './connection.ts';
 import { followedOf, positionOf, START, type Naming } from './wire.ts';
 
-/** Longest time for one page of a read, ms. */
+/** The timeout for reading one page, in ms. */
 const READ_LIMIT = 10_000;
 /** Events per page of the comparison. */
 const PAGE = 1_000;
@@ -17,22 +18,22 @@ const STREAM_DELETED = '$streamDeleted';
 const RETENTION = ['$maxCount', '$maxAge', '$tb'] as const;
 
 export interface Difference {
-  /** In the copy. */
+  /** The position in the local copy. */
   readonly position: number;
   readonly stream: string;
   readonly what: string;
 }
 
 export interface Comparison {
-  /** Events found equal. */
+  /** How many events matched. */
   readonly compared: number;
-  /** The first difference; absent where both are equal. */
+  /** The first difference, if there is one. */
   readonly difference?: Difference;
 }
 
 /**
- * Looks up the copy's last event in the cluster.
- * @throws LogDiverged when it is not there, or another one is; the client's errors
+ * Checks that the local copy's last event is also in the cluster.
+ * @throws LogDiverged if it is missing or different, or the client's errors
  */
 export async function verifyLastCopied(client: EventStoreDBClient, naming: Naming, copy: LocalCopy): Promise<void> {
   const head = copy.reader.head().position;
@@ -50,7 +51,7 @@ export async function verifyLastCopied(client: EventStoreDBClient, naming: Namin
   if (found.position !== undefined && found.position.commit.toString() !== source) throw gone('is at another position');
 }
 
-/** A void event may be void for its very id: somebody else made it up. */
+/** Void events are exempt, because a wrong id may be the very reason why they are void. */
 const isNamed = ({ id }: RecordedEvent, copied: StoredEvent): boolean =>
   copied.void || id === eventIdOf(copied.commandId, copied.attempt, copied.index);
 
@@ -70,14 +71,14 @@ async function readOne(
   }
 }
 
-/** @throws LogDiverged for the record that a tombstone leaves in a stream of the product's. */
+/** @throws LogDiverged if the event is the tombstone of one of our streams */
 export function refuseTombstone(event: RecordedEvent): void {
   if (event.type === STREAM_DELETED) throw new LogDiverged(`stream ${event.streamId} was tombstoned in the cluster`);
 }
 
 /**
- * Reads what retention a stream of the product's has now: what was set may have been taken back.
- * @throws LogDiverged when the cluster hides or will remove events of it; the client's errors
+ * Reads a stream's current retention settings, since an earlier setting may have been undone.
+ * @throws LogDiverged if the cluster hides or will remove some of its events, or the client's errors
  */
 export async function refuseRetention(client: EventStoreDBClient, stream: string): Promise<void> {
   const read = client.readStream(`$$${stream}`, { fromRevision: 'end', direction: 'backwards', maxCount: 1 });
@@ -88,7 +89,7 @@ export async function refuseRetention(client: EventStoreDBClient, stream: string
     throw new LogDiverged(`stream ${stream} was deleted or may lose events in the cluster: ${set.join(', ')} is set`);
 }
 
-/** Whether a restore into the namespace has been compared with its backup. @throws the client's errors */
+/** Whether a restore into the namespace has been verified against its backup. @throws the client's errors */
 export async function isRestoreFinished(client: EventStoreDBClient, naming: Naming): Promise<boolean> {
   try {
     return (await collect(client.readStream(naming.restored, { maxCount: 1 }), READ_LIMIT)).length > 0;
@@ -98,14 +99,14 @@ export async function isRestoreFinished(client: EventStoreDBClient, naming: Nami
   }
 }
 
-/** For a namespace that begins with a restored event. @throws RestoreUnfinished; the client's errors */
+/** Call this for a namespace whose first event was restored. @throws RestoreUnfinished, or the client's errors */
 export async function refuseUnfinishedRestore(client: EventStoreDBClient, naming: Naming): Promise<void> {
   if (!(await isRestoreFinished(client, naming))) throw new RestoreUnfinished(`namespace ${naming.namespace}`);
 }
 
 /**
- * Compares a copy with the cluster, event by event, up to the copy's head as of now. Needs as long as reading $all does.
- * @param onProgress told now and then how many events of how many were found equal
+ * Compares a local copy with the cluster, event by event, up to the copy's current head. Takes as long as reading $all.
+ * @param onProgress called periodically with the number of events compared and the total
  * @throws the client's errors
  */
 export async function compare(
@@ -144,7 +145,7 @@ function* eventsOf(copy: Pick<LogReader, 'readAll'>, total: number): Generator<S
   return undefined;
 }
 
-/** Every event of the product's in $all, in order. */
+/** Yields every event of our namespace in $all, in order. */
 async function* productEvents(client: EventStoreDBClient, naming: Naming): AsyncGenerator<[RecordedEvent, string]> {
   for await (const page of pagesOfAll(client)) {
     for (const { event } of page) {
@@ -154,7 +155,7 @@ async function* productEvents(client: EventStoreDBClient, naming: Naming): Async
   }
 }
 
-/** $all after a position, or from its start, to its end. */
+/** Reads $all in pages, from its start or from after a position. */
 export async function* pagesOfAll(
   client: EventStoreDBClient,
   after?: string,
@@ -162,7 +163,7 @@ export async function* pagesOfAll(
   for (let from = after; ;) {
     const fromPosition = from === undefined ? START : positionOf(from);
     const page: AllStreamResolvedEvent[] = await collect(client.readAll({ fromPosition, maxCount: PAGE }), READ_LIMIT);
-    // The start of a page is inclusive: it repeats the end of the one before.
+    // A read includes its start position, so drop the event that ended the previous page.
     const fresh = from === undefined ? page : page.slice(1);
     const last = fresh.at(-1)?.event?.position?.commit;
     if (last === undefined) return;

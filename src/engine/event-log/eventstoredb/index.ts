@@ -14,34 +14,39 @@ export { EventStoreDbLog } from './log.ts';
 export { restoreToCluster } from './restore.ts';
 
 export interface EventStoreDbOptions {
-  /** `esdb://[user:password@]host:port[,host:port]?tls=true…`: credentials and TLS are taken from it. */
+  /** `esdb://[user:password@]host:port[,host:port]?tls=true…`, which also sets credentials and TLS. */
   readonly connectionString: string;
-  /** Of the local copy; made when missing. It may be deleted while the log is closed, and is then taken again. */
+  /**
+   * The local copy's directory, created if missing. It may be deleted while the log is closed, and is then copied
+   * again.
+   */
   readonly directory: string;
-  /** Prefix of the product's streams in the cluster, without the dot. */
+  /** The prefix of our streams in the cluster, without the dot. */
   readonly namespace: string;
   readonly clock: Clock;
-  /** Appends are refused while the copy may be further behind than this, ms; default 10,000. */
+  /** Appends are refused while the local copy may lag by more than this, in ms. Defaults to 10,000. */
   readonly maxLag?: number;
-  /** Told of every commit of the local copy: how many batches of followed events it held. */
+  /** Called after each commit of the local copy, with the number of batches in it. */
   readonly onCommit?: (size: number) => void;
-  /** How long an append may take until its outcome counts as unknown, ms; default 10,000. */
+  /** The timeout after which an append's outcome counts as unknown, in ms. Defaults to 10,000. */
   readonly patience?: number;
 }
 
 const LIMIT = 10_000;
 
-/** Waits for the cluster are real ones, whatever time a simulated clock tells. */
+/** Timeouts for the cluster use real time, even with a simulated clock. */
 const waitingBy = (clock: Clock): Clock =>
   clock.kind === 'simulated'
     ? { kind: clock.kind, now: () => clock.now(), monotonic: () => systemClock.monotonic() }
     : clock;
 
 /**
- * Opens this replica's log. With a copy that was taken before, the cluster need not answer yet: `status()` tells.
- * Without one, waits until the log's first event is there, and writes it where no replica has.
- * @throws LogError for a malformed connection string or namespace; LogLocked, LogFileRejected for the copy, or for a log of another
- *   namespace or kind of clock; LogUnavailable when the cluster does not answer and nothing was copied yet; LogDiverged
+ * Opens this replica's log. If a local copy exists, the cluster need not be reachable yet; check `status()`. Otherwise
+ * this waits for the log's first event, writing it if no replica has.
+ * @throws LogError for a malformed connection string or namespace
+ * @throws LogLocked or LogFileRejected if the copy cannot be used, or has another namespace or kind of clock
+ * @throws LogUnavailable if there is no copy and the cluster does not respond
+ * @throws LogDiverged
  */
 export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise<EventStoreDbLog> {
   const { connectionString, directory, namespace, clock, maxLag = LIMIT, patience = LIMIT, onCommit } = options;
@@ -55,7 +60,7 @@ export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise
   );
   const log = new EventStoreDbLog(client, naming, copy, waitingBy(clock), { maxLag, patience });
   try {
-    // For every replica but the first, and every copy but the first, this is a resend.
+    // If the log was already opened, by any replica, the cluster treats this append as a resend.
     if (log.head().position === 0) await log.begin(logOpening(namespace, clock.kind));
     assertOpened(log, clock);
     return log;
@@ -66,9 +71,9 @@ export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise
 }
 
 /**
- * Compares a local copy, also one that a service is writing, with the cluster that it was taken from.
- * @param onProgress told now and then how many events of how many were found equal
- * @throws LogError for a malformed connection string; LogUnavailable when the cluster does not answer
+ * Compares a local copy with its cluster. Safe while a service is writing to the copy.
+ * @param onProgress called periodically with the number of events compared and the total
+ * @throws LogError for a malformed connection string, or LogUnavailable if the cluster does not respond
  */
 export async function compareWithCluster(
   connectionString: string,

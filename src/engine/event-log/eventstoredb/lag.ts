@@ -1,4 +1,4 @@
-// How far the copy may be behind the cluster: the age of the last moment whose whole log it is known to hold.
+// Measures how far the local copy may lag: the time since it was last known to hold everything in the cluster.
 import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
 import { LogUnavailable } from '../errors.ts';
@@ -7,20 +7,23 @@ import { collect } from './connection.ts';
 import type { Follower } from './follower.ts';
 import { BACKWARDS, END, type Naming } from './wire.ts';
 
-/** Between two looks at the cluster's end, ms. */
+/** How often to poll the cluster's last position, in ms. */
 const INTERVAL = 500;
-/** Longest time for a look, ms. */
+/** The timeout for a poll, in ms. */
 const LOOK_LIMIT = 3_000;
-/** How many events back are looked at where other applications write too: more than a filtered subscription passes silently. */
+/**
+ * How many recent events to inspect if other applications share the cluster. It exceeds what a filtered subscription
+ * skips without a checkpoint.
+ */
 const BACK = 64;
-/** A subscription that has not delivered what the cluster has for this long is taken anew, ms. */
+/** A subscription that stays behind the cluster for this long is restarted, in ms. */
 const STALLED = 5_000;
 
-/** The cluster's end as it was at a moment. */
+/** The cluster's last position at one moment. */
 export interface Sight {
-  /** Clock's monotonic time before the look. */
+  /** The monotonic time just before the poll. */
   readonly at: number;
-  /** Position of the last event of all. */
+  /** The position of the last event in $all. */
   readonly end: bigint;
   readonly reached: () => boolean;
 }
@@ -42,7 +45,7 @@ export class Lag {
   private seeing: Promise<unknown> = Promise.resolve();
   private next: Promise<Sight> | undefined;
 
-  /** @param onConfirmed called whenever the copy was found to hold everything that the cluster held at a moment */
+  /** @param onConfirmed called whenever the local copy reaches a polled position */
   constructor(
     client: EventStoreDBClient,
     naming: Naming,
@@ -70,24 +73,27 @@ export class Lag {
     await this.looking;
   }
 
-  /** The copy has held everything that the log held at some moment since it was opened. */
+  /** Whether the local copy has caught up with the cluster at least once since it was opened. */
   get caughtUp(): boolean {
     return this.confirmedAt !== undefined;
   }
 
-  /** ms: everything the log held this long ago is in the copy. Before the first confirmation, the age of the copy's last event. */
+  /**
+   * The lag in ms: the copy holds everything that the log held this long ago. Until it first catches up, this is the
+   * age of its last event.
+   */
   get age(): number {
     if (this.confirmedAt !== undefined) return Math.max(0, this.clock.monotonic() - this.confirmedAt);
     const { position, time } = this.copy.reader.head();
     return position > 0 ? Math.max(0, this.clock.now() - time) : this.clock.monotonic() - this.openedAt;
   }
 
-  /** The copy holds everything up to an event that was appended after `at` (the clock's monotonic time). */
+  /** Notes that the copy holds everything up to an event that was appended after `at`, a monotonic time. */
   confirm(at: number): void {
     if (this.confirmedAt !== undefined && at > this.confirmedAt) this.confirmedAt = at;
   }
 
-  /** The cluster's end at some moment after this call: calls that come while it is being looked at share the next look. */
+  /** Polls the cluster's last position, starting after this call. Calls made during a poll share the next one. */
   sight(): Promise<Sight> {
     this.next ??= this.seeing.then(() => {
       this.next = undefined;
@@ -98,7 +104,7 @@ export class Lag {
     return this.next;
   }
 
-  /** Looks whether what was in sight is reached; called whenever the follower has got further. */
+  /** Checks whether the copy has reached the polled position. Called whenever the follower advances. */
   check(): void {
     const { awaited } = this;
     if (!awaited?.reached()) return;
@@ -114,7 +120,7 @@ export class Lag {
       this.check();
       this.restartStalled();
     } catch {
-      // No answer: the age grows, which is what it is for.
+      // If the cluster does not reply, the lag keeps growing, as it should.
     }
     if (!this.stopped && !this.follower.diverged) {
       this.timer = setTimeout(() => {
@@ -130,7 +136,8 @@ export class Lag {
     if (end === this.confirmedEnd || end <= this.follower.progress) return { at, end, reached: () => true };
     const event = last?.event;
     if (event && this.naming.streamOf(event.streamId) !== undefined) return { at, end, reached: this.copied(end) };
-    // Another application's event: the subscription passes it without a word. Up to where must the copy be?
+    // The last event is another application's, which the subscription skips silently. Look for our own latest event
+    // instead.
     const recent = await this.back(BACK);
     const mine = recent.find(
       (resolved) => resolved.event && this.naming.streamOf(resolved.event.streamId) !== undefined,

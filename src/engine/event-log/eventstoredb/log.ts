@@ -1,4 +1,5 @@
-// The event log on EventStoreDB: the cluster orders and keeps, this replica's local copy numbers and is read.
+// The event log on EventStoreDB. The cluster orders and stores events; this replica's local copy numbers them and
+// serves reads.
 import { AccessDeniedError, type EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
 import { encodeAppend } from '../append-encoding.ts';
@@ -29,13 +30,13 @@ import { Progress } from './progress.ts';
 import type { Naming } from './wire.ts';
 
 export interface EventStoreDbLimits {
-  /** Appends are refused while the copy may be further behind than this, ms. */
+  /** Appends are refused while the local copy may lag by more than this, in ms. */
   readonly maxLag: number;
-  /** How long an append may take until its outcome counts as unknown, ms. */
+  /** The timeout after which an append's outcome counts as unknown, in ms. */
   readonly patience: number;
 }
 
-/** How long the cluster may be out of reach before that is the log's state, ms. */
+/** How long the cluster may be unreachable before the status says so, in ms. */
 const BLIP = 1_000;
 
 const MAY_NOT_READ =
@@ -87,13 +88,13 @@ export class EventStoreDbLog implements EventLog {
   }
 
   /**
-   * Writes the log's own first event, where no replica has, and waits until the copy has it.
-   * @throws LogDiverged; LogUnavailable when the cluster does not answer
+   * Writes the log's first event unless another replica has, and waits until the local copy has it.
+   * @throws LogDiverged, or LogUnavailable if the cluster does not respond
    */
   async begin(opening: AppendRequest): Promise<void> {
     const until = this.clock.monotonic() + this.limits.patience;
     await this.acknowledger.append(opening, encodeAppend(opening), until).catch((error: unknown) => {
-      // The first event may be there all the same, written by another replica; not so where the cluster will not have us.
+      // Another replica may have written the first event, so keep waiting, unless the cluster refused us outright.
       if (!(error instanceof LogError) || (error instanceof LogUnavailable && error.outcome === 'none')) throw error;
     });
     if (await this.progress.when(() => this.head().position > 0, until)) return;
@@ -213,7 +214,9 @@ export class EventStoreDbLog implements EventLog {
     this.refuseParted();
   }
 
-  /** What a wrong clock says is due is not, and whom it turns away may be in time. @throws LogUnavailable 'none' */
+  /**
+   * With a wrong clock, deadlines would fire early and timely ballots would be refused. @throws LogUnavailable 'none'
+   */
   private refuseParted(): void {
     const { parted } = this.clusterClock;
     if (parted !== undefined) throw new LogUnavailable(parted, 'none');

@@ -1,4 +1,4 @@
-// Waiting for the copy to get somewhere: conditions are looked at again whenever it has got further.
+// Waits for conditions on the local copy, and checks them again whenever the copy advances.
 import type { Clock } from '#kernel';
 
 export class Progress {
@@ -10,7 +10,9 @@ export class Progress {
     this.clock = clock;
   }
 
-  /** true when the condition holds; false when time runs out (at the clock's monotonic time `until`) or nothing will come any more. */
+  /**
+   * Resolves to true once the condition holds, or to false at the monotonic deadline `until` or when following stops.
+   */
   when(condition: () => boolean, until: number): Promise<boolean> {
     if (condition()) return Promise.resolve(true);
     if (this.over) return Promise.resolve(false);
@@ -29,12 +31,12 @@ export class Progress {
     });
   }
 
-  /** The copy has got further. */
+  /** Call this when the local copy has advanced. */
   made(): void {
     for (const look of this.waiting) look();
   }
 
-  /** Nothing is followed any more. */
+  /** Call this when following has stopped for good. */
   end(): void {
     this.over = true;
     this.made();

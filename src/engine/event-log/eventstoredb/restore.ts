@@ -1,7 +1,6 @@
-// Fills a namespace from a backup, and proves the result by numbering it as a replica would.
-//
-// Appends go one at a time, in order, so the cluster always holds a beginning of the backup. That is all a restore needs to resume.
-// Replicas refuse a namespace that begins with a restored event until the stream `restored` says that it was compared.
+// Restores a backup into a namespace, and verifies the result by reading it back as a replica would.
+// Appends are sent one at a time and in order, so the cluster always holds a prefix of the backup and a restore can
+// resume. Replicas refuse a restored namespace until its `restored` stream says that it was verified.
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
 import { systemClock } from '#kernel';
@@ -18,27 +17,28 @@ import { connect, disconnect } from './connection.ts';
 import { isRestoreFinished, pagesOfAll, refuseRetention, refuseTombstone } from './history.ts';
 import { followedOf, Naming, restoredEvent } from './wire.ts';
 
-/** How long one append is tried, ms: longer than a cluster takes to replace a leader that hangs. */
+/** How long to retry one append, in ms. A cluster replaces a hung leader in less time. */
 const PATIENCE = 30_000;
 /** Rows read from the backup at once. */
 const PAGE = 500;
 
 export interface ClusterRestoreOptions extends RestoreOptions {
-  /** A step begins after this position. What it returns is told how far the step is. */
+  /** Called when a step starts after position `from`. Returns the progress callback for that step. */
   readonly onStep?: (step: 'writing' | 'comparing', from: number) => (progress: VerificationProgress) => void;
 }
 
 export interface ClusterRestore extends Verification {
   /** Events that this run wrote. */
   readonly written: number;
-  /** Events in the namespace: more than the backup's where the cluster has gone on since. */
+  /** How many events the namespace holds. This exceeds the backup's if the cluster has had appends since. */
   readonly held: number;
 }
 
 /**
- * Brings a backup's log into its namespace, and leaves a replica's copy in a data directory that has no log. Run it again after any
- * interruption. A namespace that has all of the backup's history already is left as it is.
- * @throws NamespaceTaken; LogDiverged the result differs; LogUnavailable; TargetExists, LogLocked, LogFileRejected
+ * Restores a backup's log into its namespace, and creates a local copy in a data directory that has no log. Safe to run
+ * again after an interruption. A namespace that already has the backup's whole history is left unchanged.
+ * @throws NamespaceTaken, LogUnavailable, TargetExists, LogLocked, LogFileRejected, or LogDiverged if the result
+ * differs from the backup
  */
 export function restoreToCluster(
   from: string,
@@ -74,7 +74,7 @@ class Restore {
   private readonly total: number;
   /** Position in $all up to which the cluster has been read. */
   private seen: string | undefined;
-  /** The namespace begins with a restored event. */
+  /** Whether the namespace begins with a restored event. */
   private isRestored = false;
 
   constructor(client: EventStoreDBClient, backup: SqliteLogReader, copy: LocalCopy, onStep: Restore['onStep']) {
@@ -113,7 +113,8 @@ class Restore {
       const sent = await this.send({ stream: this.naming.wireOf(stream), expected, events: rows.map(restoredEvent) });
       if (sent.kind !== 'written')
         throw this.taken(`has a stream ${stream} that was deleted or written by somebody else`);
-      // Every log's first event has the same id, so the cluster also says "written" where a service or another restore was faster.
+      // Every log's first event has the same id, so the cluster also reports "written" if a service or another restore
+      // got there first.
       if (position === 1) await this.compare(() => this.taken('was opened by somebody else just now'));
       onProgress?.({ position: position + rows.length - 1, of: this.total });
     }
@@ -131,7 +132,10 @@ class Restore {
     if (sent.kind === 'deleted') throw this.taken(`has a deleted stream ${this.naming.restored}`);
   }
 
-  /** Takes what is new in the namespace into the copy, whose chain must be the backup's as far as both go. @returns the copy's head */
+  /**
+   * Copies the namespace's new events, and checks that the copy's hash chain matches the backup's so far. @returns the
+   * copy's head
+   */
   private async compare(differs: () => Error): Promise<number> {
     let { position } = this.copy.reader.head();
     const onProgress = this.onStep?.('comparing', position);
@@ -144,7 +148,7 @@ class Restore {
     return position;
   }
 
-  /** With the checks that a replica makes as it follows. */
+  /** Reads the namespace's new events, with the same checks that a replica makes. */
   private async *newEvents(): AsyncGenerator<FollowedEvent[]> {
     try {
       for await (const page of pagesOfAll(this.client, this.seen)) {
@@ -189,8 +193,8 @@ function unreadable(error: unknown): never {
 }
 
 /**
- * The rows after a position, in the appends that first wrote them. So each fits the cluster's limit on size, and one that a killed
- * restore had under way is sent again exactly as it was, which the cluster takes for a resend.
+ * Groups the rows after a position into their original appends. That way each fits the cluster's size limit, and an
+ * append that was interrupted is resent identically, which the cluster recognises.
  */
 function* appendsOf(backup: SqliteLogReader, after: number): Generator<ChainedRow[]> {
   let append: ChainedRow[] = [];

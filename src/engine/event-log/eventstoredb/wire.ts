@@ -1,4 +1,4 @@
-// How events look in the cluster: stream names under the namespace, event ids, and what travels in their metadata.
+// The format of events in the cluster: stream names, event ids and metadata.
 import { BACKWARDS, END, jsonEvent, START } from '@eventstore/db-client';
 import type { EventData, JSONType, Position, RecordedEvent } from '@eventstore/db-client';
 import { eventIdOf, isUuid, type Clock } from '#kernel';
@@ -10,35 +10,38 @@ import type { FollowedEvent } from '../sqlite/local-copy.ts';
 
 export { BACKWARDS, END, START };
 
-/** Metadata of an event in the cluster: its cause, its place in its append, and on index 0 what the append rests on. */
+/** An event's metadata in the cluster. The first event of an append also carries the guards. */
 interface WireMetadata extends EventMetadata {
   readonly command: string;
   readonly attempt: number;
   readonly index: number;
   readonly guards?: readonly Guard[];
-  /** ms; of a log with a simulated clock, which the cluster's stamps know nothing of. */
+  /** The simulated time in ms, if the log has a simulated clock. The cluster's own timestamps use real time. */
   readonly simulatedAt?: number;
   readonly restored?: Restored;
 }
 
-/** What an event from a backup has in place of `command`. Versions that do not know it stop there, as they must. */
+/** Replaces `command` on a restored event, so that older versions stop at the event instead of misreading it. */
 interface Restored {
   readonly command: string;
-  /** ms; when the original log took it. */
+  /** When the original log accepted the event, in ms. */
   readonly recordedAt: number;
   readonly void: boolean;
 }
 
 const NAMESPACE = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
 
-/** Names of one log's streams in the cluster. No namespace is the prefix of another: it holds no dot, its streams do. */
+/**
+ * Maps stream names to and from the cluster's. A namespace has no dot and its prefix ends in one, so prefixes never
+ * overlap.
+ */
 export class Naming {
   readonly namespace: string;
-  /** Of the product's streams. */
+  /** The prefix of our streams. */
   readonly prefix: string;
-  /** Of the streams that hold the metadata of the product's streams. */
+  /** The prefix of their metadata streams. */
   readonly metadataPrefix: string;
-  /** A stream beside the product's, which gets its one event when a restore has been compared with its backup. */
+  /** A marker stream outside the prefix. It gets one event when a restore has been verified. */
   readonly restored: string;
 
   constructor(namespace: string) {
@@ -54,18 +57,18 @@ export class Naming {
     return this.prefix + stream;
   }
 
-  /** undefined for a stream of another application, or of the server's own. */
+  /** Strips the prefix. Returns undefined for other applications' streams and the server's own. */
   streamOf(wire: string): string | undefined {
     return wire.startsWith(this.prefix) ? wire.slice(this.prefix.length) : undefined;
   }
 
-  /** The product's stream (as the cluster names it) whose metadata a stream holds; undefined for any other. */
+  /** If this is the metadata stream of one of our streams, returns that stream's name in the cluster. */
   describedBy(wire: string): string | undefined {
     return wire.startsWith(this.metadataPrefix) ? wire.slice('$$'.length) : undefined;
   }
 }
 
-/** An event as it goes to the cluster: texts of its JSON. */
+/** An event ready to send to the cluster, with its data and metadata as JSON text. */
 export interface WireEvent {
   readonly id: string;
   readonly type: string;
@@ -73,16 +76,17 @@ export interface WireEvent {
   readonly metadata: string;
 }
 
-/** The JSON text of an object, ready for more properties. */
+/** Strips the closing brace from a JSON object, so that more properties can be appended. */
 const opened = (metadata: string): string => (metadata === '{}' ? '{' : `${metadata.slice(0, -1)},`);
 
-/** The events of an append. Resending gives the same ids. */
+/** Converts an append to the cluster's format. A resend gets the same event ids. */
 export function wireEvents(
   { commandId, attempt, guards, touched, types, datas, metadatas }: EncodedAppend,
   clock: Clock,
 ): WireEvent[] {
   const simulated = clock.kind === 'simulated' ? `,"simulatedAt":${clock.now()}` : '';
-  // Versions that know no touches would decide without them. They stop at an event that has no `command`, which is what they must do.
+  // Older versions would ignore touches and decide wrongly. Writing `touching` instead of `command` makes them stop at
+  // this event.
   const common = `"${touched.length > 0 ? 'touching' : 'command'}":"${commandId}","attempt":${attempt}${simulated}`;
   const guarded = guards.length > 0 ? `,"guards":${JSON.stringify(guards)}` : '';
   return datas.map((data, index) => ({
@@ -93,7 +97,7 @@ export function wireEvents(
   }));
 }
 
-/** A row of a backup as an event that every replica numbers to the very same row. */
+/** Converts a backup's row to an event from which every replica rebuilds exactly that row. */
 export function restoredEvent(row: ChainedRow): WireEvent {
   const { commandId, attempt, index, recordedAt, type, data } = row;
   const restored: Restored = { command: commandId, recordedAt, void: row.void };
@@ -101,7 +105,7 @@ export function restoredEvent(row: ChainedRow): WireEvent {
   return { id: eventIdOf(commandId, attempt, index), type, data, metadata };
 }
 
-/** The same as the client's own append takes it, which makes the texts again. */
+/** Converts an event for the client's own append method, which serialises the JSON again. */
 export const clientEvent = ({ id, type, data, metadata }: WireEvent): EventData =>
   jsonEvent({
     id,
@@ -111,8 +115,8 @@ export const clientEvent = ({ id, type, data, metadata }: WireEvent): EventData 
   });
 
 /**
- * An event of the product's as the local copy takes it.
- * @throws LogDiverged for an event under the namespace that no append of this product wrote
+ * Converts a cluster event to the form that the local copy stores.
+ * @throws LogDiverged if the event is in our namespace but Biolithic did not write it
  */
 export function followedOf(event: RecordedEvent, stream: string, position: Position): FollowedEvent {
   const { command, attempt, index, guards = [], simulatedAt, restored, ...metadata } = metadataOf(event);
@@ -125,7 +129,7 @@ export function followedOf(event: RecordedEvent, stream: string, position: Posit
     commandId: command,
     attempt,
     index,
-    // Numbering finds out whether it is the one that derives from the command.
+    // The local copy checks that this id is the one derived from the command.
     eventId: event.id,
     recordedAt: restored?.recordedAt ?? simulatedAt ?? event.created.getTime(),
     guards,
@@ -134,7 +138,7 @@ export function followedOf(event: RecordedEvent, stream: string, position: Posit
   };
 }
 
-/** The one place where foreign metadata become typed. */
+/** Validates an event's untrusted metadata and gives it a type. */
 function metadataOf(event: RecordedEvent): WireMetadata {
   const metadata = event.metadata as (Partial<WireMetadata> & { readonly touching?: string }) | undefined;
   if (!event.isJson || metadata === undefined || metadata instanceof Uint8Array) throw foreign(event, 'it is not JSON');

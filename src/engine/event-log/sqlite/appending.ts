@@ -1,14 +1,15 @@
-// One append, checked and written within the transaction of its group. A request that does not hold writes nothing.
+// Checks and writes one append, inside the transaction of its batch. If a check fails, nothing is written.
 import type { LogRows } from './rows.ts';
 import type { AppendOperation, FlatGuard, Reply } from './protocol.ts';
 
-/** What the log says to a command it has already: the first result to a resend, else that it is there. */
+/** The reply for a command that is already in the log: the original result for a resend, otherwise 'already'. */
 export function answerFromLog(log: LogRows, request: AppendOperation): Reply | undefined {
   const found = log.appendsOf(request.commandId);
   if (found.length === 0) return undefined;
   const same = found.find(({ attempt }) => attempt === request.attempt);
   if (found.every((earlier) => earlier.void)) {
-    // A log that came from a cluster. As there, a void attempt is used up, and the next one may take effect.
+    // Void attempts exist only in a log that came from a cluster. Their numbers cannot be reused, but a new attempt may
+    // succeed.
     const { stream, expected } = request;
     return same && { kind: 'conflict', of: 'stream', stream, expected, actual: log.headOf(stream)?.revision ?? -1 };
   }
@@ -23,19 +24,19 @@ export function answerFromLog(log: LogRows, request: AppendOperation): Reply | u
   };
 }
 
-/** The first guard that does not hold at the end of the log. */
+/** Returns a conflict for the first guard that fails against the current log. */
 export function conflictWith(log: LogRows, own: string, guards: readonly FlatGuard[]): Reply | undefined {
   for (const { stream, revision, touchedAt } of guards) {
     const { inEffect = -1, touchedAt: touched = 0 } = log.headOf(stream) ?? {};
     if (inEffect !== revision) return { kind: 'conflict', of: 'guard', stream, expected: revision, actual: inEffect };
     if (touched !== touchedAt) return { kind: 'conflict', of: 'touch', stream, expected: touchedAt, actual: touched };
   }
-  // An append that is not guarded on its own stream has seen no touch of it.
+  // An append with no guard on its own stream assumes that nothing has touched that stream.
   const unseen = guards.some(({ stream }) => stream === own) ? 0 : (log.headOf(own)?.touchedAt ?? 0);
   return unseen === 0 ? undefined : { kind: 'conflict', of: 'touch', stream: own, expected: 0, actual: unseen };
 }
 
-/** Resends are answered first: a resend must not meet a conflict with its own events. */
+/** Checks for a resend first, so that a resend does not conflict with its own events. */
 export function append(log: LogRows, request: AppendOperation): Reply {
   const answered = answerFromLog(log, request);
   if (answered) return answered;

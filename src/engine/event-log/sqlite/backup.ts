@@ -1,4 +1,4 @@
-// Backup of a running log file, and putting one back.
+// Backs up a live log file, and restores a backup.
 import { closeSync, existsSync, linkSync, mkdirSync, openSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
@@ -9,7 +9,7 @@ import { logFileIn, putInPlace, restoringIn, sync } from './log-file.ts';
 import { openForReading } from './schema.ts';
 import { verifyLog, type Verification, type VerificationProgress } from './verify.ts';
 
-/** The name is taken: nothing that exists is overwritten. */
+/** The target already exists, and is never overwritten. */
 export class TargetExists extends LogError {
   readonly target: string;
 
@@ -19,13 +19,12 @@ export class TargetExists extends LogError {
   }
 }
 
-/** In one step: a backup in several would start anew with every commit of another connection. */
+/** Copy all pages in one step. A stepwise backup would restart whenever another connection commits. */
 const ALL_PAGES = 2 ** 31 - 1;
 
 /**
- * Copies a log file as it stands at one moment, also while a service writes it, into a new file (0600) that is a log file of its
- * own, and checks all of it.
- * @param target a file name, or a directory, which then gets `log-<position>.sqlite`
+ * Copies a consistent snapshot of a log to a new file (0600), and verifies the copy. Safe while a service is writing.
+ * @param target a file name, or a directory in which to create `log-<position>.sqlite`
  * @throws TargetExists, LogFileRejected
  */
 export async function backupLog(
@@ -57,14 +56,14 @@ async function copyPages(file: string, to: string): Promise<void> {
   } finally {
     source.close();
   }
-  // One file, with no write-ahead log beside it.
+  // Make the copy a single file, with no write-ahead log.
   const copy = new DatabaseSync(to);
   copy.exec('PRAGMA journal_mode = DELETE');
   copy.close();
   sync(to);
 }
 
-/** A second name fails where the name is taken, which a rename would not. */
+/** Uses a hard link, which fails if the target exists, whereas a rename would overwrite it. */
 function give(from: string, to: string): void {
   try {
     linkSync(from, to);
@@ -77,17 +76,19 @@ function give(from: string, to: string): void {
 export interface RestoreOptions {
   /** The namespace that the backup must have. */
   readonly namespace?: string;
-  /** Told how far the check of the backup is. */
+  /** Reports the progress of verifying the backup. */
   readonly onProgress?: (progress: VerificationProgress) => void;
-  /** Called when backup and target have passed their checks, before a service can start: puts in place what the log needs. */
+  /**
+   * Restores the files that the log depends on. Called after all checks have passed, and before a service can start.
+   */
   readonly prepare?: () => Promise<void>;
 }
 
 /**
- * Makes a backup, also a replica's, the log of a data directory that has none. Views and copies that had gone further than the backup
- * are of another history then: they find out by the chain hash and are built again.
- * @throws TargetExists the directory has a log
- * @throws LogLocked, LogFileRejected the backup is damaged or of another namespace
+ * Restores a backup, even of a replica's copy, into a data directory that has no log. Views and copies that were ahead
+ * of the backup notice by the chain hash, and are rebuilt.
+ * @throws TargetExists if the directory has a log
+ * @throws LogLocked, or LogFileRejected if the backup is damaged or has another namespace
  */
 export function restoreLog(from: string, directory: string, options: RestoreOptions = {}): Promise<Verification> {
   return restoreInto(directory, from, options, async (draft, prepare) => {
@@ -101,7 +102,7 @@ export function restoreLog(from: string, directory: string, options: RestoreOpti
   });
 }
 
-/** A replica's copy stops following its cluster and becomes a log. Its rows stay as they are. */
+/** Turns a replica's copy into a standalone log, without changing its events. */
 function makeIndependent(file: string): void {
   const db = new DatabaseSync(file);
   try {
@@ -112,8 +113,8 @@ function makeIndependent(file: string): void {
 }
 
 /**
- * Has `make` write a log file in a draft directory, and moves it into place. No service starts in the data directory meanwhile, nor
- * after an interruption. A restore that is refused before `make` has called `prepare` leaves no such block behind.
+ * Calls `make` to write a log file in a draft directory, then moves the file into place. While the draft exists, even
+ * after a crash, no service can start. If the restore fails before `prepare` is called, the draft is removed.
  */
 export async function restoreInto<T>(
   directory: string,

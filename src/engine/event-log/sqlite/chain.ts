@@ -1,8 +1,9 @@
-// The chain hash: each row's hash covers the row and the hash before it, so that a position with its hash names one history.
+// The hash chain. Each row's hash covers the row and the previous hash, so a position and its hash identify a whole
+// history.
 import { hash } from 'node:crypto';
 import { LogFileRejected } from '../errors.ts';
 
-/** What the chain covers of a row; the texts are the stored JSON texts. */
+/** The fields of a row that are hashed. `data` and `metadata` are the stored JSON text. */
 export interface ChainedRow {
   readonly position: number;
   readonly stream: string;
@@ -22,7 +23,7 @@ export interface StoredRow extends ChainedRow {
   readonly chain: Uint8Array;
 }
 
-/** Hash before the first row. */
+/** The hash that precedes the first row. */
 export const genesisOf = (namespace: string): Buffer => hash('sha256', `biolithic log 1\n${namespace}`, 'buffer');
 
 let scratch = Buffer.allocUnsafe(64 * 1024);
@@ -50,7 +51,10 @@ export function chainOf(previous: Uint8Array, row: ChainedRow): Buffer {
   return hash('sha256', scratch.subarray(0, end), 'buffer');
 }
 
-/** Rows that follow on `previous`, the chain hash at position `after`. Gives the last row's chain. @throws LogFileRejected */
+/**
+ * Checks that the rows continue the chain from `previous`, the hash at position `after`. Returns the last hash. @throws
+ * LogFileRejected
+ */
 export function assertChained(
   file: string,
   previous: Uint8Array,

@@ -1,10 +1,10 @@
-// The thread that checks a whole log file while the service runs, slowly enough to be in nobody's way.
+// The worker thread that verifies the whole log file in the background, slowly enough not to affect the service.
 import { setTimeout as pause } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
 import { asRejection, openChecked } from './file-check.ts';
 import { verifying } from './verify.ts';
 
-/** One part of the time is spent checking, this many parts resting. */
+/** The worker rests this many times as long as it works. */
 const REST = 9;
 
 let stopped = false;

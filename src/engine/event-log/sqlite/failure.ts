@@ -1,4 +1,4 @@
-// What SQLite's error codes mean for the log, in words.
+// Interprets SQLite's error codes for the log file.
 import { LogFileRejected } from '../errors.ts';
 
 const DISK_FULL = 13;
@@ -15,9 +15,9 @@ const WORDS: Readonly<Record<number, string>> = {
   26: 'the log file is damaged',
 };
 
-/** SQLite's primary result code; undefined for an error that is not SQLite's. */
+/** SQLite's primary result code, or undefined if the error is not from SQLite. */
 export function sqliteCode(error: unknown): number | undefined {
-  // Not by `instanceof`: the errors of built-in modules may be of another realm.
+  // Avoid `instanceof`, because errors from built-in modules may belong to another realm.
   const code = typeof error === 'object' && error !== null && 'errcode' in error ? error.errcode : undefined;
   return typeof code === 'number' ? code & 0xff : undefined;
 }
@@ -27,16 +27,16 @@ export function inWords(error: unknown): string {
   return code === undefined ? String(error) : `${WORDS[code] ?? 'the log file cannot be used'} (${String(error)})`;
 }
 
-/** A full disk fails while frames are written, so that the commit frame, the last, is not there: nothing is in doubt. */
+/** A full disk fails before the commit frame is written, so the transaction is known not to have committed. */
 export const isDiskFull = (error: unknown): boolean => sqliteCode(error) === DISK_FULL;
 
 export const isDamage = (error: unknown): boolean => sqliteCode(error) === 11 || sqliteCode(error) === 26;
 
-/** What reading rows throws when the file is damaged, by name; undefined for anything else. */
+/** Converts an error that means a damaged file to LogFileRejected. Returns undefined for other errors. */
 export function damageOf(file: string, error: unknown): LogFileRejected | undefined {
   if (error instanceof LogFileRejected) return error;
   if (isDamage(error)) return new LogFileRejected(file, 'damaged', inWords(error));
-  // Not by `instanceof`: see above.
+  // Avoid `instanceof`, because the error may belong to another realm.
   if (typeof error === 'object' && error !== null && 'name' in error && error.name === 'SyntaxError')
     return new LogFileRejected(file, 'damaged', 'an event is no JSON');
   return undefined;

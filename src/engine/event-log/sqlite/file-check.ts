@@ -1,4 +1,4 @@
-// Looks at a log file before it is opened, and at its ends once it is. Changes nothing.
+// Quick, read-only checks of a log file: its header before it is opened, and its first and last rows afterwards.
 import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
@@ -10,12 +10,12 @@ import { APPLICATION_ID, FILE_FORMAT, openForReading, type LogFileKind } from '.
 const NOT_A_DATABASE = 26;
 const HEADER = 100;
 const MAGIC = 'SQLite format 3\0';
-/** Rows at the end whose chain every start checks. */
+/** How many of the last rows have their chain hashes checked at every start. */
 const LAST_ROWS = 64;
 
 /**
- * Reads the SQLite header. Only for a file that no connection of this process has open: closing this descriptor drops locks.
- * @returns false when there is no log file yet
+ * Checks the SQLite header. This process must not have the file open, because closing any descriptor drops its locks.
+ * @returns false if there is no log file yet
  * @throws LogFileRejected
  */
 export function checkHeader(file: string): boolean {
@@ -57,9 +57,12 @@ function readHeader(file: string): { header: Buffer; size: number } {
   }
 }
 
-/** A crash while pages were carried over leaves a short file, but then the write-ahead log still holds every missing page. */
+/**
+ * A crash during a checkpoint leaves a short file. That is harmless if the write-ahead log still holds every missing
+ * page.
+ */
 function walHolds(wal: string, pageSize: number, from: number, to: number): boolean {
-  // Counted before they are listed: a damaged header may name billions of pages.
+  // Check the count before listing the pages, because a damaged header may claim billions.
   if (!existsSync(wal) || to - from + 1 > statSync(wal).size / pageSize) return false;
   const missing = new Set(Array.from({ length: to - from + 1 }, (_, i) => from + i));
   const descriptor = openSync(wal, 'r');
@@ -75,8 +78,8 @@ function walHolds(wal: string, pageSize: number, from: number, to: number): bool
 }
 
 /**
- * Opens a file for reading and checks that it is a log, of this kind and namespace, with chained first and last rows. Goes through
- * SQLite alone, so the file may be open in this process. The caller closes the reader.
+ * Opens a log for reading, and checks its kind, its namespace and the hashes of its first and last rows. It uses only
+ * SQLite, so the file may already be open in this process. The caller closes the reader.
  * @throws LogFileRejected
  */
 export function openChecked(file: string, expected: { kind?: LogFileKind; namespace?: string } = {}): SqliteLogReader {
@@ -140,7 +143,7 @@ function assertEnds(reader: SqliteLogReader): void {
   assertChained(reader.file, Buffer.from(start, 'hex'), before, reader.readRows(before));
 }
 
-/** SQLite's errors about the file itself, by our names; others as they are. */
+/** Converts SQLite's errors about the file to LogFileRejected, and returns other errors unchanged. */
 export function asRejection(file: string, error: unknown): unknown {
   if (isDamage(error)) return new LogFileRejected(file, 'damaged', inWords(error));
   if (isUnopenable(error)) return new LogFileRejected(file, 'unreadable', inWords(error));

@@ -1,17 +1,18 @@
-// Numbers followed events. Whether an event is void depends only on itself and the log before it: every replica agrees.
+// Stores events from the cluster and assigns their positions. Whether one is void depends only on earlier events, so
+// all replicas agree.
 import { eventIdOf } from '#kernel';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
 import { conflictWith } from './appending.ts';
 import type { FollowedRow, FollowOperation, Reply } from './protocol.ts';
 import type { LogRows } from './rows.ts';
 
-/** Order of two places in the followed log, given as decimal digits. */
+/** Compares two cluster positions, given as decimal strings. */
 export const isLater = (a: string, b: string): boolean => (a.length === b.length ? a > b : a.length > b.length);
 
 /**
- * Numbers the rows that are later than the stored source position. What can be numbered is; the first row that cannot ends it
- * with 'diverged': its stream was cut or rewritten, or the log is another one. 'unavailable' when an operation handed over before
- * this one failed: then this one is not numbered either, or what it left out would be missing for ever.
+ * Stores the rows that come after the saved source position. Stops with 'diverged' at the first row that does not fit,
+ * which means that its stream was truncated or rewritten, or that this is another log. Returns 'unavailable' and stores
+ * nothing if an earlier batch failed, because that would leave a permanent gap.
  */
 export function follow(log: LogRows, { after, rows }: FollowOperation): Reply {
   let source = log.setting('source-position') ?? '';
@@ -47,7 +48,7 @@ function number(log: LogRows, row: FollowedRow): void {
 
 const hasOwnId = (row: FollowedRow): boolean => row.eventId === eventIdOf(row.commandId, row.attempt, row.index);
 
-/** The first event of an append decides for all of them. */
+/** The first event of an append determines whether the whole append is in effect. */
 function isInEffect(log: LogRows, row: FollowedRow): boolean {
   if (!hasOwnId(row)) return false;
   if (log.appendsOf(row.commandId).some((earlier) => !earlier.void || earlier.attempt === row.attempt)) return false;

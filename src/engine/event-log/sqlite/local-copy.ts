@@ -1,4 +1,4 @@
-// The local copy of a log that a cluster orders: numbers the events it is handed, and finds the void ones.
+// The local copy of a cluster's log. It assigns positions to incoming events, and works out which ones are void.
 import { LogDiverged, LogUnavailable } from '../errors.ts';
 import type {
   EventMetadata,
@@ -14,7 +14,7 @@ import { LogFile } from './log-file.ts';
 import { isLater } from './following.ts';
 import { writeFollow, type Reply } from './protocol.ts';
 
-/** An event as the followed log has it. */
+/** An event as received from the cluster. */
 export interface FollowedEvent {
   /** Without the namespace. */
   readonly stream: string;
@@ -27,17 +27,17 @@ export interface FollowedEvent {
   readonly attempt: number;
   readonly index: number;
   readonly eventId: string;
-  /** When the followed log took it, ms. */
+  /** When the cluster accepted the event, in ms. */
   readonly recordedAt: number;
-  /** The append's guards, on its event of index 0; ignored on the others. */
+  /** The append's guards. Only those on the event with index 0 are used. */
   readonly guards: readonly Guard[];
-  /** Place in the followed log, as decimal digits: strictly increasing. */
+  /** The event's position in the cluster, as a decimal string. Strictly increasing. */
   readonly sourcePosition: string;
-  /** Set on an event that was restored from a backup, which keeps verdicts but not the guards that led to them. */
+  /** Set on a restored event. A backup records whether an event was void, but not its guards. */
   readonly wasVoid?: boolean;
 }
 
-/** What numbering found about one append. */
+/** An append's positions in the local copy, and whether it is void. */
 export interface Verdict {
   readonly stream: string;
   readonly firstPosition: number;
@@ -46,53 +46,52 @@ export interface Verdict {
   readonly revision: number;
   /** Log time of the append's last event, ms. */
   readonly time: number;
-  /** The append kept its numbers but is not in effect: decide again, with the next attempt. */
+  /** A void append keeps its positions but has no effect. The command must be decided again as a new attempt. */
   readonly void: boolean;
 }
 
 export interface LocalCopyOptions {
-  /** Made when missing. */
+  /** Created if it is missing. */
   readonly directory: string;
   readonly namespace: string;
-  /** Told of every commit: how many batches it held. */
+  /** Called after each commit, with the number of batches in it. */
   readonly onCommit?: (size: number) => void;
 }
 
 /**
- * A log file of the same format as the local log's, written by following.
- * Reads are those of any log; `reader.head().position` is 0 until the first event was followed.
+ * A file in the same format as a local log, filled from the cluster. `reader.head().position` is 0 until the first
+ * event arrives.
  */
 export interface LocalCopy {
   readonly location: LogLocation;
   readonly namespace: string;
   readonly reader: LogReader;
-  /** Of the last event followed, whether it was followed now or before a restart; undefined for a new copy. */
+  /** The cluster position of the last stored event, which survives restarts. undefined for a new copy. */
   sourcePosition(): string | undefined;
   /**
-   * Numbers events in the order given; durable and readable when it settles. Events at or before `sourcePosition()` are
-   * skipped, so handing over the same events again changes nothing. Calls are done in order and may overlap; the void verdict
-   * is a pure function of the log before the event, however the events are cut into calls. When one fails, those handed over
-   * after it fail too.
-   * @throws LogDiverged a revision is missing or repeated, or the first event does not open this namespace's log
-   * @throws LogUnavailable the copy cannot be written now; hand over again what comes after `sourcePosition()`
+   * Stores events in order, and resolves once they are durable and readable. Events at or before `sourcePosition()` are
+   * skipped, so repeats are harmless. Calls may overlap and run in order; if one fails, the later ones fail too. How
+   * events are batched never affects which are void.
+   * @throws LogDiverged if a revision is missing or repeated, or the first event does not open this namespace's log
+   * @throws LogUnavailable if the copy cannot be written now; resend everything after `sourcePosition()`
    */
   follow(events: readonly FollowedEvent[]): Promise<{ readonly lastPosition: number }>;
   /**
-   * Waits until the append of `count` events was numbered, which may be long before; its first occurrence counts.
-   * `cancel` forgets the wait: the promise then never settles. After `shutdown` it rejects with LogUnavailable ('unknown').
+   * Waits until all `count` events of an append are stored, which may already be so. If it is stored twice, the first
+   * counts. After `cancel` the promise never settles. After `shutdown` it rejects with LogUnavailable ('unknown').
    */
   whenNumbered(
     commandId: string,
     attempt: number,
     count: number,
   ): { readonly verdict: Promise<Verdict>; cancel(): void };
-  /** As EventLog.subscribe. */
+  /** See EventLog.subscribe. */
   subscribe(after: number, handler: (events: readonly StoredEvent[]) => void | Promise<void>): Subscription;
-  /** As EventLog.onChange. */
+  /** See EventLog.onChange. */
   onChange(changed: (stream?: string) => void): void;
-  /** 'ok', or 'unavailable' / 'diverged' with the reason; `lag` is the follower's to know, here 0. */
+  /** `lag` is always 0 here, because only the follower can measure it. */
   status(): LogStatus;
-  /** Finishes what was handed over, then closes. Idempotent. */
+  /** Finishes the pending writes, then closes. Idempotent. */
   shutdown(): Promise<void>;
 }
 
@@ -116,7 +115,7 @@ class SqliteLocalCopy implements LocalCopy {
   private readonly log: LogFile;
   private readonly waiting = new Map<string, Set<Waiting>>();
   private source: string | undefined;
-  /** Source position of the last event handed over, '' when there is none. */
+  /** The cluster position of the last event sent to the writer, or '' if there is none. */
   private handed: string;
   private diverged: string | undefined;
   private closed = false;
@@ -158,7 +157,7 @@ class SqliteLocalCopy implements LocalCopy {
 
   private async handOver(rows: Parameters<typeof writeFollow>[2], streams: readonly string[]): Promise<Reply> {
     const [first, last] = [rows[0]?.sourcePosition ?? this.handed, rows.at(-1)?.sourcePosition ?? this.handed];
-    // Events that come again are no gap, whatever is on its way.
+    // A batch that repeats earlier events cannot leave a gap, so it need not depend on writes that are still in flight.
     const after = isLater(this.handed, first) ? (this.source ?? '') : this.handed;
     if (isLater(last, this.handed)) this.handed = last;
     try {
@@ -206,7 +205,7 @@ class SqliteLocalCopy implements LocalCopy {
     this.waiting.clear();
   }
 
-  /** @param reached how many events of the append were just followed: only the last one's arrival can settle a wait */
+  /** @param reached how many of the append's events have now arrived. Only the last one can end a wait. */
   private settle(key: string, reached?: number): void {
     for (const waiting of this.waiting.get(key) ?? []) {
       if (reached !== undefined && reached !== waiting.count) continue;
@@ -222,7 +221,7 @@ class SqliteLocalCopy implements LocalCopy {
     if (others?.delete(waiting) && others.size === 0) this.waiting.delete(key);
   }
 
-  /** undefined while the append is not there in full. */
+  /** Returns undefined until all the append's events are stored. */
   private verdictOf({ commandId, attempt, count }: Waiting): Verdict | undefined {
     const events = this.reader.findCommand(commandId)?.events.filter((event) => event.attempt === attempt) ?? [];
     const first = events[0];

@@ -1,4 +1,5 @@
-// One process writes a log: an exclusive transaction, held on a database of its own, dies with its process.
+// Ensures that only one process writes a log. The lock is an exclusive transaction on a separate database, so it ends
+// with the process.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -11,10 +12,10 @@ export interface WriterLock {
   release(): void;
 }
 
-/** @throws LogLocked naming the process that holds the lock, where that is known */
+/** @throws LogLocked, naming the process that holds the lock if that is known */
 export function lockDirectory(directory: string): WriterLock {
   const pidFile = join(directory, 'writer.pid');
-  // Never opened but by SQLite: closing any other descriptor of the file would drop this process's lock.
+  // Only SQLite may open this file: closing any other descriptor for it would drop this process's lock.
   const db = new DatabaseSync(join(directory, 'writer.lock'));
   try {
     db.exec('PRAGMA busy_timeout = 0; PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');

@@ -1,4 +1,5 @@
-// A log file in the hands of its one writer: checked or made, locked, read, written, followed, and checked again in the background.
+// A log file opened by its single writer: handles locking, creation, reads, writes, subscriptions and background
+// verification.
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -13,22 +14,22 @@ import { createTables, type LogFileKind } from './schema.ts';
 import { WriterThread } from './writer-thread.ts';
 
 export interface LogFileOptions {
-  /** Made (0700) when missing. */
+  /** Created (0700) if it is missing. */
   readonly directory: string;
   readonly namespace: string;
-  /** Told of every commit: how many appends it held. */
+  /** Called after each commit, with the number of appends in it. */
   readonly onCommit?: (size: number) => void;
 }
 
-/** The whole file is checked when the service has had time to start. */
+/** Delay the full check of the file until the service has started. */
 const CHECK_AFTER_MS = 1_000;
-/** It goes slowly, and need not be large. */
+/** The check runs slowly, so it needs little memory. */
 const CHECK_LIMITS = { maxYoungGenerationSizeMb: 6 };
 
 /** The log file of a data directory. */
 export const logFileIn = (directory: string): string => join(directory, 'log.sqlite');
 
-/** Where a restore makes the log file. It is there from the first write of a restore until the last. */
+/** The draft directory for a restore. It exists only while a restore is unfinished. */
 export const restoringIn = (directory: string): string => join(directory, 'restoring');
 
 export class LogFile {
@@ -56,7 +57,7 @@ export class LogFile {
         this.tail.announce();
         options.onCommit?.(size);
       },
-      // What a failed commit left behind may be found to be written.
+      // A failed commit may have been written after all, so any stream may have changed.
       recovered: () => this.changed([undefined]),
     });
     this.checkLater = setTimeout(() => {
@@ -82,12 +83,12 @@ export class LogFile {
     }
   }
 
-  /** As EventLog.onChange. */
+  /** See EventLog.onChange. */
   onChange(changed: (stream?: string) => void): void {
     this.watching.push(changed);
   }
 
-  /** Hands one operation on these streams to the writer. @throws LogUnavailable */
+  /** Sends one operation to the writer thread, then reports `streams` as changed. @throws LogUnavailable */
   async write(operation: (to: unknown[]) => void, streams: readonly string[]): Promise<Reply> {
     if (this.damage !== undefined) throw new LogUnavailable(this.damage, 'none');
     const reply = await this.writer.send(operation).finally(() => this.changed(streams));
@@ -100,7 +101,7 @@ export class LogFile {
     return { ...this.writer.state, lag: 0 };
   }
 
-  /** Finishes what was handed over, then closes. Idempotent. */
+  /** Finishes the pending writes, then closes. Idempotent. */
   close(): Promise<void> {
     this.closing ??= this.shut();
     return this.closing;
@@ -119,7 +120,7 @@ export class LogFile {
     this.tail.close();
     await checked;
     this.reader.close();
-    // The writer last: it takes the write-ahead log away, which readers cannot.
+    // Close the writer last, because only it can remove the write-ahead log.
     await this.writer.close();
     this.lock.release();
   }
@@ -143,7 +144,7 @@ export class LogFile {
   }
 }
 
-/** Under another name until it is complete: a crash leaves no half-made log. */
+/** Builds the file under a temporary name, so that a crash cannot leave a half-made log. */
 function createFile(file: string, namespace: string, kind: LogFileKind): void {
   const making = `${file}.new`;
   for (const leftover of [making, `${making}-journal`, `${making}-wal`, `${making}-shm`])
@@ -153,7 +154,7 @@ function createFile(file: string, namespace: string, kind: LogFileKind): void {
   putInPlace(making, file);
 }
 
-/** Renames a complete file to a name that nobody has, durably. */
+/** Durably renames a finished file. The new name must not be in use. */
 export function putInPlace(from: string, to: string): void {
   if (existsSync(to)) throw new Error(`${to} exists already`);
   sync(from);

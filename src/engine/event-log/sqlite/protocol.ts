@@ -1,4 +1,4 @@
-// What the writer thread and the thread it writes for tell each other. Flat arrays: cloning objects costs twice as much.
+// Messages to and from the writer thread. They are flat arrays, because cloning objects costs twice as much.
 import type { EncodedAppend } from '../append-encoding.ts';
 import type { ConflictKind } from '../errors.ts';
 import type { Guard } from '../event-log.ts';
@@ -44,7 +44,7 @@ export interface FollowedRow {
 
 export interface FollowOperation {
   readonly kind: 'follow';
-  /** Source position of what was handed over before, '' at the beginning: what comes after it must not be numbered without it. */
+  /** The source position of the previous batch, or '' at the start. This batch is stored only if that one was. */
   readonly after: string;
   readonly rows: readonly FollowedRow[];
 }
@@ -71,7 +71,7 @@ export type Reply =
   | { readonly kind: 'diverged'; readonly reason: string }
   | { readonly kind: 'unavailable'; readonly outcome: 'none' | 'unknown'; readonly reason: string };
 
-/** From the writer: replies in the order of the operations, its state where that changes, or that it has closed the file. */
+/** A message from the writer: replies in the order of the operations, or a change of its state. */
 export type FromWriter =
   | { readonly replies: readonly unknown[] }
   | { readonly state: 'ok' }
@@ -112,7 +112,7 @@ export function writeFollow(
   }
 }
 
-/** Reads flat arrays in the order in which they were written. */
+/** Reads the fields of a flat array in order. */
 class Fields {
   private readonly fields: readonly unknown[];
   private at = 0;

@@ -1,4 +1,4 @@
-// Reads a log file: synchronous, in pages, no statement open between calls, so that no reader pins the write-ahead log.
+// Reads a log file synchronously, in pages. No statement stays open between calls, so readers never block a checkpoint.
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisOf, type StoredRow } from './chain.ts';
@@ -8,7 +8,7 @@ import { Touches, touchesOf } from './touches.ts';
 import type { CommandTrace, Head, LogReader, ReadStreamOptions, StoredEvent, StoredFact } from '../event-log.ts';
 
 const PAGE = 4096;
-/** Most appends have a few events; longer ones are read on. */
+/** The page size for reading one append. Most have only a few events. */
 const APPEND_PAGE = 8;
 const CACHED_STREAMS = 10_000;
 
@@ -23,7 +23,7 @@ export class SqliteLogReader implements LogReader {
   readonly file: string;
   readonly namespace: string;
   readonly kind: LogFileKind;
-  /** Told why, when what is read turns out to be damaged. */
+  /** Called with the reason when a read finds damage. */
   onDamage: (reason: string) => void = () => {};
   private readonly db: DatabaseSync;
   private readonly touches: Touches;
@@ -32,7 +32,7 @@ export class SqliteLogReader implements LogReader {
   private readonly types = new Map<number, string>();
   private readonly statements: ReturnType<typeof prepareReads>;
 
-  /** The file must have passed the checks of `openCheckedReader` or of its writer. */
+  /** The file must already have passed its checks. Use `openChecked`. */
   constructor(file: string) {
     this.file = file;
     this.db = openForReading(file);
@@ -122,12 +122,12 @@ export class SqliteLogReader implements LogReader {
     );
   }
 
-  /** Rows as they are stored, with their chain hashes: what verification reads. */
+  /** Raw rows with their chain hashes, for verification. */
   readRows(after: number, limit?: number): StoredRow[] {
     return this.sound(() => rows(this.statements.rows.all(after, pageSize(limit))).map((cells) => this.rowOf(cells)));
   }
 
-  /** Whether the lookups by stream, by touch and by command lead to this row. */
+  /** Whether the stream, touch and command indexes all point to this row. */
   isIndexed(row: StoredRow): boolean {
     const id = this.streamId(row.stream);
     if (id === undefined || rows(this.statements.place.all(id, row.revision))[0]?.[0] !== row.position) return false;
@@ -192,7 +192,7 @@ export class SqliteLogReader implements LogReader {
     }
   }
 
-  /** Damage is told by name, whoever comes upon it: SQLite's, and rows that make no sense. @throws LogFileRejected */
+  /** Runs a read, and reports SQLite corruption or malformed rows as damage. @throws LogFileRejected */
   private sound<R>(read: () => R): R {
     try {
       return read();
@@ -204,7 +204,7 @@ export class SqliteLogReader implements LogReader {
     }
   }
 
-  /** The rows of one append from its first position on: same command and attempt, index after index. */
+  /** Reads one append: the consecutive rows from `first` that have the same command and attempt. */
   private appendAt(first: number, commandId: string): StoredEvent[] {
     const events: StoredEvent[] = [];
     for (;;) {
@@ -220,7 +220,7 @@ export class SqliteLogReader implements LogReader {
     }
   }
 
-  /** Last revision at or before a position: revisions of a stream rise with positions. */
+  /** A stream's last revision at or before a position, by binary search. */
   private revisionUpTo(id: number, position: number): number {
     const last = rows(this.statements.streamHead.all(id))[0];
     if (!last || (last[1] as number) <= position) return Number.MAX_SAFE_INTEGER;
@@ -299,7 +299,7 @@ function prepareReads(db: DatabaseSync) {
   };
   // With a bare parameter as its limit, SQLite would compile a statement again every time it runs.
   const inOrder = 'FROM event e JOIN stream s ON s.id = e.stream WHERE e.position > ? ORDER BY e.position LIMIT +?';
-  // The + keeps the planner on positions: a page is a range of them.
+  // The + stops SQLite from using an index on the type, so that it scans the range of positions.
   const ofTypes =
     'e.position > ? AND e.position <= ? AND +e.type IN (SELECT id FROM type WHERE name IN (SELECT value FROM json_each(?))) ORDER BY e.position';
   return {

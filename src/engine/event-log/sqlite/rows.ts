@@ -1,19 +1,19 @@
-// Writes rows: numbers them, chains them, and knows the heads of streams. All within a transaction that its caller holds.
+// Writes rows with their positions and chain hashes, and tracks each stream's head. The caller must hold a transaction.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { chainOf, genesisOf } from './chain.ts';
 import { hashOfCommand, hashOfName } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
 
-/** Revisions of a stream's last event, and of its last one in effect; -1 = none. */
+/** The revisions of a stream's last event and of its last non-void event, or -1 if there is none. */
 export interface StreamHead {
   id: number;
   revision: number;
   inEffect: number;
-  /** Position of its last touch; 0 = none. */
+  /** The position of the last event that touched the stream, or 0. */
   touchedAt: number;
 }
 
-/** Where the log ends: what the next row builds on. */
+/** The log's last row, which the next row builds on. */
 export interface LogEnd {
   position: number;
   time: number;
@@ -33,7 +33,7 @@ export interface NewRow {
   readonly metadata: string;
 }
 
-/** An append that the log has: its rows are those from `firstPosition` on. */
+/** An append that is already in the log. */
 export interface FoundAppend {
   readonly stream: string;
   readonly attempt: number;
@@ -76,13 +76,16 @@ export class LogRows {
     return this.keep(stream, { id, revision, inEffect, touchedAt: this.touches.last(id) });
   }
 
-  /** The appends that a command left, in log order. */
+  /** A command's appends, in log order. */
   appendsOf(commandId: string): FoundAppend[] {
     const positions = cells(this.statements.command.all(hashOfCommand(commandId)));
     return positions.flatMap(([position]) => this.appendAt(position as number, commandId) ?? []);
   }
 
-  /** Where an event of this index would go on the append that ends the log; undefined where it would not. */
+  /**
+   * If the row continues the append at the end of the log, returns whether that append is void. Otherwise returns
+   * undefined.
+   */
   openAppend(
     row: Pick<NewRow, 'stream' | 'revision' | 'commandId' | 'attempt' | 'index'>,
   ): { void: boolean } | undefined {
@@ -98,7 +101,7 @@ export class LogRows {
     return goesOn ? { void: isVoid !== 0 } : undefined;
   }
 
-  /** Adds the row at the end of the log. `begins`: it is the first row of an append. Gives its log time. */
+  /** Adds a row to the end of the log, and returns its log time. `begins` marks the first row of an append. */
   add(row: NewRow, begins: boolean): number {
     const head = this.headOf(row.stream) ?? this.addStream(row.stream);
     const position = this.end.position + 1;

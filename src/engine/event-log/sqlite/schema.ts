@@ -1,19 +1,25 @@
-// The log file: its tables, its marks, and the integers by which names are found.
+// The log file's tables, format version, connection settings and index hashes.
 import { hash } from 'node:crypto';
 import { DatabaseSync } from 'node:sqlite';
 
 /** 'Biol' in the SQLite header. */
 export const APPLICATION_ID = 0x42696f6c;
-/** Version of the tables below, in the SQLite header. A file keeps it until its first touch, so older programs can open it until then. */
+/**
+ * The format version in the SQLite header. A file stays at version 1 until its first touch, so older releases can still
+ * open it.
+ */
 const FIRST_FORMAT = 1;
 /** The latest version, which has the table of touches. */
 export const FILE_FORMAT = 2;
 
-/** Pages (4 KiB) of the write-ahead log before they are carried over: fewer, and random index pages are carried twice. */
+/**
+ * Checkpoint after this many 4 KiB pages of write-ahead log. With fewer, the same index pages would be written
+ * repeatedly.
+ */
 const CHECKPOINT_PAGES = 4000;
 
-// Names and command ids are random texts; indexed as such they double the cost of an append. So streams have integer ids, and
-// names and command ids are found by 52 bits of a hash, which a double holds. `command` has each append's first position.
+// Indexing stream names and command ids as text would double the cost of an append. So streams get integer ids, and
+// both are looked up by a 52-bit hash, which fits in a double. `command` holds each append's first position.
 const TABLES = `
   CREATE TABLE log (key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT, WITHOUT ROWID;
   CREATE TABLE type (id INTEGER PRIMARY KEY, name TEXT NOT NULL) STRICT;
@@ -28,7 +34,7 @@ const TABLES = `
   CREATE TABLE command (hash INTEGER NOT NULL, position INTEGER NOT NULL, PRIMARY KEY (hash, position)) STRICT, WITHOUT ROWID;
 `;
 
-/** 'log': this file is the log. 'copy': it follows one. */
+/** 'log' if this file is the log itself, and 'copy' if it follows a cluster. */
 export type LogFileKind = 'log' | 'copy';
 
 /** Makes the tables in a new, empty file, which is left closed and complete. */
@@ -48,8 +54,8 @@ export function createTables(file: string, namespace: string, kind: LogFileKind)
   }
 }
 
-// Page caches are kept small, and each connection of each thread has one: the operating system has the file in its own, and with 32 MB a
-// vote on a log of a million events cost no less.
+// Page caches are small, because every connection has its own and the operating system caches the file anyway. With 32
+// MB, a vote on a log of a million events was no faster.
 export const openForWriting = (file: string): DatabaseSync =>
   openWith(
     new DatabaseSync(file),

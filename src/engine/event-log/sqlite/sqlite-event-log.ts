@@ -1,4 +1,4 @@
-// The EventLog whose log is a file on this machine.
+// The event log in a local SQLite file.
 import type { Clock } from '#kernel';
 import { encodeAppend } from '../append-encoding.ts';
 import { CommandAlreadyAppended, LogFileRejected, RevisionConflict } from '../errors.ts';
@@ -22,15 +22,16 @@ import { LogFile, type LogFileOptions } from './log-file.ts';
 import { namedRevision, writeAppend, type Reply } from './protocol.ts';
 
 export interface SqliteLogOptions extends LogFileOptions {
-  /** Stamps the recorded time of events. A log is opened with the kind of clock that made it. */
+  /** Timestamps the events. A log can only be opened with the kind of clock that it was created with. */
   readonly clock: Clock;
 }
 
 /**
- * Opens the log file of a directory, or makes a new one with its first event.
- * @throws LogLocked another process writes it
- * @throws LogFileRejected it is no log of this program, namespace and clock, or is damaged; nothing was changed
- * @throws LogUnavailable a new log's first event cannot be written
+ * Opens the log in a directory, or creates a new one with its first event.
+ * @throws LogLocked if another process is writing to it
+ * @throws LogFileRejected if it is not a log, is damaged, or has another namespace or kind of clock; it is left
+ * unchanged
+ * @throws LogUnavailable if a new log's first event cannot be written
  */
 export async function openSqliteLog(options: SqliteLogOptions): Promise<SqliteEventLog> {
   const log = new SqliteEventLog(LogFile.open('log', options), options);
@@ -83,7 +84,7 @@ export class SqliteEventLog implements EventLog {
     return appended(await written, request.commandId);
   }
 
-  /** Its one writer is this process. */
+  /** Nothing to do, because this process is the only writer. */
   async catchUp(): Promise<void> {}
 
   subscribe(after: number, handler: EventHandler): Subscription {

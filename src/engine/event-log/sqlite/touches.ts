@@ -1,4 +1,4 @@
-// The table of touches: which events in effect touch which stream. It is made with the first one, in the same commit.
+// The index of which events touch which streams. The table is created in the same commit as the first touch.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { EventMetadata } from '../event-log.ts';
 import { FILE_FORMAT } from './schema.ts';
@@ -6,7 +6,7 @@ import { FILE_FORMAT } from './schema.ts';
 const TABLE =
   'CREATE TABLE touch (stream INTEGER NOT NULL, position INTEGER NOT NULL, PRIMARY KEY (stream, position)) STRICT, WITHOUT ROWID';
 
-/** The streams that a row touches. Most touch none, and their metadata is not parsed. */
+/** The streams that a row touches. Most rows touch none, so a text search avoids parsing their metadata. */
 export function touchesOf(row: { readonly void: boolean; readonly metadata: string }): readonly string[] {
   if (row.void || !row.metadata.includes('"touches"')) return [];
   return [...new Set((JSON.parse(row.metadata) as EventMetadata).touches)];
@@ -49,14 +49,14 @@ export class Touches {
     return Number(this.statements()?.count.get(upTo)?.['n'] ?? 0);
   }
 
-  /** Within the writer's transaction. */
+  /** Must be called inside the writer's transaction. */
   add(stream: number, position: number): void {
     if (!this.statements()) this.db.exec(`${TABLE}; PRAGMA user_version = ${FILE_FORMAT}`);
     this.prepared ??= prepare(this.db);
     this.prepared.add.run(stream, position);
   }
 
-  /** undefined while the file has no such table. Another connection may make it at any time. */
+  /** Returns undefined while the table does not exist. Another connection may create it at any time. */
   private statements(): ReturnType<typeof prepare> | undefined {
     if (!this.prepared && this.format.get()?.['user_version'] === FILE_FORMAT) this.prepared = prepare(this.db);
     return this.prepared;

@@ -1,4 +1,4 @@
-// Checks a whole log file: every row's chain hash, the revisions of every stream, and that every lookup leads to its row.
+// Verifies a whole log file: every row's chain hash, every stream's revisions, and the indexes.
 import { setImmediate as tick } from 'node:timers/promises';
 import { LogFileRejected } from '../errors.ts';
 import { assertChained, genesisOf } from './chain.ts';
@@ -22,8 +22,8 @@ export interface VerificationProgress {
 const PAGE = 500;
 
 /**
- * Reads the whole file, also while a service writes it: up to the head seen at the start.
- * @throws LogFileRejected naming the first position that does not hold
+ * Verifies the file up to its current head. Safe while a service is writing.
+ * @throws LogFileRejected, naming the first bad position
  */
 export async function verifyLog(
   file: string,
@@ -41,7 +41,7 @@ export async function verifyLog(
   }
 }
 
-/** Page by page; the event loop runs in between. */
+/** Verifies one page at a time, and yields to the event loop in between. */
 export async function* verifying(
   reader: SqliteLogReader,
   of = reader.head().position,

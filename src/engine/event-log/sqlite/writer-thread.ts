@@ -1,4 +1,4 @@
-// The writer thread as its owner sees it: operations go over once per tick, replies come back once per commit.
+// The main thread's handle on the writer thread. It sends operations once per tick, and gets replies once per commit.
 import { Worker } from 'node:worker_threads';
 import { LogUnavailable } from '../errors.ts';
 import { readReplies, type FromWriter, type Reply, type ToWriter } from './protocol.ts';
@@ -14,13 +14,13 @@ export interface WriterState {
 }
 
 export interface WriterObserver {
-  /** Called after every commit, when its replies have been given, with the number of its operations. */
+  /** Called after each commit's replies have been delivered, with the number of operations in it. */
   committed(size: number): void;
-  /** The file can be written again. */
+  /** Called when the file is writable again. */
   recovered(): void;
 }
 
-/** What a commit leaves is garbage at once: a larger nursery would only be larger. */
+/** Nothing outlives a commit, so a larger young generation would only waste memory. */
 const LIMITS = { maxYoungGenerationSizeMb: 6 };
 
 export class WriterThread {
@@ -54,7 +54,7 @@ export class WriterThread {
     });
   }
 
-  /** `write` appends one operation to the tick's message. */
+  /** `write` adds one operation to the message that is sent at the end of this tick. */
   send(write: (to: unknown[]) => void): Promise<Reply> {
     if (this.stopped !== undefined) return Promise.reject(new LogUnavailable(this.stopped, 'none'));
     if (this.outbox.length === 0) setImmediate(() => this.flush());
@@ -64,7 +64,7 @@ export class WriterThread {
     });
   }
 
-  /** Takes nothing more, and settles when what was sent is done. */
+  /** Stops accepting operations, and waits for the pending ones. */
   async finish(): Promise<void> {
     this.flush();
     this.stopped ??= 'the log is closed';
@@ -75,7 +75,7 @@ export class WriterThread {
     }
   }
 
-  /** Closes the file and ends the thread; after `finish`. */
+  /** Closes the file and ends the thread. Call `finish` first. */
   async close(): Promise<void> {
     this.post('close');
     await this.ended;
@@ -104,7 +104,7 @@ export class WriterThread {
     }
   }
 
-  /** Whatever is still waiting may have been written. */
+  /** Fails the pending operations with an unknown outcome, because they may have been written. */
   private stop(reason: string): void {
     this.stopped ??= reason;
     for (const waiting of this.waiting.splice(0)) waiting.reject(new LogUnavailable(reason, 'unknown'));

@@ -1,9 +1,9 @@
-// The writer thread: everything that arrived while one commit was in flight is the next commit.
+// The writer thread. It uses group commit: everything that arrives during one commit goes into the next.
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { readOperations, writeReply, type FromWriter, type Operation, type ToWriter } from './protocol.ts';
 import { LogFileWriter } from './writer.ts';
 
-/** Bounds a transaction: what arrived beyond it waits for the next. */
+/** Stop adding operations to a transaction once it has this many. */
 const GROUP_BOUND = 4096;
 const FIRST_RETRY_MS = 50;
 const LAST_RETRY_MS = 2_000;

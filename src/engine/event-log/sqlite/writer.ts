@@ -1,4 +1,4 @@
-// Writes the log file: one group of operations per commit; and finds its way back after a commit that failed.
+// Writes a batch of operations to the log file in one commit, and recovers after a failed commit.
 import type { DatabaseSync } from 'node:sqlite';
 import { answerFromLog, append } from './appending.ts';
 import { inWords, isDamage, isDiskFull, sqliteCode } from './failure.ts';
@@ -7,7 +7,7 @@ import type { Operation, Reply } from './protocol.ts';
 import { LogRows } from './rows.ts';
 import { openForWriting } from './schema.ts';
 
-/** Why nothing can be written now. `lasting`: a restart or the operator must see to it. */
+/** Why the file cannot be written. If `lasting`, it needs a restart or the operator. */
 export interface Trouble {
   readonly reason: string;
   readonly lasting: boolean;
@@ -19,7 +19,7 @@ export class LogFileWriter {
   private open: { readonly db: DatabaseSync; readonly rows: LogRows } | undefined;
   private troubled: Trouble | undefined;
 
-  /** The file has passed its checks, and this process holds the writer lock. */
+  /** The file must have passed its checks, and this process must hold the writer lock. */
   constructor(file: string, namespace: string) {
     this.file = file;
     this.namespace = namespace;
@@ -30,7 +30,7 @@ export class LogFileWriter {
     return this.troubled;
   }
 
-  /** Writes the operations in one commit. Replies are in their order. */
+  /** Writes the operations in one commit, and returns their replies in the same order. */
   write(operations: readonly Operation[]): Reply[] {
     if (this.troubled || !this.open) return operations.map(() => this.refusal('none'));
     const { db, rows } = this.open;
@@ -56,8 +56,8 @@ export class LogFileWriter {
   }
 
   /**
-   * Tries whether the file can be written again. Reading alone would not do: frames of a commit that failed may lie behind the
-   * log's end and come to life in a crash, until a later commit has written over them.
+   * Reopens the file and tests it with a real write. A read is not enough: frames from the failed commit could reappear
+   * after a crash, until a later commit overwrites them.
    */
   recover(): LogRows | undefined {
     if (this.troubled?.lasting) return undefined;
@@ -74,13 +74,13 @@ export class LogFileWriter {
     }
   }
 
-  /** Carries the write-ahead log over into the file, where the disk allows it, and closes. */
+  /** Checkpoints the write-ahead log if the disk allows it, then closes the file. */
   close(): void {
     if (!this.open) return;
     try {
       this.open.db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     } catch (error) {
-      // What is in the write-ahead log is durable there; the next start carries it over.
+      // The write-ahead log is durable, so the checkpoint can wait until the next start.
       if (sqliteCode(error) === undefined) throw error;
     }
     this.shut();
@@ -111,7 +111,7 @@ export class LogFileWriter {
 
 const NOT_THERE: Reply = { kind: 'unavailable', outcome: 'none', reason: 'the commit failed' };
 
-/** After a commit of unknown outcome, with the file open again: is the operation there? */
+/** After a commit of unknown outcome, checks whether the operation was written. */
 function look(rows: LogRows, operation: Operation): Reply {
   if (operation.kind === 'append') return answerFromLog(rows, operation) ?? NOT_THERE;
   const source = rows.setting('source-position') ?? '';

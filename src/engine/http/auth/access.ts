@@ -1,4 +1,4 @@
-// Who may knock at a route. What is not granted is refused.
+// Access rules for routes. Routes are closed by default.
 import { SetMetadata } from '@nestjs/common';
 
 export type Access =
@@ -12,15 +12,17 @@ export const ACCESS = 'biolithic:access';
 
 const grant = (access: Access) => SetMetadata(ACCESS, access);
 
-/** Everybody, also without a token. A valid token is honoured, an invalid one refused. */
+/** Open to everybody, even without a token. If a token is sent, it must be valid. */
 export const Public = () => grant({ to: 'public' });
-/** The same, but visitors' reads without a query do not count against their address. Only for answers that cost little. */
+/**
+ * Like `Public`, but anonymous reads without a query are exempt from the rate limit. Use it only for cheap responses.
+ */
 export const ForCrowds = () => grant({ to: 'public', crowds: true });
-/** Whoever has a valid token, linked to a person of this community or not yet. */
+/** Open to anybody with a valid token, even if they are not yet linked to a person in this community. */
 export const ForIdentified = () => grant({ to: 'identified' });
-/** Persons linked to this community: members, applicants, parties' representatives. */
+/** Open to people linked to this community: members, applicants and representatives of parties. */
 export const ForLinkedPersons = () => grant({ to: 'linked' });
-/** Persons who hold one of the roles now. */
+/** Open to people who currently hold one of the roles. */
 export const ForRoles = (...roles: readonly string[]) => grant({ to: 'roles', roles });
-/** Who runs the service. */
+/** Open only to the operator, who runs the service. */
 export const ForOperator = () => grant({ to: 'operator' });

@@ -1,4 +1,5 @@
-// Browsers that are signed in: a cookie in place of a bearer token. Its sign-in is in the log, so it holds on every replica and ends at once.
+// Browser sessions, which use a cookie instead of a bearer token. Sign-ins are kept in the log, so they work on every
+// replica and can be ended at once.
 import { hash } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { isSameCode, isUuid, msOf, SIGN_IN_KEY, signedCode, type Clock } from '#kernel';
@@ -18,7 +19,7 @@ const COOKIE_MAX_AGE = 400 * 86_400;
 /** A sign-in is renewed once this share of its term has passed: by default, one event every nine days. */
 const RENEWED_AFTER = 0.1;
 
-/** Valid or not, and for any community on this host. */
+/** Whether the request has a sign-in cookie for any community on this host, valid or not. */
 export const hasSignInCookie = ({ headers }: FastifyRequest): boolean =>
   /biolithic-[0-9a-f]{6}=/.test(headers.cookie ?? '');
 
@@ -34,7 +35,7 @@ export class BrowserSessions {
     this.clock = clock;
   }
 
-  /** Header that signs a browser in. */
+  /** The Set-Cookie header that signs a browser in. */
   cookie(request: FastifyRequest, { person, signIn }: SignedInBrowser): string {
     return cookieHeader(
       request,
@@ -44,12 +45,12 @@ export class BrowserSessions {
     );
   }
 
-  /** Header that takes the cookie back. */
+  /** The Set-Cookie header that clears the sign-in cookie. */
   ending(request: FastifyRequest): string {
     return cookieHeader(request, this.own.name, '', 0);
   }
 
-  /** The sign-in that a request's cookie proves by its signature, ended or not. */
+  /** The sign-in in the request's cookie, if its signature is valid. The sign-in may have ended since. */
   proven(request: FastifyRequest): SignedInBrowser | undefined {
     if (request.headers.cookie === undefined) return undefined;
     const { key, name } = this.own;
@@ -64,11 +65,11 @@ export class BrowserSessions {
     return { person, signIn };
   }
 
-  /** Who is signed in; undefined for a visitor, and for whose sign-in has ended. */
+  /** Returns who is signed in, or undefined for a visitor or a sign-in that has ended. */
   identify(request: FastifyRequest): Identity | undefined | Promise<Identity | undefined> {
     const browser = this.proven(request);
     if (!browser) return undefined;
-    // Another replica may have acknowledged it a moment ago.
+    // Another replica may have just recorded the sign-in, so catch up before giving up.
     return (
       this.identityOf(browser) ??
       this.standing.catchUp().then(
@@ -91,12 +92,13 @@ export class BrowserSessions {
       isDue: now - from >= (expiresAt - from) * RENEWED_AFTER,
     };
     const behind = this.standing.personBehind(identity);
-    // Somebody who has signed in by a letter, and was recognised since.
+    // The second case is somebody who signed in by email, and whose identity has since been linked to another person
+    // id.
     const isOwn = behind === person || (behind !== undefined && identity.id === person);
     return expiresAt > now && isOwn ? { ...identity, person: behind } : undefined;
   }
 
-  /** Cookies do not tell ports apart: two communities on one machine have cookies of different names. */
+  /** The cookie's key and name. Cookies ignore ports, so each community on a machine needs its own name. */
   private get own(): { readonly key: Uint8Array; readonly name: string } {
     if (!this.known) {
       const key = this.secrets.key(SIGN_IN_KEY);
@@ -107,11 +109,12 @@ export class BrowserSessions {
 }
 
 /**
- * A browser sends its cookie with whatever another site has it send: commands are taken from our own pages only. @throws Rejection ForeignOrigin
+ * CSRF protection: browsers attach cookies to requests from other sites, so commands must come from our own pages.
+ * @throws Rejection ForeignOrigin
  */
 export function assertSameOrigin(request: FastifyRequest): void {
   const { 'sec-fetch-site': site, origin } = request.headers;
-  // Browsers leave Sec-Fetch-Site out on plain HTTP under any name but localhost.
+  // Browsers omit Sec-Fetch-Site over plain HTTP, except on localhost, so fall back to Origin.
   const isOwn =
     site === undefined
       ? origin !== undefined && URL.canParse(origin) && new URL(origin).host === request.host

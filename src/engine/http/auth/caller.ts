@@ -1,17 +1,17 @@
-// The caller of a request: the identity that the token proves, and the standing that the log gives it.
+// The caller of a request: their identity, from the token, and their roles, from the log.
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { isUuid, type Viewer } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
 import type { CallerStanding } from './standing.ts';
 
-/** What a verified token says. Roles are never among it. */
+/** The contents of a verified token. Roles never come from the token. */
 export interface Identity {
   readonly issuer: string;
   readonly subject: string;
-  /** Made of issuer and subject, or `OPERATOR`. */
+  /** An id derived from the issuer and subject, or `OPERATOR`. */
   readonly id: string;
-  /** PersonId of whom it proves: the same id, unless the person was relinked to it. */
+  /** The person's id. It equals `id`, unless an existing person was relinked to this identity. */
   readonly person: string;
   /** When the token stops being accepted, ms. */
   readonly expiresAt: number;
@@ -22,12 +22,12 @@ export interface Identity {
 export class Caller {
   /** Absent on public routes without a token. */
   readonly identity: Identity | undefined;
-  /** PartyId in whose name the caller acts and may act. */
+  /** The id of the party that the caller is acting for, once their right to do so has been checked. */
   readonly onBehalfOf: string | undefined;
   private readonly standing: CallerStanding;
   private seen: Viewer | undefined;
 
-  /** @throws Rejection NotRepresentative (403) when the log does not let the person act for the party */
+  /** @throws Rejection NotRepresentative (403) if the person may not act for that party */
   constructor(
     identity: Identity | undefined,
     standing: CallerStanding,
@@ -42,7 +42,7 @@ export class Caller {
     }
   }
 
-  /** Folded when first asked for: commands rarely do. */
+  /** Computed on first use, because most commands do not need it. */
   get viewer(): Viewer {
     this.seen ??= this.standing.viewerOf(this.identity?.person);
     return this.seen;
@@ -53,7 +53,7 @@ export class Caller {
   }
 }
 
-/** Property of requests, declared to Fastify when the server is made. */
+/** The request property that holds the caller. It is declared to Fastify at startup. */
 export const CALLER = 'biolithicCaller';
 
 type Known = FastifyRequest & { [CALLER]?: Caller | undefined };
@@ -62,14 +62,14 @@ export const setCaller = (request: FastifyRequest, caller: Caller): void => {
   (request as Known)[CALLER] = caller;
 };
 
-/** @throws Error on a route that no guard has seen: a bug. */
+/** @throws Error if the request has not passed the access guard, which is a bug */
 export function callerOf(request: FastifyRequest): Caller {
   const caller = (request as Known)[CALLER];
   if (!caller) throw new Error('the request has not passed the guard');
   return caller;
 }
 
-/** Who asks, for filtering what is shown. */
+/** Injects the current `Viewer` into a route, so that it can filter what it shows. */
 export const Viewing = createParamDecorator(
   (_: unknown, context: ExecutionContext): Viewer =>
     callerOf(context.switchToHttp().getRequest<FastifyRequest>()).viewer,

@@ -1,16 +1,17 @@
-// Cookies of browsers: out of reach of scripts and, over HTTPS, of every other site and of every plain answer.
+// Reads and writes cookies. Scripts cannot read them, and over HTTPS neither other sites nor plain HTTP responses can
+// set them.
 import type { FastifyRequest } from 'fastify';
 
-/** Whether the browser reached the service by HTTPS: only then it takes a cookie that it never sends without. */
+/** Browsers accept a Secure cookie only over HTTPS. */
 const isSecure = ({ protocol }: FastifyRequest): boolean => protocol === 'https';
 
-/** Header that sets a cookie. @param maxAge seconds; 0 takes it back */
+/** Builds a Set-Cookie header. @param maxAge in seconds; 0 deletes the cookie */
 export function cookieHeader(request: FastifyRequest, name: string, value: string, maxAge: number): string {
   const rest = `Path=/; HttpOnly; SameSite=Lax; Max-Age=${maxAge}`;
   return isSecure(request) ? `__Host-${name}=${value}; Secure; ${rest}` : `${name}=${value}; ${rest}`;
 }
 
-/** Over HTTPS only the cookie that no other site and no plain answer can have set. */
+/** Over HTTPS, only the `__Host-` cookie is accepted, because other sites and plain HTTP responses cannot set it. */
 export function cookieIn(request: FastifyRequest, name: string): string | undefined {
   const prefix = isSecure(request) ? '(?:__Host-)' : '(?:__Host-)?';
   return new RegExp(`(?:^|; *)${prefix}${name}=([^;]+)`).exec(request.headers.cookie ?? '')?.[1];

@@ -1,8 +1,8 @@
-// Crowds: thousands of visitors who ask for the same thing, often from behind one address.
+// Recognises crowd traffic: thousands of visitors requesting the same thing, often from one IP address.
 import type { FastifyRequest } from 'fastify';
 import { hasSignInCookie } from './browser-sessions.ts';
 
-/** A plain read by a visitor. Its answer depends neither on who asks nor on a query. */
+/** An anonymous GET without a query, whose response is therefore the same for everybody. */
 export const isOneOfCrowd = (request: FastifyRequest): boolean =>
   request.method === 'GET' &&
   request.headers.authorization === undefined &&

@@ -1,4 +1,5 @@
-// The guard: who is calling, whether the route is open to them, and whether they call too often. Deny by default.
+// The access guard. It identifies the caller, checks the route's access rule and applies rate limits. Routes are closed
+// by default.
 import { Inject, Injectable, Optional, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { ACCESS, type Access } from './access.ts';
@@ -16,10 +17,10 @@ import { TokenVerifier } from './tokens.ts';
 
 const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
 
-/** Refused tokens are counted apart from requests without one: anybody sends those. */
+/** The rate-limit key for invalid tokens. They are counted separately from ordinary anonymous requests. */
 const refusedFrom = ({ ip }: FastifyRequest): string => `refused ${ip}`;
 
-/** What would be done in spite of the header must not be. @throws NoDryRun */
+/** Refuses a dry run on a route that would ignore the header and really act. @throws NoDryRun */
 function assertCanBeTried(context: ExecutionContext): void {
   const { acting, takesFile, triesFile } = routeMetadata(context.getHandler() as never);
   if (!acting || (takesFile && !triesFile)) throw edgeRejections.NoDryRun();
@@ -50,7 +51,7 @@ export class AccessGuard implements CanActivate {
         : this.admitBrowser(context, access, signedIn);
     }
     const token = BEARER.exec(authorization)?.[1];
-    // A remembered token needs no promise.
+    // A cached token is handled synchronously.
     const identity =
       token === undefined
         ? this.refuse(request, edgeRejections.InvalidToken({ why: 'not a bearer token' }))
@@ -60,13 +61,13 @@ export class AccessGuard implements CanActivate {
       : this.admit(request, access, identity);
   }
 
-  /** For the page of a refusal that came before the caller was known, such as an unknown address. */
+  /** Identifies the browser for an error page, such as a 404, that is shown without the guard having run. */
   async recognise(request: FastifyRequest): Promise<void> {
     const identity = await this.browsers.identify(request);
     if (identity) setCaller(request, new Caller(this.standing.proven(identity), this.standing, undefined));
   }
 
-  /** Without a token: somebody whose browser is signed in, or anybody. */
+  /** Handles a request without a token, from a signed-in browser or an anonymous visitor. */
   private admitBrowser(
     context: ExecutionContext,
     access: Access,
@@ -78,13 +79,13 @@ export class AccessGuard implements CanActivate {
     if (request.method !== 'GET' && request.method !== 'HEAD' && (identity || asksForPage(request)))
       assertSameOrigin(request);
     if (!identity && access.to !== 'public') throw edgeRejections.TokenRequired();
-    // Only reads renew: a command may be a dry run, or may itself sign the browser in or out.
+    // Only a GET renews a sign-in, because a command may be a dry run, or may itself sign the browser in or out.
     if (!identity?.isDue || request.method !== 'GET') return this.admit(request, access, identity);
     const reply = context.switchToHttp().getResponse<FastifyReply>();
     return this.renew(request, reply, identity).then(() => this.admit(request, access, identity));
   }
 
-  /** In the log, and in the browser, which would otherwise drop the cookie in time. */
+  /** Renews the sign-in in the log, and also the cookie, which would otherwise expire. */
   private async renew(request: FastifyRequest, reply: FastifyReply, { expiresAt }: Identity): Promise<void> {
     const browser = this.browsers.proven(request);
     if (!browser) return;
@@ -92,7 +93,9 @@ export class AccessGuard implements CanActivate {
     void reply.header('set-cookie', this.browsers.cookie(request, browser));
   }
 
-  /** Verifying a token costs as much as a request: of an address that sends too many bad ones, only those that are remembered are taken. */
+  /**
+   * Verifying a token is as costly as a request, so an address that sends too many bad ones may use only cached tokens.
+   */
   private identify(request: FastifyRequest, token: string): Identity | Promise<Identity> {
     try {
       const identity = this.tokens.identify(token, () => {
@@ -119,7 +122,7 @@ export class AccessGuard implements CanActivate {
     }
   }
 
-  /** What somebody is may have been acknowledged by another replica a moment ago. */
+  /** Catches up with the log and checks again, because another replica may have just granted the caller access. */
   private async judgeAgain(
     request: FastifyRequest,
     access: Access,

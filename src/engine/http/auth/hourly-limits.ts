@@ -1,4 +1,5 @@
-// What anybody may ask of the service without being known, and only so often an hour from one address: it costs others something, a letter, say, or a look.
+// Hourly limits per IP address for anonymous requests that burden others, such as by sending an email or needing a
+// review.
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { RateLimit } from './rate-limit.ts';
@@ -6,14 +7,17 @@ import { edgeRejections } from '../problems/rejections.ts';
 
 const HOUR_IN_SECONDS = 3_600;
 
-/** So many an hour, of whatever `take` is told. */
+/** Creates a limit of `most` requests an hour for each key. */
 export const hourly = (most: number): RateLimit => new RateLimit(most / HOUR_IN_SECONDS, most);
 
 @Injectable()
 export class HourlyLimits {
   private readonly limits = new Map<string, RateLimit>();
 
-  /** @param what the same word for the same thing @throws Rejection TooManyRequests */
+  /**
+   * @param what names the kind of request; each name has its own limit
+   * @throws Rejection TooManyRequests
+   */
   take(what: string, { ip }: Pick<FastifyRequest, 'ip'>, most: number): void {
     const limit = this.limits.get(what) ?? hourly(most);
     this.limits.set(what, limit);

@@ -1,4 +1,4 @@
-// The local issuer: tokens signed by the service itself, with an Ed25519 key that whoever can read its secrets can derive.
+// The local issuer: the service signs its own tokens, with an Ed25519 key derived from its secrets.
 import { createPrivateKey, createPublicKey, hash, type KeyObject } from 'node:crypto';
 import { SignJWT } from 'jose';
 import { msOf, OPERATOR, personIdOf, type Instant } from '#kernel';
@@ -11,13 +11,14 @@ export interface MintedToken {
 }
 
 export abstract class LocalIssuer {
-  /** False where another issuer's tokens are accepted; then `mint` refuses. */
+  /** False if an external issuer is configured, in which case `mint` throws. */
   abstract readonly enabled: boolean;
-  /** `iss` of its tokens. Persons known by it are `personIdOf(localIssuer.issuer, 'invitation:' + id)`. */
+  /** The `iss` of its tokens. An invited person's id is `personIdOf(localIssuer.issuer, 'invitation:' + id)`. */
   abstract readonly issuer: string;
   /**
-   * Signs a token for a person: `sub` is the PersonId, `jti` the token id. The same text for the same arguments, so a
-   * resent command is answered equal. Record the minting first. @throws Rejection LocalIssuerOff (403)
+   * Signs a token with the person's id as `sub` and the token id as `jti`. The same arguments give the same token, so a
+   * resent command gets the same response. Record the minting in the log first.
+   * @throws Rejection LocalIssuerOff (403)
    */
   abstract mint(person: string, tokenId: string, expiresAt: Instant): Promise<MintedToken>;
 }
@@ -27,7 +28,7 @@ const PKCS8_ED25519 = Buffer.from('302e020100300506032b657004220420', 'hex');
 
 const ALGORITHM = 'EdDSA';
 
-/** Subject of the token that founds a community: the one person that no invitation can name. */
+/** The subject of the token that founds a community. The founder is the only person who needs no invitation. */
 const FIRST_FOUNDER = 'first-founder';
 
 export class SigningIssuer extends LocalIssuer {
@@ -47,7 +48,7 @@ export class SigningIssuer extends LocalIssuer {
     this.publicKey = createPublicKey(this.privateKey);
   }
 
-  /** Another one for every community: what it makes derives its ids from it. */
+  /** The founder's id differs for every community, because other ids are derived from it. */
   get firstFounder(): string {
     const key = hash('sha256', this.publicKey.export({ format: 'der', type: 'spki' }));
     return personIdOf(this.issuer, `${FIRST_FOUNDER}:${key}`);
@@ -57,12 +58,12 @@ export class SigningIssuer extends LocalIssuer {
     return { token: await this.sign(person, expiresAt, tokenId), expiresAt };
   }
 
-  /** For whoever runs the service: may mint tokens for linked persons. `expiresAt` should be minutes away. */
+  /** A token for the operator, who may mint tokens for linked people. It should expire within minutes. */
   operatorToken(expiresAt: Instant): Promise<string> {
     return this.sign(OPERATOR, expiresAt);
   }
 
-  /** For who founds the community. */
+  /** A token for founding the community. */
   firstFounderToken(expiresAt: Instant): Promise<string> {
     return this.sign(this.firstFounder, expiresAt);
   }
@@ -78,7 +79,7 @@ export class SigningIssuer extends LocalIssuer {
   }
 }
 
-/** Where another issuer's tokens are accepted. */
+/** Used when an external issuer is configured. */
 export class NoLocalIssuer extends LocalIssuer {
   readonly enabled = false;
   readonly issuer: string;

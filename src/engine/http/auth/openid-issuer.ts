@@ -1,4 +1,4 @@
-// The issuer that people have their accounts with: it tells who somebody is, by OpenID Connect's authorization code with PKCE.
+// Signs people in through an OpenID Connect provider, using the authorization code flow with PKCE.
 import * as openid from 'openid-client';
 import { defineRejections, personIdOf, Rejection } from '#kernel';
 import type { Challenge } from './pending-sign-ins.ts';
@@ -33,19 +33,19 @@ export interface IssuerSettings {
   readonly clientId: string;
   readonly clientSecret?: string | undefined;
   readonly issuerName?: string | undefined;
-  /** Subject that is this service's operator, and no person. */
+  /** The subject that identifies the operator, who cannot sign in as a person. */
   readonly operator?: string | undefined;
 }
 
-/** Seconds that the issuer may take for an answer. */
+/** The timeout for requests to the issuer, in seconds. */
 const PATIENCE = 5;
 
-/** Google does not list `login` among its prompts. */
+/** Google does not support `prompt=login`. */
 export const promptForAnotherAccount = (issuer: string): string =>
   new URL(issuer).host === 'accounts.google.com' ? 'select_account' : 'login';
 
 export class OpenIdIssuer {
-  /** As people know it. */
+  /** The name shown on the sign-in button. */
   readonly name: string;
   private readonly settings: IssuerSettings;
   private readonly site: PublicUrl;
@@ -57,12 +57,15 @@ export class OpenIdIssuer {
     this.name = settings.issuerName ?? new URL(settings.issuer).host;
   }
 
-  /** Where the issuer leads people back to: it has to know this address. */
+  /** The redirect URI, which must be registered with the issuer. */
   get returnUrl(): string {
     return `${this.site.url}/sign-in/return`;
   }
 
-  /** @param anew asks for the account even of who is signed in there: it may be the wrong one @throws Rejection IssuerUnavailable, IssuerUnfit */
+  /**
+   * @param anew ask for an account even if one is signed in at the issuer, because it may be the wrong one
+   * @throws Rejection IssuerUnavailable, IssuerUnfit
+   */
   async begin(anew: boolean): Promise<{ readonly url: string; readonly challenge: Challenge }> {
     const client = await this.client();
     const challenge = {
@@ -83,8 +86,8 @@ export class OpenIdIssuer {
   }
 
   /**
-   * Who has come back: the identity that a bearer token of the same issuer and subject proves.
-   * @param answer the query with which the issuer led back
+   * Completes a sign-in. Returns the same identity that a bearer token with this issuer and subject would have.
+   * @param answer the query string of the issuer's redirect
    * @throws Rejection SignInLapsed, SignInDeclined, AccountNotTaken, IssuerUnavailable, IssuerUnfit
    */
   async identify(answer: string, { state, nonce, verifier }: Challenge): Promise<string> {
@@ -97,7 +100,7 @@ export class OpenIdIssuer {
     return personIdOf(claims.iss, claims.sub);
   }
 
-  /** Where people end what the issuer remembers of them; undefined where it does not say. */
+  /** The URL for signing out at the issuer, if it has one. */
   async signOutUrl(): Promise<string | undefined> {
     const client = await this.client().catch(() => undefined);
     return client?.serverMetadata().end_session_endpoint === undefined
@@ -105,22 +108,23 @@ export class OpenIdIssuer {
       : openid.buildEndSessionUrl(client).href;
   }
 
-  /** Key set that tokens of the issuer are verified with. @throws Rejection IssuerUnavailable, IssuerUnfit */
+  /** The URL of the keys that verify the issuer's tokens. @throws Rejection IssuerUnavailable, IssuerUnfit */
   async keySet(): Promise<URL> {
     return new URL((await this.client()).serverMetadata().jwks_uri as string);
   }
 
-  /** Whether people could sign in now. @throws Rejection IssuerUnavailable, IssuerUnfit */
+  /** Checks that signing in would work now. @throws Rejection IssuerUnavailable, IssuerUnfit */
   async check(): Promise<void> {
     const client = await this.client();
     const madeUp = { code: 'made-up', redirect_uri: this.returnUrl, code_verifier: openid.randomPKCECodeVerifier() };
-    // An issuer looks at who asks before it looks at the code: that it refuses the code is all that is wanted.
+    // An issuer checks the client's credentials before the code, so an error about our fake code means that they are
+    // fine.
     await openid
       .genericGrantRequest(client, 'authorization_code', madeUp)
       .catch((error: unknown) => (isAboutClient(error) ? refuse(error) : undefined));
   }
 
-  /** Asked until the issuer has answered once. */
+  /** Runs discovery until it first succeeds, then caches the result. */
   private client(): Promise<openid.Configuration> {
     this.known ??= this.discover().catch((error: unknown) => {
       this.known = undefined;
@@ -132,7 +136,7 @@ export class OpenIdIssuer {
   private async discover(): Promise<openid.Configuration> {
     const { issuer, clientId, clientSecret } = this.settings;
     const isPlain = issuer.startsWith('http:');
-    // The signature of what the issuer tells is checked, too, though it comes from the issuer itself.
+    // Verify the ID token's signature too, even though it comes straight from the issuer.
     const execute = [openid.enableNonRepudiationChecks, ...(isPlain ? [openid.allowInsecureRequests] : [])];
     const client = await openid.discovery(
       new URL(issuer),
@@ -147,7 +151,10 @@ export class OpenIdIssuer {
   }
 }
 
-/** As the issuer wants it; where it does not say, the standard does. */
+/**
+ * Sends the client secret in the body if the issuer supports that, and otherwise by Basic authentication, the
+ * standard's default.
+ */
 const provenBy =
   (secret: string): openid.ClientAuth =>
   (server, ...rest) =>
@@ -162,7 +169,7 @@ function faultOf(server: openid.ServerMetadata, issuer: string): string | undefi
     jwks_uri: keys,
     response_types_supported: types,
   } = server;
-  // Persons are known by it, letter by letter.
+  // Person ids are derived from the issuer string, so it must match exactly.
   if (server.issuer !== issuer) return `it calls itself ${server.issuer}: give that as --issuer`;
   if (authorization === undefined || token === undefined || types?.includes('code') === false)
     return 'it does not offer the authorization code flow';
@@ -175,7 +182,7 @@ const isAboutClient = (error: unknown): boolean =>
   error instanceof openid.WWWAuthenticateChallengeError ||
   (error instanceof openid.ResponseBodyError && ['invalid_client', 'unauthorized_client'].includes(error.error));
 
-/** Everything that the issuer, or the way to it, can do wrong, as a refusal. */
+/** Converts any issuer or network error to a rejection, and throws it. */
 function refuse(error: unknown): never {
   if (error instanceof Rejection) throw error;
   if (error instanceof openid.AuthorizationResponseError && error.error === 'access_denied')
@@ -197,7 +204,7 @@ function isOutOfReach(error: unknown): boolean {
   return message === 'fetch failed' || code === 'OAUTH_TIMEOUT' || (cause instanceof Response && cause.status >= 500);
 }
 
-/** What the library says, and what it says that the issuer has said. */
+/** Joins the library's message with the issuer's own error details. */
 function wordsOf(error: unknown): string {
   const { message, cause } = error as Error;
   const { error: name, error_description: description } = error as Partial<openid.ResponseBodyError>;

@@ -5,7 +5,7 @@ import { EncryptJWT, errors, jwtDecrypt } from 'jose';
 import type { Secrets } from '#runtime';
 import { cookieHeader, cookieIn } from './cookies.ts';
 
-/** What the issuer's answer is held against. */
+/** The values that the issuer's response is checked against. */
 export interface Challenge {
   readonly state: string;
   readonly nonce: string;
@@ -13,18 +13,18 @@ export interface Challenge {
 }
 
 export interface PendingSignIn {
-  /** The page to go on with. */
+  /** The page to return to after signing in. */
   readonly to: string;
-  /** The browser has opened the link that lets its reader found the community. */
+  /** Whether this browser has opened the link for founding the community. */
   readonly founds?: boolean;
-  /** Absent until the reader leaves for the issuer. */
+  /** Set once the browser is redirected to the issuer. */
   readonly challenge?: Challenge;
 }
 
 /** Names the key that encrypts the cookie. Stored keys go by this name, so it cannot change. */
 const KEY_PURPOSE = 'errand';
 
-/** Seconds. Whoever founds has as long as with the link itself. */
+/** How long a pending sign-in lasts, in seconds. A founder's lasts as long as the founding link. */
 const HOLDS = 600;
 const HOLDS_FOR_FOUNDERS = 86_400;
 
@@ -61,7 +61,7 @@ export class PendingSignIns {
     return this.secrets.key(KEY_PURPOSE);
   }
 
-  /** Cookies do not tell ports apart. */
+  /** Cookies ignore ports, so each community on a machine needs its own cookie name. */
   private get name(): string {
     return `biolithic-errand-${hash('sha256', this.key).slice(0, 6)}`;
   }

@@ -1,14 +1,14 @@
 // Rate limit: a token bucket per person or address, in memory, without timers.
 
-/** Requests per second times this many may come at once. */
+/** A burst may use this many seconds' worth of requests at once. */
 const BURST_SECONDS = 10;
 
-/** Most buckets kept; beyond that the one made first starts anew. */
+/** The most buckets kept. Beyond that, the oldest is dropped, which resets its limit. */
 const MOST_BUCKETS = 65_536;
 
 interface Bucket {
   left: number;
-  /** Monotonic ms when `left` was true. */
+  /** The monotonic time at which `left` was last updated, in ms. */
   at: number;
 }
 
@@ -17,13 +17,13 @@ export class RateLimit {
   private readonly perMs: number;
   private readonly most: number;
 
-  /** 0 per second means no limit. `most`: how many may come at once. */
+  /** A rate of 0 turns the limit off. `most` is the burst size. */
   constructor(perSecond: number, most = perSecond * BURST_SECONDS) {
     this.perMs = perSecond / 1000;
     this.most = most;
   }
 
-  /** Takes one request of whoever it is; false when there is none left. `now` in monotonic ms. */
+  /** Uses up one request for this key, or returns false if none is left. `now` is monotonic time in ms. */
   take(who: string, now: number = performance.now()): boolean {
     if (this.most === 0) return true;
     const bucket = this.buckets.get(who);

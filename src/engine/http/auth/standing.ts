@@ -28,6 +28,6 @@ export abstract class LogDisclosures {
 
 /** Gives a browser's sign-in its full term again. */
 export abstract class Renewals {
-  /** @param expiresAt when it would have ended, ms */
+  /** @param expiresAt the sign-in's current expiry time, in ms */
   abstract renew(person: string, signIn: string, expiresAt: number): Promise<void>;
 }

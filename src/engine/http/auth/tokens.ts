@@ -1,4 +1,5 @@
-// Verification of bearer tokens: pinned algorithms, one issuer, one audience; verified ones are remembered until they expire.
+// Verifies bearer tokens against fixed algorithms, one issuer and one audience. Valid tokens are cached until they
+// expire.
 import { hash } from 'node:crypto';
 import {
   createRemoteJWKSet,
@@ -13,15 +14,15 @@ import type { Identity } from './caller.ts';
 import type { SigningIssuer } from './local-issuer.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
-/** Most tokens remembered; beyond that the oldest are verified again. About 300 bytes each. */
+/** The most tokens cached, at about 300 bytes each. Beyond that, the oldest are evicted. */
 const REMEMBERED = 65_536;
 
-/** A token longer than this is none of ours, nor of any sane issuer. */
+/** No reasonable issuer makes longer tokens. */
 const LONGEST_TOKEN = 8_192;
 
 const CLOCK_TOLERANCE_SECONDS = 5;
 
-/** Signatures by a private key only: with HS256 a public key would sign, with `none` nobody. */
+/** Asymmetric algorithms only. With HS256 the public key could sign tokens, and `none` needs no key at all. */
 const EXTERNAL_ALGORITHMS = [
   'EdDSA',
   'Ed25519',
@@ -52,7 +53,7 @@ export class TokenVerifier {
     const options: JWTVerifyOptions = { algorithms: ['EdDSA', 'Ed25519'], issuer: issuer.issuer, audience, ...CHECKS };
     return new TokenVerifier(async (token, currentDate) => {
       const { payload } = await jwtVerify(token, issuer.publicKey, { ...options, currentDate });
-      // The local issuer names people by PersonId.
+      // The local issuer uses the person's id as the subject.
       if (payload.sub !== OPERATOR && !isUuid(payload.sub))
         throw new errors.JWTClaimValidationFailed('sub', payload, 'sub');
       return identityOf(payload, (_issuer, subject) => subject);
@@ -60,8 +61,8 @@ export class TokenVerifier {
   }
 
   /**
-   * @param jwks where the issuer's keys are, or who finds that out
-   * @param operator the subject that is this service's operator, if there is one
+   * @param jwks the URL of the issuer's keys, or a function that discovers it
+   * @param operator the subject that identifies the operator, if any
    */
   static external(
     jwks: URL | (() => Promise<URL>),
@@ -85,7 +86,11 @@ export class TokenVerifier {
     }, clock);
   }
 
-  /** An identity at once when the token is remembered; `mayVerify` is asked where it is not, and throws. @throws Rejection InvalidToken (401), IssuerUnavailable (503) */
+  /**
+   * Returns synchronously for a cached token. Otherwise calls `mayVerify`, which may throw, and then verifies the
+   * token.
+   * @throws Rejection InvalidToken (401), IssuerUnavailable (503)
+   */
   identify(token: string, mayVerify?: () => void): Identity | Promise<Identity> {
     if (token.length > LONGEST_TOKEN) throw edgeRejections.InvalidToken({ why: 'too long' });
     const key = hash('sha256', token, 'base64');
@@ -118,7 +123,7 @@ function identityOf(payload: JWTPayload, person: (issuer: string, subject: strin
   return { issuer: iss, subject: sub, id, person: id, expiresAt: (exp + CLOCK_TOLERANCE_SECONDS) * 1000 };
 }
 
-/** A fault of the token is the client's; a key set that cannot be fetched is ours. */
+/** A bad token is the client's error (401). A key set that cannot be fetched is ours (503). */
 function refusalOf(error: unknown): Error {
   if (error instanceof Rejection) return error;
   if (error instanceof errors.JWTExpired) return edgeRejections.InvalidToken({ why: 'expired' });
@@ -129,7 +134,7 @@ function refusalOf(error: unknown): Error {
     return edgeRejections.IssuerUnavailable();
   if (error instanceof errors.JOSEError && error.code !== 'ERR_JOSE_GENERIC')
     return edgeRejections.InvalidToken({ why: 'signature or form' });
-  // A key set's answer that is no 200, or none at all.
+  // The request for the key set failed, or its status was not 200.
   if (error instanceof errors.JOSEError || (error instanceof TypeError && error.message === 'fetch failed'))
     return edgeRejections.IssuerUnavailable();
   return edgeRejections.InvalidToken({ why: 'signature or form' });

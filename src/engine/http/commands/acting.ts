@@ -1,4 +1,4 @@
-// Acting: who does a command, for whom, under which id and on what precondition.
+// The `@Acting()` parameter: who sends a command, on whose behalf, with which command id and precondition.
 import { createParamDecorator, HttpCode, HttpStatus, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { commandIdOfRequest, type Viewer } from '#kernel';
@@ -7,21 +7,21 @@ import { DRY_RUN_HEADER, isDryRun } from './dry-run.ts';
 import { describeRoute } from '../openapi/metadata.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
-/** Actor of a command that reached a public route without a token and was not given to a person. */
+/** The actor of a command sent to a public route without a token, unless the route assigns a person. */
 export const NOBODY = 'nobody';
 
 export interface Acting {
-  /** PersonId. */
+  /** The sender's person id. */
   readonly actor: string;
-  /** PartyId in whose name the actor acts. */
+  /** The id of the party that the sender acts for. */
   readonly onBehalfOf?: string;
-  /** v5 over actor and Idempotency-Key. */
+  /** A UUID v5 of the actor and the Idempotency-Key. */
   readonly commandId: string;
-  /** Position of If-Match: the stream must not have changed since. */
+  /** The position from If-Match. The command is refused if its stream has changed since. */
   readonly ifPosition?: number;
-  /** Who asks, where the command is only to be tried out. */
+  /** Set for a dry run: the viewer who will see the result. */
   readonly dryRun?: Viewer;
-  /** The same act by another person, for public routes where the command itself proves who acts. */
+  /** Returns a copy with another actor. For public routes, where the command itself proves who is acting. */
   as(person: string): Acting;
 }
 
@@ -35,7 +35,9 @@ const acting = (actor: string, key: string, rest: Pick<Acting, 'onBehalfOf' | 'i
 const KEY = /^[\x21-\x7e]{1,255}$/;
 const STRUCTURED = /^"((?:[\x20\x21\x23-\x5b\x5d-\x7e]|\\["\\])*)"$/;
 
-/** Takes a structured-field string or the bare text. @throws IdempotencyKeyRequired, InvalidIdempotencyKey */
+/**
+ * Accepts the key bare or quoted as a structured-field string. @throws IdempotencyKeyRequired, InvalidIdempotencyKey
+ */
 export function idempotencyKeyOf(header: string | readonly string[] | undefined): string {
   if (header === undefined || header === '') throw edgeRejections.IdempotencyKeyRequired();
   if (typeof header !== 'string') throw edgeRejections.InvalidIdempotencyKey();
@@ -45,7 +47,9 @@ export function idempotencyKeyOf(header: string | readonly string[] | undefined)
   return key;
 }
 
-/** A proxy that compresses an answer makes its tag weak, or appends the encoding. The position still means the same. */
+/**
+ * A proxy that compresses a response makes its ETag weak, or appends the encoding. The position in it is still valid.
+ */
 const POSITION_TAG = /^(?:W\/)?"(0|[1-9][0-9]{0,14})(?:-(?:gzip|br|zstd))?"$/;
 
 /** `*` sets no condition. A list matches if any of its tags does, so its latest position decides. @throws InvalidPrecondition */
@@ -70,7 +74,7 @@ const decorate = createParamDecorator((_: unknown, context: ExecutionContext): A
 
 export const Acting = (): ParameterDecorator => (target, name, index) => {
   describeRoute(target, name as string, { acting: true });
-  // A command answers 200, first sent or resent. @HttpCode on the route overrides it.
+  // A command responds with 200, whether it is new or resent. @HttpCode on the route overrides this.
   HttpCode(HttpStatus.OK)(
     target,
     name as string,

@@ -1,4 +1,4 @@
-// @Command: body and path parameters as one validated command.
+// The `@Command` parameter, which merges the body and the path parameters into one validated command.
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { describeRoute } from '../openapi/metadata.ts';
@@ -23,7 +23,7 @@ const merged = createParamDecorator((_: unknown, context: ExecutionContext): obj
   return { ...(body as object | undefined), ...params };
 });
 
-/** The parameter becomes an instance of the class, every property checked, unknown ones refused. */
+/** Gives the route a validated instance of the class. Unknown properties are refused. */
 export const Command =
   <C extends object>(of: new () => C): ParameterDecorator =>
   (target, name, index) => {

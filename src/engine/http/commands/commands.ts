@@ -18,7 +18,7 @@ export class Commands {
 
   /**
    * Resolves once the command's events are durable and in effect.
-   * @throws Rejection; or Foretold for a dry run, so that the controller stops there
+   * @throws Rejection, or DryRunFinished for a dry run, so that the controller stops there
    */
   async run(
     command: object,

@@ -36,10 +36,9 @@ function handlerFor(binding: CommandBinding): HandlerClass {
 }
 
 /**
- * The base class of a `@CommandHandler`. It folds the command's stream, loads the context, calls the decider's
- * decision with the command's name, and appends the resulting events.
- *
- * Keep rules in the decider rather than overriding `execute`: dry runs and obligations bypass the bus.
+ * The base class of a `@CommandHandler`. It folds the command's stream, loads the context, calls the decision named
+ * after the command, and appends the resulting events.
+ * Keep rules in the decider rather than overriding `execute`, because dry runs and obligations bypass the bus.
  */
 export function DeciderHandler<
   E extends Event,

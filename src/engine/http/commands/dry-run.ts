@@ -1,4 +1,4 @@
-// Dry runs: any command, sent with `Biolithic-Dry-Run`, is checked and decided as it would be, and told instead of done.
+// Dry runs. A command sent with `Biolithic-Dry-Run` is validated and decided as usual, but the result is only reported.
 import { Type } from 'class-transformer';
 import { IsArray, IsBoolean, IsInt, IsObject, IsString, Min, ValidateNested } from 'class-validator';
 import type { FastifyReply } from 'fastify';
@@ -13,7 +13,7 @@ export const DRY_RUN_TYPE = 'application/vnd.biolithic.dry-run+json';
 
 const SAID: Readonly<Record<string, boolean>> = { '?1': true, true: true, '?0': false, false: false };
 
-/** Whether a command is only to be tried out. @throws MalformedRequest: what cannot be read is not taken for a no */
+/** @throws MalformedRequest for an unrecognised value, which must not be treated as "no" and run for real */
 export function isDryRun(header: string | readonly string[] | undefined): boolean {
   if (header === undefined) return false;
   const said = typeof header === 'string' ? SAID[header.toLowerCase()] : undefined;
@@ -57,7 +57,7 @@ export class ForetoldRefusal {
   readonly details!: unknown;
 }
 
-/** What a command would come to if it were sent now. */
+/** The response to a dry run: what the command would do if it were sent now. */
 export class DryRun {
   @Doc('Whether the command would be accepted.')
   @IsBoolean()
@@ -104,8 +104,8 @@ const refusalOf = ({ name, status, message, rule, details }: Rejection): Foretol
 });
 
 /**
- * Ends a request with a dry run's answer. It is thrown, so that nothing of a route is done that comes after the command: no token is
- * signed and no code told for what has not happened.
+ * Ends a request with a dry run's result. It is thrown so that the rest of the route is skipped, and no token or code
+ * is issued for something that did not happen.
  */
 export class Foretold extends Error {
   private readonly answer: DryRun;

@@ -1,4 +1,4 @@
-// The log as its readers may see it: live as Server-Sent Events, and page by page as JSON lines.
+// Serves the events that a caller may see: live as Server-Sent Events, or in pages of JSON lines.
 import { Controller, Get, Req, Res } from '@nestjs/common';
 import { Transform, Type } from 'class-transformer';
 import { ArrayMaxSize, Equals, IsInt, Matches, Max, Min } from 'class-validator';
@@ -83,7 +83,7 @@ export const PUBLISHED_EVENT = {
   required: ['position', 'type', 'stream', 'revision', 'time', 'actor', 'commandId', 'data'],
 };
 
-/** Positions looked at in one export, and bytes sent, at most: the rest is the next page. */
+/** The most positions scanned and bytes sent for one page of an export. */
 const MOST_SCANNED = 50_000;
 const MOST_BYTES = 4 * 1024 * 1024;
 const DEFAULT_EVENTS = 1_000;
@@ -115,7 +115,8 @@ export class EventsController {
     @Res() reply: FastifyReply,
   ): Promise<void> {
     const caller = callerOf(request);
-    // Positions start with the present one, or a page that connects anew would never learn what it has missed.
+    // A positions-only feed first sends the current position, so that a page that reconnects learns that it has missed
+    // something.
     const start = positions ? Math.max(this.feed.position - 1, 0) : this.feed.position;
     const from = lastEventId(request) ?? after ?? start;
     const head = this.log.head().position;
@@ -199,7 +200,10 @@ export class EventsController {
       .send(text);
   }
 
-  /** As the caller's standing is now. `recordedOn`: the day for which it is on record that the caller sees more than members do. */
+  /**
+   * What the caller may see right now. `recordedOn` is the day for which their access to confidential events has been
+   * recorded.
+   */
   private sightOf({ identity }: Caller, recordedOn?: string): Sight {
     const viewer = this.standing.viewerOf(identity && this.standing.personBehind(identity));
     const until = viewer.until === undefined ? Infinity : msOf(viewer.until);
@@ -211,10 +215,10 @@ export class EventsController {
   }
 }
 
-/** Of who only follows how far the log is. */
+/** For readers that receive only positions, and no events. */
 const NOTHING: Sight = { maySee: () => false, isOnRecord: () => true, isOver: () => false };
 
-/** Who is shown by the feed what members are not, whenever it happens. */
+/** Whether the viewer has a role that can see more on the feed than ordinary members. */
 const seesMore = ({ roles }: Viewer): boolean =>
   roles.some((role) => role === 'steward' || role === 'guardian' || role === 'auditor');
 

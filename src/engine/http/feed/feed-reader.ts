@@ -1,32 +1,33 @@
-// One reader of the live feed, over Server-Sent Events: bounded by its own socket, never by our memory.
+// One client of the live feed, over Server-Sent Events. A slow client is paused by its socket, so nothing piles up in
+// memory.
 import type { ServerResponse } from 'node:http';
 import type { Audience } from '#kernel';
 import type { Feed, FeedBatch } from './feed.ts';
 
 export interface Sight {
   readonly maySee: (audience: readonly Audience[]) => boolean;
-  /** Whether who reads is on record for it, where it is more than members see. */
+  /** False if the reader can see confidential events and that access has not been recorded today. */
   readonly isOnRecord: () => boolean;
-  /** A term that it rests on has ended. */
+  /** Whether one of the reader's roles or mandates has expired since this was computed. */
   readonly isOver: () => boolean;
 }
 
 export interface FeedReaderOptions {
   readonly after: number;
-  /** Wire names; undefined = all. */
+  /** The wire names to send, or undefined for all. */
   readonly types: ReadonlySet<string> | undefined;
-  /** Tells how far the log is, and no events. */
+  /** Send only log positions, and no events. */
   readonly positions?: boolean;
-  /** What the reader may see, as things stand now. Asked anew whenever somebody's standing changed, and when it is over. */
+  /** Computes what the reader may see now. Called again when anybody's roles change or the result expires. */
   readonly sight: () => Sight;
-  /** Whether the token is still good. */
+  /** Whether the reader's token is still valid. */
   readonly isEntitled: () => boolean;
   readonly onEnd: () => void;
 }
 
-/** A reader that does not take what was sent for this long is let go, ms. */
+/** A client that stops reading for this long is disconnected, in ms. */
 const PATIENCE = 30_000;
-/** Bytes put to the socket at a time. */
+/** Roughly how many bytes are written to the socket at a time. */
 const CHUNK = 64 * 1024;
 
 export class FeedReader {
@@ -37,7 +38,7 @@ export class FeedReader {
   private sight: Sight;
   private standingSeen: number;
   private cursor: number;
-  /** Position that the client knows, by the id of an event or of a heartbeat. */
+  /** The last position sent to the client, as the id of an event or a heartbeat. */
   private told: number;
   private state: 'idle' | 'scheduled' | 'blocked' | 'ended' = 'idle';
   private impatience: NodeJS.Timeout | undefined;
@@ -54,12 +55,12 @@ export class FeedReader {
     response.on('close', () => this.end());
     response.on('error', () => this.end());
     response.on('drain', () => this.drained());
-    // Opens the stream at the client at once, and has it come back quickly when it is lost.
+    // The first write opens the stream at once, and tells the client to reconnect quickly.
     this.write('retry: 1000\n\n');
     this.schedule();
   }
 
-  /** Keeps the connection alive, and tells how far the reader is although it saw nothing. */
+  /** Keeps the connection alive, and sends the current position even if the reader could see none of the events. */
   heartbeat(): void {
     if (this.state === 'ended') return;
     if (!this.options.isEntitled()) return this.end('token expired');
@@ -68,7 +69,7 @@ export class FeedReader {
     this.told = this.cursor;
   }
 
-  /** Ends the stream, saying why in a comment, and from where to go on. */
+  /** Ends the stream, sending the reason as a comment and the position to resume from. */
   end(why?: string): void {
     if (this.state === 'ended') return;
     const blocked = this.state === 'blocked';
@@ -100,11 +101,11 @@ export class FeedReader {
       if (this.standingSeen !== this.feed.standingChanges || this.sight.isOver()) this.look();
       batch = this.feed.after(this.cursor);
     } catch {
-      // The log cannot be read now; the client comes back with its last id.
+      // The log cannot be read now. The client will reconnect with its last id.
       return this.end('log unavailable');
     }
     if (batch.upTo === this.cursor) return;
-    // That is done as a connection is opened, so the client opens another one.
+    // Confidential access is recorded when a connection opens, so make the client reconnect.
     if (!this.sight.isOnRecord()) return this.end('to be put on record');
     this.send(batch);
     if (this.cursor < this.feed.position) this.schedule();

@@ -1,8 +1,11 @@
-// All readers of the feed: how many there may be, their heartbeat, and their end.
+// Tracks all clients of the live feed: limits their number, sends heartbeats, and disconnects them at shutdown.
 import type { FeedReader } from './feed-reader.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
-/** All readers; those without a token, of whom nobody knows whether they are many or one; and those of one person or address. */
+/**
+ * Connection limits: in total, for anonymous clients together (who might all be one person), per person and per IP
+ * address.
+ */
 const MOST_READERS = 1_024;
 const MOST_ANONYMOUS = 512;
 const MOST_OF_ONE_PERSON = 32;
@@ -21,7 +24,7 @@ export class FeedReaders {
   }
 
   /**
-   * @param person absent: without a token; then the address counts
+   * @param person undefined for an anonymous client, which is counted by its address
    * @throws Rejection TooManyListeners (503)
    */
   assertRoom(person: string | undefined, address: string): void {

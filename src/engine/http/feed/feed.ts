@@ -1,8 +1,8 @@
-// The live feed: one subscription to the log, handed on to any number of readers, each at its own pace.
+// The live feed. One subscription to the log serves any number of readers, each at its own pace.
 import { followSurely, type EventLog, type Following, type StoredEvent } from '#event-log';
 import { instantOf, type Audience, type EventCatalogue, type Instant } from '#kernel';
 
-/** An event as the outside sees it. Sealed texts stay sealed. */
+/** An event as clients see it. Personal texts stay encrypted. */
 export interface PublishedEvent {
   readonly position: number;
   /** Wire name. */
@@ -24,13 +24,15 @@ export interface FeedEntry {
   readonly json: string;
 }
 
-/** Positions of the log up to `upTo`, with what is published among them: void and unknown events are not. */
+/** The events up to position `upTo`, without void events and unknown types. */
 export interface FeedBatch {
   readonly entries: readonly FeedEntry[];
   readonly upTo: number;
 }
 
-/** Events, and characters of them, kept in memory for readers that keep up; who falls behind reads the log. */
+/**
+ * The size of the buffer of recent events, in events and in characters. Readers that fall further behind read the log.
+ */
 const RECENT = 2_048;
 const RECENT_LENGTH = 4 * 1024 * 1024;
 /** Events read from the log at a time. */
@@ -39,19 +41,19 @@ const PAGE = 256;
 type LogOfFeed = Pick<EventLog, 'head' | 'readAll' | 'subscribe'>;
 
 export class Feed {
-  /** Counts events that may have changed what somebody may see. */
+  /** Increases whenever an event may have changed what somebody is allowed to see. */
   standingChanges = 0;
   private readonly log: LogOfFeed;
   readonly catalogue: EventCatalogue;
   private readonly onFailure: (error: Error) => void;
   private readonly listeners = new Set<() => void>();
-  /** Only while somebody listens. */
+  /** The log subscription, which exists only while there are listeners. */
   private following: Following | undefined;
   private recent: FeedEntry[] = [];
   private length = 0;
-  /** `recent` holds everything published after this position … */
+  /** `recent` holds every published event after this position, up to `head`. */
   private from: number;
-  /** … up to this one. */
+  /** The last position received from the log. */
   private head: number;
   private closed = false;
 
@@ -67,7 +69,7 @@ export class Feed {
     return this.following ? this.head : this.log.head().position;
   }
 
-  /** What comes after a position; `upTo` equals `after` when nothing does. */
+  /** The next events after a position. If there are none, `upTo` equals that position. */
   after(position: number): FeedBatch {
     if (this.following && position >= this.from) {
       if (position >= this.head) return { entries: [], upTo: position };
@@ -77,7 +79,7 @@ export class Feed {
     return { entries: this.publish(events), upTo: events.at(-1)?.position ?? position };
   }
 
-  /** Calls back after every arrival until the returned function is called. */
+  /** Calls `arrived` whenever new events arrive. Returns a function that unsubscribes. */
   listen(arrived: () => void): () => void {
     this.listeners.add(arrived);
     if (!this.following && !this.closed) this.open();
@@ -125,13 +127,13 @@ export class Feed {
     };
   }
 
-  /** Begins where the log is now; what came before is read from it. */
+  /** Subscribes at the log's current head. Earlier events are read from the log on demand. */
   private open(): void {
     this.head = this.log.head().position;
     this.from = this.head;
     this.recent = [];
     this.length = 0;
-    // Standing may have changed while nobody listened.
+    // Roles may have changed while nobody was listening.
     this.standingChanges += 1;
     this.following = followSurely(this.log, this.head, (events) => this.arrive(events), this.onFailure);
   }
@@ -155,7 +157,7 @@ export class Feed {
     for (const arrived of this.listeners) arrived();
   }
 
-  /** Keeps the newer half of what may be kept. */
+  /** Trims the buffer to half of its limit, keeping the newest events. */
   private drop(): void {
     let kept = 0;
     let first = this.recent.length;
@@ -181,5 +183,5 @@ export class Feed {
   }
 }
 
-/** Persons, their sign-ins, memberships, parties' representatives: what folds of standing are made of. */
+/** Whether a stream affects access: people, sign-ins, memberships, parties and the charter. */
 const changesStanding = (stream: string): boolean => /^(person|signins|member|party|charter)-/.test(stream);

@@ -1,4 +1,4 @@
-// The OpenAPI document, made when first asked for: describing every route takes longer than starting to serve them.
+// The OpenAPI document. It is built on first request, because building it takes longer than starting the service.
 import type { INestApplication } from '@nestjs/common';
 import type { EventMeaning } from './openapi.ts';
 
@@ -13,7 +13,7 @@ export class ApiDocument {
     this.events = events;
   }
 
-  /** JSON. */
+  /** The document as JSON. */
   text(): Promise<string> {
     this.made ??= import('./openapi.ts').then(({ describeApi }) =>
       JSON.stringify(describeApi(this.app(), this.events())),
@@ -21,7 +21,7 @@ export class ApiDocument {
     return this.made;
   }
 
-  /** HTML. */
+  /** The document as an HTML page. */
   page(): Promise<string> {
     this.rendered ??= import('./api-reference.tsx').then(async ({ renderReference }) =>
       renderReference(JSON.parse(await this.text())),

@@ -1,4 +1,4 @@
-// Which problems a route may answer with, for the OpenAPI document.
+// Works out which problem responses a route can give, for the OpenAPI document.
 import { declaredRejections } from '#kernel';
 import type { Access } from '../auth/access.ts';
 import type { ApiSchemas, Schema } from './api-schemas.ts';
@@ -12,7 +12,7 @@ export interface ProblemSources {
   readonly reading: boolean;
   readonly paging: boolean;
   readonly path: boolean;
-  /** What the route itself declares. */
+  /** The rejections that the route declares with `@Rejects`. */
   readonly rejects: readonly string[];
 }
 
@@ -52,10 +52,10 @@ const BY_ACCESS: Record<Access['to'], readonly string[]> = {
   roles: ['TokenRequired', 'RoleRequired'],
 };
 
-/** What no rule refuses: the service's own fault. */
+/** The response for a bug in the service, which is not a declared rejection. */
 export const FAULT = { status: 500, name: 'InternalError', description: '`InternalError`: the service failed.' };
 
-/** Refusals that say nothing about a particular route. */
+/** Refusals that many routes share. */
 export const COMMON_REFUSALS: ReadonlySet<string> = new Set([...ALWAYS, ...COMMAND, ...BODY, ...READING, FAULT.name]);
 
 const PROBLEM: Schema = {
@@ -79,7 +79,7 @@ const PROBLEM: Schema = {
   required: ['type', 'title', 'status', 'detail', 'instance', 'name', 'rule', 'details'],
 };
 
-/** Responses by status. @throws Error for a name that no module declares: a bug */
+/** A route's problem responses, by status. @throws Error for an undeclared rejection name, which is a bug */
 export function problemResponses(sources: ProblemSources, schemas: ApiSchemas): Record<string, ApiAnswer> {
   const names = new Set([
     ...ALWAYS,

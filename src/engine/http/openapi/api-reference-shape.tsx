@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Schema } from './api-schemas.ts';
 
-/** Keywords with a layout of their own. Any other keyword is listed as a constraint, so none is lost. */
+/** Keywords that have their own layout. Any other keyword is listed as a constraint, so that none is lost. */
 const LAID_OUT = new Set([
   '$ref',
   'type',
@@ -25,7 +25,7 @@ const COMBINATIONS = [
 
 export const typeName = ({ $ref }: Schema): string | undefined => $ref?.split('/').at(-1);
 
-/** Text in which backquotes mark code. */
+/** Renders text, turning backquoted parts into code. */
 export const Prose = ({ text }: { readonly text: string }) => (
   <>{text.split('`').map((part, index) => (index % 2 ? <code>{part}</code> : part))}</>
 );

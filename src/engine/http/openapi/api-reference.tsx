@@ -11,7 +11,7 @@ type Route = Operation & { readonly method: string; readonly path: string };
 type Types = Readonly<Record<string, Schema>>;
 
 const PROBLEM = 'application/problem+json';
-/** Types that nearly every command answers with are linked rather than repeated. */
+/** Nearly every command responds with these types, so they are linked rather than repeated. */
 const COMMON_TYPES = new Set(['Acknowledgement', 'DryRun']);
 
 const EXAMPLE = `curl "$URL/proposals/$PROPOSAL/ballot" -X PUT \\

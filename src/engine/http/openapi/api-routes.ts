@@ -1,4 +1,4 @@
-// The routes that programs can call, read from Nest's controllers.
+// Lists the API's routes by reading Nest's controllers.
 import { RequestMethod, type INestApplication } from '@nestjs/common';
 import { HTTP_CODE_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import { MetadataScanner, ModulesContainer } from '@nestjs/core';
@@ -24,7 +24,7 @@ export function apiRoutes(app: INestApplication): ApiRoute[] {
   return controllers.flatMap(({ metatype }) => (metatype ? routesOf(metatype) : []));
 }
 
-/** The schema of one row of a list. `route` has its parameters as Fastify writes them. */
+/** The schema of one row of a list route. `route` uses Fastify's syntax: `/lots/:lot`. */
 export function rowSchemaOf(app: INestApplication, route: string): Schema | undefined {
   const { answers } =
     apiRoutes(app).find(({ method, path }) => method === 'get' && path === inBraces(route))?.metadata ?? {};

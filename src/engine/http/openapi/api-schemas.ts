@@ -1,4 +1,5 @@
-// JSON schemas of classes with class-validator decorators, and of those only that the document names.
+// Builds JSON schemas from classes with class-validator decorators. Only classes that the document refers to are
+// included.
 import { createRequire } from 'node:module';
 import { IS_ISO8601, ValidationTypes } from 'class-validator';
 import { targetConstructorToSchema } from 'class-validator-jsonschema';
@@ -36,7 +37,7 @@ interface TypeStorage {
 
 const PREFIX = '#/components/schemas/';
 
-/** class-transformer keeps what `@Type` says in a file that its ES module build does not export. */
+/** class-transformer stores `@Type` metadata in a file that its ES module build does not export. */
 const { defaultMetadataStorage: types } = createRequire(import.meta.url)('class-transformer/cjs/storage') as {
   defaultMetadataStorage: TypeStorage;
 };
@@ -47,7 +48,7 @@ const PRIMITIVES = new Map<unknown, string>([
   [Boolean, 'boolean'],
 ]);
 
-/** Of a validator that JSON Schema has no words for: its property's type. What more there is to say, `@JSONSchema` says. */
+/** For a validator that JSON Schema cannot express, give only the property's type. Use `@JSONSchema` to add more. */
 function ofPropertyType({ target, propertyName }: Property): Schema {
   if (typeof target !== 'function') return {};
   const type = PRIMITIVES.get(Reflect.getMetadata('design:type', target.prototype as object, propertyName));
@@ -56,11 +57,11 @@ function ofPropertyType({ target, propertyName }: Property): Schema {
 
 export class ApiSchemas {
   private readonly components = new Map<string, Schema>();
-  /** Names that schemas refer to, and the classes that they are of. */
+  /** The schema names that are referred to. `inside` maps the names of nested classes to those classes. */
   private readonly named = new Set<string>();
   private readonly inside = new Map<string, Class>();
 
-  /** Schema of a class as it was declared; a class without decorated properties is an object without properties. */
+  /** Builds a class's schema. A class with no decorated properties becomes an empty object. */
   ofClass(of: Class): Schema {
     const {
       type = 'object',
@@ -71,7 +72,7 @@ export class ApiSchemas {
       additionalConverters: {
         [ValidationTypes.CUSTOM_VALIDATION]: ofPropertyType as never,
         [ValidationTypes.NESTED_VALIDATION]: ((property: Property) => this.ofNested(property)) as never,
-        // Wherever it is asked for here, it is an instant.
+        // This service uses IsISO8601 only for full timestamps.
         [IS_ISO8601]: { type: 'string', format: 'date-time' },
       },
     }) as object as Schema;
@@ -85,19 +86,19 @@ export class ApiSchemas {
     return schema;
   }
 
-  /** Reference to a class's schema among the components. */
+  /** Registers a class's schema as a component, and returns a reference to it. */
   ref(of: Class): Schema {
     return this.put(of.name, this.ofClass(of));
   }
 
-  /** A schema with its classes replaced by references, and its shared terms described. */
+  /** Replaces the classes in a schema with references, and adds the descriptions of shared terms. */
   resolved(schema: unknown): Schema {
     const resolved = this.resolve(schema) as Schema;
     this.collect(resolved);
     return resolved;
   }
 
-  /** Puts a schema among the components. @throws Error when another one has the name: a bug */
+  /** Registers a schema as a component. @throws Error if a different schema has that name, which is a bug */
   put(name: string, schema: Schema): Schema {
     const before = this.components.get(name);
     if (before && JSON.stringify(before) !== JSON.stringify(schema)) throw new Error(`two schemas are named ${name}`);
@@ -106,9 +107,12 @@ export class ApiSchemas {
     return { $ref: PREFIX + name };
   }
 
-  /** All that has been referred to. @throws Error for a reference to nothing: a bug */
+  /**
+   * Returns all the components, including indirectly referenced ones. @throws Error for a dangling reference, which is
+   * a bug
+   */
   used(): Record<string, Schema> {
-    // What is put refers to more, which the loop comes to in its turn.
+    // Registering a schema can add more names to the set, and this loop visits those too.
     for (const name of this.named) {
       if (this.components.has(name)) continue;
       const of = this.inside.get(name);
@@ -145,7 +149,7 @@ export class ApiSchemas {
     return schema.properties ? { ...schema, properties: withTerms(schema.properties) } : schema;
   }
 
-  /** Remembers what a schema refers to. */
+  /** Records the names that a schema refers to. */
   private collect(schema: unknown): void {
     if (typeof schema !== 'object' || schema === null) return;
     for (const [keyword, value] of Object.entries(schema)) {

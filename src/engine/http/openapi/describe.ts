@@ -1,17 +1,17 @@
-// What the OpenAPI document says of a route beyond what its parameters say. In a schema, a class with class-validator decorators stands
-// for its own.
+// Decorators and helpers that describe routes for the OpenAPI document. A decorated class can be used wherever a schema
+// is expected.
 import type { Column, Columns, FactTable, TemporalTable } from '#runtime';
 import { describeRoute, type ResponseShape } from './metadata.ts';
 
-/** One line on what the route does, and more where it is needed. */
+/** Gives a route a one-line summary, and optionally a longer description. */
 export const Describes =
   (summary: string, description?: string): MethodDecorator =>
   (target, name) =>
     describeRoute(target, name, { summary, ...(description === undefined ? {} : { description }) });
 
 /**
- * Shape of the 2xx answer. 'page' = `{ rows, next? }`, 'counted page' adds `total?`, 'list' = an array.
- * Commands need none where they answer a plain Acknowledgement.
+ * Describes the 2xx response. 'page' means `{ rows, next? }`, 'counted page' adds `total?`, and 'list' is an array. A
+ * command that returns a plain Acknowledgement does not need this.
  */
 export const Answers =
   (
@@ -22,19 +22,19 @@ export const Answers =
   (target, name) =>
     describeRoute(target, name, { answers: { of: of as ResponseShape['of'], as, ...rest } });
 
-/** Another status that comes with the body that `Answers` describes. */
+/** Declares another status that has the same body as the one in `Answers`. */
 export const AlsoAnswers =
   (status: number, description: string): MethodDecorator =>
   (target, name) =>
     describeRoute(target, name, { alsoAnswers: { status, description } });
 
-/** Names of rejections that the route may answer with, beyond the edge's own. */
+/** Lists the rejections that the route can give, in addition to the common ones. */
 export const Rejects =
   (...names: readonly string[]): MethodDecorator =>
   (target, name) =>
     describeRoute(target, name, { rejects: names });
 
-/** The route goes on after the `Last-Event-ID` header. */
+/** Marks a route as resumable with the `Last-Event-ID` header. */
 export const Resumes = (): MethodDecorator => (target, name) => describeRoute(target, name, { resumes: true });
 
 const SCHEMAS: Record<string, object> = {
@@ -57,7 +57,7 @@ function orNull(schema: object): object {
   return { ...schema, type: [type, 'null'], ...(listed ? { enum: [...listed, null] } : {}) };
 }
 
-/** What the column's type says, and what is said of it besides. */
+/** Combines a column's type with the description or schema given for it. */
 function schemaOfColumn(column: Column, said: object | string = {}): object {
   if (typeof said === 'string') return schemaOfColumn(column, { description: said });
   const nullable = column.endsWith('?');
@@ -87,14 +87,14 @@ export function rowOf<C extends Columns>(
   return { type: 'object', properties, required: Object.keys(properties) };
 }
 
-/** An object's schema with more properties, all of them required. */
+/** Adds required properties to an object's schema. */
 export const withProperties = (schema: Words, more: Words): Record<string, unknown> => ({
   ...schema,
   properties: { ...(schema['properties'] as Words), ...more },
   required: [...(schema['required'] as readonly string[]), ...Object.keys(more)],
 });
 
-/** JSON schema of an object with the properties of `T`, all of them required but those in `O`. */
+/** The JSON schema of an object with the properties of `T`. Those in `O` are optional. */
 export const objectOf = <T, O extends keyof T = never>(
   properties: Readonly<Record<Exclude<keyof T, O>, object>>,
   optional?: Readonly<Record<O, object>>,

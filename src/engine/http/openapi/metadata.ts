@@ -1,4 +1,4 @@
-// What decorators say of a route, kept for guards and for the OpenAPI document.
+// Route metadata that decorators set, and that the guard and the OpenAPI document read.
 import 'reflect-metadata';
 
 export interface RouteMetadata {
@@ -6,20 +6,20 @@ export interface RouteMetadata {
   acting?: boolean;
   reading?: boolean;
   listing?: new () => object;
-  /** Path parameters of a read, each with its description if it has one of its own. */
+  /** A read's path parameters, each with an optional description. */
   pathIds?: Readonly<Record<string, string | undefined>>;
   summary?: string;
   description?: string;
   answers?: ResponseShape;
-  /** Another status that comes with the same body as a success. */
+  /** Another status that has the same body as a success. */
   alsoAnswers?: { readonly status: number; readonly description: string };
   /** A page or its form, which the OpenAPI document leaves out. */
   forBrowsers?: boolean;
   rejects?: readonly string[];
   takesFile?: boolean;
-  /** Commands that bring a file are done or not done, but for those that say so. */
+  /** Whether an upload route supports dry runs. By default it does not. */
   triesFile?: boolean;
-  /** Goes on after `Last-Event-ID`. */
+  /** Whether the route resumes from `Last-Event-ID`. */
   resumes?: boolean;
 }
 
@@ -35,7 +35,7 @@ const KEY = 'biolithic:route';
 
 type Handler = (...args: never[]) => unknown;
 
-/** Adds to what is known of a route. `prototype[name]` is the controller's method. */
+/** Merges metadata into a route's. `prototype[name]` is the controller's method. */
 export function describeRoute(prototype: object, name: string | symbol, more: RouteMetadata): void {
   const handler = (prototype as Record<string | symbol, Handler>)[name] as Handler;
   const before = routeMetadata(handler);

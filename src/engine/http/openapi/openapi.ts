@@ -1,5 +1,5 @@
-// The OpenAPI document: routes from Nest, bodies from class-validator, rows from the views, problems from the rejections.
-// No property is written twice.
+// Generates the OpenAPI document from existing declarations: routes from Nest, bodies from class-validator, rows from
+// the views, and problems from the rejections.
 import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
 import { apiRoutes, type ApiRoute } from './api-routes.ts';
@@ -36,9 +36,9 @@ export interface Operation {
 }
 
 export interface EventMeaning {
-  /** As in the answer to a command. */
+  /** The name used in a command's response. */
   readonly name: string;
-  /** As in the log and on the feed. */
+  /** The wire name, used in the log and on the feed. */
   readonly type: string;
   readonly meaning: string | undefined;
 }
@@ -231,7 +231,7 @@ function otherAnswers({ answers, alsoAnswers }: RouteMetadata, schemas: ApiSchem
   return { [status]: { description, content: { 'application/json': { schema: shapeOf(answers, schemas) } } } };
 }
 
-/** One set of answers; those of the same status may come in either form. */
+/** Merges sets of responses. Those with the same status are combined, keeping the media types of both. */
 function together(...parts: readonly Answers[]): Answers {
   const all: Record<string, ApiAnswer> = {};
   for (const [status, answer] of parts.flatMap(Object.entries<ApiAnswer>)) {
@@ -271,7 +271,7 @@ function answersOf({ status: succeeded, metadata }: ApiRoute, schemas: ApiSchema
   };
 }
 
-/** Reads that answer by tag; files and streams do not. */
+/** Whether a read supports If-None-Match. Files and streams do not. */
 const isConditional = ({ reading, answers }: RouteMetadata): boolean =>
   reading === true &&
   [undefined, 'application/atom+xml', 'text/calendar', 'text/markdown', 'text/plain'].includes(answers?.mediaType);

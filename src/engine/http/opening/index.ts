@@ -1,4 +1,4 @@
-// What the composition needs to open the edge: for service.ts and the command line, not for controllers.
+// Exports for starting the HTTP server, used by the service and the command line. Controllers do not need them.
 export { ApiDocument } from '../openapi/api-document.ts';
 export { ClockDial } from '../operations/clock.controller.ts';
 export { openEdge, type Edge } from '../edge.ts';

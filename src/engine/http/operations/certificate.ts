@@ -1,4 +1,4 @@
-// The service's own certificate: read at the start, and again whenever one of its files changes, so that a renewal needs no restart.
+// Loads the TLS certificate at startup, and reloads it when its files change, so that a renewal needs no restart.
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import type { Server } from 'node:https';
@@ -7,7 +7,7 @@ import { instantOf } from '#kernel';
 import type { Logger } from './logger.ts';
 
 export interface CertificateFiles {
-  /** PEM, with the certificates that vouch for it, as ACME clients write it. */
+  /** The path of the PEM file with the full certificate chain, as ACME clients write it. */
   readonly cert: string;
   readonly key: string;
 }
@@ -17,10 +17,9 @@ export interface KeyPair {
   readonly key: Buffer;
 }
 
-/** How often the files are looked at, ms. Links to them are followed. */
+/** How often to poll the files, in ms. Symbolic links are followed. */
 const LOOK = 5_000;
 
-/** The files of a certificate cannot be used. */
 export class CertificateUnusable extends Error {
   constructor({ cert, key }: CertificateFiles, cause: unknown) {
     const { code, message } = cause as NodeJS.ErrnoException;
@@ -36,7 +35,7 @@ export class CertificateUnusable extends Error {
 export function readCertificate(files: CertificateFiles): KeyPair {
   try {
     const pair = { cert: readFileSync(files.cert), key: readFileSync(files.key) };
-    // Refuses a key that is another certificate's.
+    // Throws if the key does not match the certificate.
     createSecureContext(pair);
     return pair;
   } catch (error) {
@@ -46,7 +45,9 @@ export function readCertificate(files: CertificateFiles): KeyPair {
 
 const validUntil = ({ cert }: KeyPair): string => instantOf(Date.parse(new X509Certificate(cert).validTo));
 
-/** New connections get the new certificate; those that are open go on. @returns what ends it */
+/**
+ * Applies a renewed certificate to new connections, and leaves open ones alone. @returns a function that stops watching
+ */
 export function followCertificate(
   server: Pick<Server, 'setSecureContext'>,
   files: CertificateFiles,
@@ -58,7 +59,7 @@ export function followCertificate(
       server.setSecureContext(pair);
       logger.info({ until: validUntil(pair) }, 'a new certificate is in use');
     } catch (error) {
-      // Between two files that are written one after the other, or for good: the one of before stays in use.
+      // The files may be half updated, or really broken. Either way, keep the current certificate.
       logger.warn({ reason: (error as Error).message }, 'a new certificate cannot be used yet');
     }
   };

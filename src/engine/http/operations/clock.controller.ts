@@ -1,4 +1,4 @@
-// The simulated clock's dial: there only on a service that was started with one, on a log that says so.
+// Routes that read and move the simulated clock. They exist only if the service runs with one.
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import { Matches } from 'class-validator';
 import { instantOf, msOf, type Instant } from '#kernel';
@@ -12,7 +12,7 @@ import { Doc } from '#validation';
 /** Moves the service's clock. */
 export abstract class ClockDial {
   abstract now(): number;
-  /** Settles when everything that fell due on the way is done. @throws RangeError for an instant that has passed */
+  /** Resolves once everything that fell due on the way has run. @throws RangeError for a time in the past */
   abstract advanceTo(instant: Instant): Promise<void>;
 }
 

@@ -1,18 +1,18 @@
-// The service's own log: structured lines without bodies, tokens, query strings or names.
+// The service's diagnostic log. Its structured lines never contain bodies, tokens, query strings or names.
 import type { LoggerService } from '@nestjs/common';
 import type { FastifyInstance } from 'fastify';
 import { pino, stdSerializers, type DestinationStream, type Logger } from 'pino';
 
 export type { Logger };
 
-/** JSON lines on standard error: standard output is for people. */
+/** Writes JSON lines to stderr, which leaves stdout for messages to people. */
 export const createLogger = (
   level: string,
   to: DestinationStream = pino.destination({ dest: 2, sync: true }),
 ): Logger =>
   pino({ level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers: { err: stdSerializers.err } }, to);
 
-/** Nest's own messages. What it tells at start is detail. */
+/** Forwards Nest's messages. Its routine startup messages are logged at debug level. */
 export class NestLogger implements LoggerService {
   private readonly logger: Logger;
 
@@ -41,7 +41,7 @@ export class NestLogger implements LoggerService {
   }
 }
 
-/** One line per request at level debug: the route's pattern, never what was asked for. */
+/** Logs one debug line per request, with the route's pattern instead of the real URL. */
 export function logRequests(server: FastifyInstance, logger: Logger): void {
   if (!logger.isLevelEnabled('debug')) return;
   server.addHook('onResponse', (request, reply, done) => {

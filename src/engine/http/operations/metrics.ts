@@ -1,19 +1,19 @@
-// Metrics for Prometheus. Labels are names of the program, never of people.
+// Metrics for Prometheus. Labels hold only names from the code, never people's.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { ConflictKind } from '#event-log';
 import type { ExecutionOutcome, ExecutorObserver } from '#runtime';
 
-/** What is measured when somebody asks, not when it happens. */
+/** Values that are read when Prometheus scrapes. */
 export interface Gauges {
   /** Position of the log's head. */
   logPosition(): number;
   /** How far the local copy is behind the log, seconds. */
   logLagSeconds(): number;
-  /** By view: positions that it has yet to apply. */
+  /** How many events each view is behind. */
   viewLag(): Readonly<Record<string, number>>;
   cachedBytes(): number;
   feedReaders(): number;
-  /** By process: obligations that are due and not discharged. */
+  /** How many obligations are overdue, by process. */
   overdueObligations(): Readonly<Record<string, number>>;
   ready(): boolean;
 }
@@ -21,14 +21,17 @@ export interface Gauges {
 const LATENCIES = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const GROUP_SIZES = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024];
 
-/** Once for the process: the timers and observers behind these cannot be stopped, and would outlive each service that started its own. */
+/**
+ * Registered once per process, because the timers and observers behind the default metrics cannot be stopped when a
+ * service closes.
+ */
 const OF_PROCESS = new Registry();
 collectDefaultMetrics({ register: OF_PROCESS, prefix: 'biolithic_' });
 
 export class Metrics implements ExecutorObserver {
   readonly registry = Registry.merge([OF_PROCESS]);
   private readonly commands: Histogram;
-  /** Looking labels up costs more than observing. */
+  /** Cached by labels, because looking labels up costs more than recording a value. */
   private readonly commandsBy = new Map<string, { observe(value: number): void }>();
   private readonly appends: Histogram;
   private readonly groups: Histogram;
@@ -94,7 +97,7 @@ export class Metrics implements ExecutorObserver {
     this.appends.observe(ms / 1000);
   }
 
-  /** A commit of so many appends. */
+  /** Records the number of appends in a commit. */
   committed(appends: number): void {
     this.groups.observe(appends);
   }
@@ -107,17 +110,17 @@ export class Metrics implements ExecutorObserver {
     this.voids.inc();
   }
 
-  /** A problem was sent. Refusals of obligations' commands are not: nobody asked. */
+  /** Counts a refusal sent to a client. Refusals of the service's own commands are not counted. */
   refused(name: string): void {
     this.rejections.labels(name).inc();
   }
 
-  /** A letter was sent, refused or put off, or the transport could not be reached. */
+  /** Counts a letter by its outcome: sent, refused, deferred, or transport unavailable. */
   written(outcome: string): void {
     this.letters.labels(outcome).inc();
   }
 
-  /** Adds what is read on demand. */
+  /** Registers the gauges that are read at scrape time. */
   observe(gauges: Gauges): void {
     this.gauge('biolithic_log_position', "Position of the log's head.", () => gauges.logPosition());
     this.gauge('biolithic_log_lag_seconds', 'How far the local copy is behind the log.', () => gauges.logLagSeconds());

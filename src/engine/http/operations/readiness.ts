@@ -1,8 +1,8 @@
-// Readiness (port): whether the service may be asked, and if not, why.
+// The readiness interface: whether the service can take requests, and if not, why.
 
 export interface ReadinessCheck {
   readonly ok: boolean;
-  /** Why not, or what to know. */
+  /** Why the check failed. */
   readonly reason?: string;
   readonly [fact: string]: unknown;
 }

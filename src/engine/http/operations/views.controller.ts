@@ -1,4 +1,4 @@
-// The views as who runs the service sees them: where each one stands, and building them anew.
+// The operator's routes for showing the views' status and rebuilding them.
 import { Controller, Get, Header, HttpCode, Post } from '@nestjs/common';
 import { ArrayNotEmpty, ArrayUnique, IsArray, IsString } from 'class-validator';
 import type { BuildProgress } from '#runtime';
@@ -9,22 +9,22 @@ import { Answers, Describes, Rejects } from '../openapi/describe.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import { Doc, Optional } from '#validation';
 
-/** Where a view stands; `progress` while it is being built. */
+/** A view's status. `progress` is set while it is being built. */
 export interface ViewStanding {
   readonly name: string;
   readonly version: number;
   readonly state: string;
   readonly reason?: string;
   readonly position: number;
-  /** Events behind the log's head. */
+  /** How many events the view is behind the log. */
   readonly lag: number;
   readonly progress?: BuildProgress;
 }
 
-/** Keeps the views of the service. */
+/** Reports on the service's views and rebuilds them. */
 export abstract class ViewKeeping {
   abstract status(): readonly ViewStanding[];
-  /** Settles when they are built and swapped in. @throws Error that says which were not */
+  /** Resolves once the new views are in use. @throws Error naming the views that failed */
   abstract rebuild(names: readonly string[]): Promise<void>;
 }
 
@@ -52,7 +52,7 @@ const PROGRESS: Readonly<Record<keyof BuildProgress, object>> = {
   },
 };
 
-/** Schema of where a view stands. */
+/** The schema of a view's status. */
 export const VIEW_STANDING = {
   type: 'object',
   properties: {
@@ -119,7 +119,7 @@ export class ViewsController {
   @Answers(KEPT)
   @Header('cache-control', 'no-store')
   read(): KeptViews {
-    // Not as of a position: a rebuild goes on while nothing happens.
+    // This response has no ETag, because a rebuild advances even while the log's position stays the same.
     return {
       position: this.log.head().position,
       views: this.keeping.status(),

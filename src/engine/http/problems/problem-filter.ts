@@ -1,4 +1,4 @@
-// Everything thrown behind the edge leaves as a problem.
+// The exception filter, which turns every thrown error into a problem response or an error page.
 import { Catch, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Foretold } from '../commands/dry-run.ts';
@@ -8,7 +8,7 @@ import { edgeRejections } from './rejections.ts';
 import { isBrowserDownload } from '../requests/extension.ts';
 import { asksForPage } from '../requests/representation.ts';
 
-/** Method and path of every route, to tell a wrong method from a wrong path. */
+/** The method and path of every route, used to distinguish a 405 from a 404. */
 export type Routes = readonly { readonly method: string; readonly pattern: RegExp }[];
 
 @Catch()
@@ -30,7 +30,7 @@ export class ProblemFilter implements ExceptionFilter {
     void this.show(pages, refusal, request, reply);
   }
 
-  /** A wrong method is told from a wrong path. */
+  /** Turns a 404 into a 405 if the path exists with another method. */
   private named(error: unknown, request: FastifyRequest, reply: FastifyReply): unknown {
     if (rejectionOf(error)?.name !== 'NoSuchRoute') return error;
     const path = request.url.split('?', 1)[0] as string;
@@ -40,7 +40,7 @@ export class ProblemFilter implements ExceptionFilter {
     return edgeRejections.MethodNotAllowed();
   }
 
-  /** A refusal as a page; where even that fails, as data. */
+  /** Shows the refusal as a page. If that fails, sends it as JSON. */
   private async show(pages: BrowserPages, error: unknown, request: FastifyRequest, reply: FastifyReply): Promise<void> {
     try {
       const page = await pages.refused(request, rejectionOf(error) ?? FAILED);

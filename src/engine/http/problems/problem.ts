@@ -1,4 +1,4 @@
-// Problem details (RFC 9457): the one form in which anything is refused.
+// Problem details (RFC 9457), the format of every refusal.
 import { HttpException } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AppendTooLarge, LogError, LogUnavailable } from '#event-log';
@@ -23,12 +23,12 @@ export interface Problem {
   readonly title: string;
   readonly status: number;
   readonly detail: string;
-  /** `urn:biolithic:request:<id>`: the id is in the service's own log. */
+  /** `urn:biolithic:request:<id>`. The id also appears in the service's diagnostic log. */
   readonly instance: string;
   readonly name: string;
   readonly rule: string;
   readonly details: Readonly<Record<string, unknown>>;
-  /** Where the refusal is on record, if it is: to read the record, `waitFor` it. */
+  /** The log position of the refusal's record, if there is one. Pass it as `waitFor` to read the record. */
   readonly position?: number;
 }
 
@@ -62,10 +62,10 @@ const BY_STATUS: Record<number, (details?: Record<string, unknown>) => Rejection
   503: edgeRejections.Unavailable,
 };
 
-/** Keys that are lost or altered: for the operator to put back. */
+/** Errors that mean lost or altered keys, which the operator must restore. */
 const SECRETS_BROKEN = [SecretsMissing, KeyMissing, KeyFileDamaged, SealBroken] as const;
 
-/** The rejection that an error amounts to; undefined for a bug. */
+/** Converts an error to a rejection. Returns undefined for a bug. */
 export function rejectionOf(error: unknown): Rejection | undefined {
   if (error instanceof Rejection) return error;
   if (error instanceof BlobDamaged) return edgeRejections.Unavailable({ why: 'evidence' });
@@ -73,10 +73,10 @@ export function rejectionOf(error: unknown): Rejection | undefined {
   if (error instanceof AppendTooLarge) return edgeRejections.TooLarge({ bytes: error.bytes, limit: error.limit });
   if (error instanceof LogUnavailable) return edgeRejections.Unavailable({ why: 'log', outcome: error.outcome });
   if (error instanceof LogError) return edgeRejections.Unavailable({ why: 'log' });
-  // A disk that is full, or a file that is damaged: named for who asks, told in full in the service's own log.
+  // A full disk or a damaged file. The client gets only a short reason, and the details go to the diagnostic log.
   if (isSqliteError(error)) return edgeRejections.Unavailable({ why: 'storage' });
   if (SECRETS_BROKEN.some((broken) => error instanceof broken)) return edgeRejections.Unavailable({ why: 'secrets' });
-  // Nest's and Fastify's own refusals: unknown routes, unreadable bodies, closed doors.
+  // Nest's and Fastify's own errors, such as unknown routes, unreadable bodies and denied access.
   const status = error instanceof HttpException ? error.getStatus() : statusOf(error);
   if (status === undefined || (status >= 500 && status !== 503)) return undefined;
   return (BY_STATUS[status] ?? edgeRejections.MalformedRequest)();
@@ -94,7 +94,7 @@ export const FAILED = new Rejection(
   'This is not your fault. Give the `instance` of this response to whoever runs the service, so they can find the cause.',
 );
 
-/** Whole seconds: what the refusal says of itself, or one. */
+/** The Retry-After value in whole seconds, from the rejection's details. Defaults to 1. */
 function retryAfter({ details: { retryAfter: seconds } }: Rejection): string {
   return typeof seconds === 'number' && seconds >= 1 ? String(Math.ceil(seconds)) : '1';
 }
@@ -102,7 +102,7 @@ function retryAfter({ details: { retryAfter: seconds } }: Rejection): string {
 /** Called with the name of every refusal sent. */
 export type OnProblem = (name: string) => void;
 
-/** Counts a problem that is answered; a bug is logged with its stack, a refusal is not an error of ours. */
+/** Counts a problem response. Unexpected server errors are logged with their stack; ordinary refusals are not. */
 export function noteProblem(error: unknown, request: FastifyRequest, onProblem: OnProblem): Rejection {
   const rejection = rejectionOf(error) ?? FAILED;
   if (rejection.status >= 500 && !(error instanceof Rejection))
@@ -111,7 +111,7 @@ export function noteProblem(error: unknown, request: FastifyRequest, onProblem: 
   return rejection;
 }
 
-/** Answers with the problem that an error amounts to. */
+/** Sends an error as a problem response. */
 export function sendProblem(error: unknown, request: FastifyRequest, reply: FastifyReply, onProblem: OnProblem): void {
   if (reply.sent) return;
   const rejection = noteProblem(error, request, onProblem);
@@ -121,7 +121,7 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   }
   if (rejection.status === 503 || rejection.status === 429) reply.header('retry-after', retryAfter(rejection));
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
-  // The rest of a body that was refused half-way is not waited for.
+  // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');
   void reply.send(JSON.stringify(problemOf(rejection, request.id)));
 }

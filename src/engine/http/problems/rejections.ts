@@ -1,4 +1,4 @@
-// What the edge itself refuses, by name.
+// The rejections that the HTTP layer itself gives.
 import { defineRejections } from '#kernel';
 
 export const edgeRejections = defineRejections({

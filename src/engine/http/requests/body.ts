@@ -1,16 +1,18 @@
-// Bodies: JSON that cannot hurt anything behind the edge, or a file that is passed on unread.
+// Parses request bodies. JSON is checked so that it is safe to process, and files are passed on unread.
 import { isUtf8 } from 'node:buffer';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { FILE } from './file-content.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
-/** Objects and arrays inside one another, at most. */
+/** The maximum nesting depth of objects and arrays. */
 export const DEEPEST = 32;
 
-/** What every object has: a property of such a name would pass for known. */
+/** Names that every object inherits. Validation would mistake them for known properties. */
 export const isForbiddenName = (name: string): boolean => name === 'prototype' || name in Object.prototype;
 
-/** Entries of one list, at most: each is checked before the list's own bound is. */
+/**
+ * The maximum length of any list. Needed because validation checks every entry before it checks the list's own limit.
+ */
 const LONGEST = 2_000;
 
 /** Text that cannot be stored or hashed as canonical JSON: unpaired surrogates, NUL. */
@@ -36,7 +38,7 @@ function check(value: unknown, depth: number): void {
   }
 }
 
-/** An empty body is no body. @throws Rejection NotJson, NestedTooDeeply */
+/** Returns undefined for an empty body. @throws Rejection NotJson, NestedTooDeeply */
 export function parseBody(bytes: Buffer): unknown {
   if (bytes.length === 0) return undefined;
   if (!isUtf8(bytes)) throw edgeRejections.NotJson({ why: 'not UTF-8' });
@@ -44,7 +46,7 @@ export function parseBody(bytes: Buffer): unknown {
   try {
     value = JSON.parse(bytes.toString('utf8'));
   } catch {
-    // The parser's own words quote the body.
+    // The parser's message is left out because it quotes the body.
     throw edgeRejections.NotJson();
   }
   check(value, 1);
@@ -54,7 +56,7 @@ export function parseBody(bytes: Buffer): unknown {
 export const takesFile = (request: FastifyRequest): boolean =>
   (request.routeOptions.config as unknown as Record<string, unknown>)[FILE] === true;
 
-/** Replaces Fastify's parsers by ours. */
+/** Replaces Fastify's body parsers with ours. */
 export function parseBodies(server: FastifyInstance): void {
   server.removeAllContentTypeParsers();
   server.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, bytes: Buffer, done) => {
@@ -66,7 +68,7 @@ export function parseBodies(server: FastifyInstance): void {
     }
   });
   server.addContentTypeParser('*', (request, payload, done) => {
-    // A form has its own lines around the file: they would be taken for some of it.
+    // Refuse multipart forms, whose boundary lines would be stored as part of the file.
     const isForm = request.headers['content-type']?.toLowerCase().startsWith('multipart/') === true;
     if (takesFile(request) && !isForm) done(null, payload);
     else done(edgeRejections.UnsupportedMediaType());

@@ -1,19 +1,20 @@
-// `/lots.csv` and `/lots.xlsx` are `/lots` as a spreadsheet, `/receipts/6070.json` a receipt as data: a link cannot say in a header what it accepts.
+// Lets a URL's extension choose the format, because a link cannot set an Accept header: `/lots.csv`, `/lots.xlsx`,
+// `/receipts/6070.json`.
 import type { IncomingMessage } from 'node:http';
 import { wantsPage } from './representation.ts';
 
 export const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 const TYPES: Readonly<Record<string, string>> = { csv: 'text/csv', json: 'application/json', xlsx: XLSX };
 
-/** Files that are called so. */
+/** Paths whose extension is part of their real name. */
 const OWN = /^\/(openapi\.json|assets\/|docs\/)/;
 
 const downloads = new WeakSet<object>();
 
-/** Whether a browser followed a link to a workbook: if that is refused, a person reads the answer. */
+/** Whether a browser followed a link to a workbook. If that is refused, the error should be shown as a page. */
 export const isBrowserDownload = (request: IncomingMessage): boolean => downloads.has(request);
 
-/** Address without the ending, which goes into the headers. */
+/** Strips the extension from the URL, and sets the matching Accept header instead. */
 export function withoutExtension(request: Pick<IncomingMessage, 'url' | 'headers'>): string {
   const { url = '/' } = request;
   const [, path, extension = '', query = ''] = /^([^?]+)\.(csv|json|xlsx)(\?.*)?$/.exec(url) ?? [];

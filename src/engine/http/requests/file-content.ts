@@ -1,4 +1,4 @@
-// Files: bodies of any media type, streamed.
+// File uploads: streamed bodies of any media type.
 import type { Readable } from 'node:stream';
 import { applyDecorators, createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
@@ -6,9 +6,9 @@ import type { FastifyRequest } from 'fastify';
 import { describeRoute } from '../openapi/metadata.ts';
 
 export interface FileContent {
-  /** Essence of the Content-Type, lower case, without parameters. */
+  /** The Content-Type in lower case, without parameters. */
   readonly mediaType: string;
-  /** The bytes, unread. Bounded by who reads them: `blobs.put(content, limit)`. */
+  /** The unread stream. The reader must enforce a size limit: `blobs.put(content, limit)`. */
   readonly content: Readable;
 }
 
@@ -24,11 +24,11 @@ export const TakesFile = (): MethodDecorator =>
 /** Key in Fastify's route config that lets a multipart form through as well. */
 export const ANY_FORM = 'anyForm';
 
-/** The route does not read its body, so a form in either encoding will do. */
+/** For a route that ignores its body, and so accepts a form in either encoding. */
 export const IgnoresBody = (): MethodDecorator =>
   applyDecorators(TakesFile(), RouteConfig({ [FILE]: true, [ANY_FORM]: true }));
 
-/** The file can be sent as a dry run: the route itself sees to it that nothing is done. */
+/** Allows dry runs on an upload route. The route itself must ensure that a dry run changes nothing. */
 export const TriesFile = (): MethodDecorator => (target, name) => describeRoute(target, name, { triesFile: true });
 
 export const FileContent = createParamDecorator((_: unknown, context: ExecutionContext): FileContent => {

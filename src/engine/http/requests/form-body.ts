@@ -1,4 +1,4 @@
-// Forms of pages as the JSON bodies that commands are made of, so that a command is validated and decided in one way.
+// Converts HTML forms to JSON bodies, so that forms and API calls share the same validation and decisions.
 import { Readable } from 'node:stream';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isForbiddenName, takesFile } from './body.ts';
@@ -15,7 +15,7 @@ const HEADERS: Readonly<Record<string, string>> = {
   'on-behalf-of': 'biolithic-on-behalf-of',
 };
 
-/** The field in which a form says which version it edits. It is no part of the command. */
+/** The field that says which version a form was opened on. It is not part of the command. */
 export const OPENED_OVER = 'opened-over';
 
 const MOST_FIELDS = 2_000;
@@ -23,7 +23,7 @@ const DEEPEST = 8;
 
 type Fields = Record<string, unknown>;
 
-/** What was typed is text; a name says where it is something else: `textRevision:number`, `named:boolean`. */
+/** Form values are text, unless the field's name has a type suffix: `textRevision:number`, `named:boolean`. */
 function valueOf(text: string, kind: string | undefined): unknown {
   if (kind === 'number') return /^-?\d+(\.\d+)?$/.test(text.trim()) ? Number(text) : text;
   if (kind === 'boolean') return text === 'true' || text === 'on';
@@ -35,7 +35,7 @@ function put(into: Fields, path: readonly string[], value: unknown): void {
   const [name, ...rest] = path as [string, ...string[]];
   if (isForbiddenName(name)) throw edgeRejections.NotJson({ why: 'a forbidden property name' });
   if (rest.length > 0) {
-    // Only what the form itself has put there is gone into: lists and texts have inherited names, too.
+    // Descend only into the form's own plain objects, because arrays and strings have inherited properties too.
     const inner: unknown = Object.hasOwn(into, name) ? into[name] : (into[name] = {});
     if (typeof inner !== 'object' || inner === null || Array.isArray(inner))
       throw edgeRejections.NotJson({ why: 'a field that is both a value and a group' });
@@ -44,7 +44,10 @@ function put(into: Fields, path: readonly string[], value: unknown): void {
   into[name] = value;
 }
 
-/** `quantity.amount` is nested, `evidence[]` a list. An empty field is one that was left out. @throws Rejection NotJson, ListTooLong, NestedTooDeeply */
+/**
+ * Builds a body from form fields. `quantity.amount` is nested, `evidence[]` is a list, and empty fields are left out.
+ * @throws Rejection NotJson, ListTooLong, NestedTooDeeply
+ */
 export function bodyOf(entries: Iterable<readonly [string, string]>): Fields {
   const body: Fields = {};
   const lists = new Map<string, unknown[]>();
@@ -76,11 +79,11 @@ const formOf = (request: FastifyRequest): FormKind | undefined =>
 const TYPED = Symbol('typed');
 type Typed = FastifyRequest & { [TYPED]?: readonly (readonly [string, string])[] };
 
-/** Every field as it was sent, to show a form again. */
+/** The fields exactly as they were submitted, for showing the form again. */
 export const typedIn = (request: FastifyRequest): readonly (readonly [string, string])[] =>
   (request as Typed)[TYPED] ?? [];
 
-/** Remembers what was typed, and gives it the form of a command's body. */
+/** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
 export function takeForm(request: FastifyRequest, entries: readonly (readonly [string, string])[]): Fields {
   (request as Typed)[TYPED] = entries;
   for (const [name, value] of entries)
@@ -88,13 +91,13 @@ export function takeForm(request: FastifyRequest, entries: readonly (readonly [s
   return bodyOf(entries);
 }
 
-/** Only routes that say so take forms: JSON routes stay closed to them. */
+/** Only routes that opt in accept forms. JSON routes refuse them. */
 export function parseForms(server: FastifyInstance): void {
   server.addContentTypeParser(
     'application/x-www-form-urlencoded',
     { parseAs: 'string' },
     (request, text: string, done) => {
-      // What mail programs send to end letters (RFC 8058) is a body like any other there.
+      // A file route gets the raw body. One-click unsubscribe (RFC 8058) arrives this way.
       if (takesFile(request)) return done(null, Readable.from([Buffer.from(text)]));
       if (formOf(request) === undefined) return done(edgeRejections.UnsupportedMediaType());
       try {
@@ -104,7 +107,7 @@ export function parseForms(server: FastifyInstance): void {
       }
     },
   );
-  // It is read by `form-file.ts`, behind the guard: nobody else has the service take in files.
+  // `ReadsForm` reads the body after the access guard has run, so that unauthorised callers cannot upload files.
   server.addContentTypeParser('multipart/form-data', (request, payload, done) => {
     if (formOf(request) === 'file' || ANY_FORM in request.routeOptions.config) done(null, payload);
     else done(edgeRejections.UnsupportedMediaType());

@@ -1,4 +1,5 @@
-// Forms that bring a file: fields first, then the file, which is passed on as it arrives. It is read when the guard has let its sender in.
+// Reads multipart forms, after the access guard has run. The fields come first, and the file is then passed on as a
+// stream.
 import { Readable } from 'node:stream';
 import { Busboy, type BusboyHeaders, type BusboyInstance } from '@fastify/busboy';
 import {
@@ -17,7 +18,7 @@ import { edgeRejections } from '../problems/rejections.ts';
 const SENT = Symbol('sent');
 type Sending = FastifyRequest & { [SENT]?: FileContent };
 
-/** A page may keep a packed file for the next step: it comes back as a field. */
+/** Fields can be large, because a page may carry a packed file to its next step in a field. */
 const LIMITS = { fields: 2_000, fieldSize: 16 * 1024 * 1024, files: 1, parts: 2_001 };
 
 function parserFor({ headers }: FastifyRequest): BusboyInstance {
@@ -30,7 +31,7 @@ function parserFor({ headers }: FastifyRequest): BusboyInstance {
   }
 }
 
-/** Settles at the file, or at the end of a form that has none. */
+/** Resolves when the file begins, or at the end of a form that has no file. */
 function read(request: FastifyRequest, payload: Readable): Promise<FileContent | undefined> {
   const form = parserFor(request);
   const entries: (readonly [string, string])[] = [];
@@ -48,7 +49,7 @@ function read(request: FastifyRequest, payload: Readable): Promise<FileContent |
       entries.push([name, value]);
     });
     form.on('file', (_field, content, _name, _encoding, mediaType) => {
-      // A form that breaks off ends its file with an error.
+      // If the upload breaks off, fail the file's stream too.
       form.on('error', (error) => content.destroy(error as Error));
       settle({ mediaType, content });
     });
@@ -63,7 +64,7 @@ function read(request: FastifyRequest, payload: Readable): Promise<FileContent |
 export class ReadsForm implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
     const request = context.switchToHttp().getRequest<Sending>();
-    // Without a file it may come as plain fields.
+    // A form without a file may arrive as plain fields.
     if (!(request.body instanceof Readable)) return next.handle();
     const reading = read(request, request.body).then((file) => {
       if (file) request[SENT] = file;
@@ -72,7 +73,7 @@ export class ReadsForm implements NestInterceptor {
   }
 }
 
-/** The file of a form; undefined where it has none. */
+/** Injects the form's uploaded file, or undefined if it has none. */
 export const SentFile = createParamDecorator(
   (_: unknown, context: ExecutionContext): FileContent | undefined =>
     context.switchToHttp().getRequest<Sending>()[SENT],

@@ -1,8 +1,8 @@
-// What time it is for a read.
+// The time that a read treats as the present.
 import { instantOf, type Instant } from '#kernel';
 import { timeOfPosition, type LogReader, type ServiceClock } from '../ports.ts';
 import type { Reading } from './reading.ts';
 
-/** Now; for a read of the past, the time of the last event that it shows. */
+/** The current time, or for a read of the past, the time of the last event that it includes. */
 export const momentOf = ({ asOf }: Reading, log: LogReader, clock: ServiceClock): Instant =>
   instantOf(asOf === undefined ? clock.now() : timeOfPosition(log)(Math.max(asOf, 1)));

@@ -1,4 +1,4 @@
-// Reading: which past a read is of, how long it waits, and how lists are paged.
+// Query parameters for reads: `asOf`, `waitFor`, filters and paging.
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, isISO8601, IsString, Max, MaxLength, Min } from 'class-validator';
@@ -12,7 +12,7 @@ import { checked } from './validation.ts';
 import { Doc, Optional } from '#validation';
 
 export interface Reading extends ReadAt {
-  /** Position that the read is as of; absent = now. */
+  /** The position to read as of. Omitted for the present. */
   readonly asOf?: number;
   /** Position that the view must have reached. */
   readonly waitFor?: number;
@@ -41,11 +41,11 @@ const DAY = /^[1-9]\d{3}-\d{2}-\d{2}$/;
 const LOST_PLUS = / (?=\d{2}:\d{2}$)/;
 const WITHOUT_SECONDS = /T\d{2}:\d{2}(?=[Z+-])/;
 
-/** What resolves an instant to a position, and says what time it is. Set on every request by the service. */
+/** The log and the clock, as needed to convert `asOf` from a time to a position. */
 export interface Timeline {
   positionAt(time: number): number;
   now(): number;
-  /** The community's; UTC before it is founded. */
+  /** The community's time zone, or UTC before it is founded. */
   timeZone(): string;
 }
 
@@ -65,7 +65,7 @@ function asOfFrom(text: unknown, timeline: Timeline): number {
   return timeline.positionAt(timeFrom(text.replace(LOST_PLUS, '+').replace(WITHOUT_SECONDS, '$&:00'), timeline));
 }
 
-/** A day alone means its end in the community's time zone; today means now. */
+/** A date without a time means the end of that day in the community's time zone. Today's date means now. */
 function timeFrom(asOf: string, timeline: Timeline): number {
   const isDay = DAY.test(asOf);
   if (!(isDay || INSTANT.test(asOf)) || !isISO8601(asOf, { strict: true })) throw edgeRejections.InvalidAsOf();
@@ -78,7 +78,7 @@ function timeFrom(asOf: string, timeline: Timeline): number {
 const unknownProperty = (name: string): Error =>
   edgeRejections.MalformedRequest({ problems: [{ property: name, problem: `property ${name} should not exist` }] });
 
-/** Which past a request asks for. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
+/** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function readingOf(request: FastifyRequest): Reading {
   const query = request.query as Record<string, unknown>;
   const reading: { asOf?: number; waitFor?: number } = {};
@@ -106,7 +106,7 @@ export const Reading = (): ParameterDecorator => (target, name, index) => {
 
 const listed = createParamDecorator((_: unknown, context: ExecutionContext): object => {
   const query = context.switchToHttp().getRequest<FastifyRequest>().query as Record<string, unknown>;
-  // Nest's pipe would drop some of them in silence, and take others for known.
+  // Nest's pipe would silently drop some of these names, and accept others as known properties.
   const forbidden = Object.keys(query).find(isForbiddenName);
   if (forbidden !== undefined) throw unknownProperty(forbidden);
   if (!routeMetadata(context.getHandler() as never).reading) return query;
@@ -114,7 +114,7 @@ const listed = createParamDecorator((_: unknown, context: ExecutionContext): obj
   return rest;
 });
 
-/** The query string but for asOf and waitFor, as a checked instance of the class. */
+/** Injects the query, without `asOf` and `waitFor`, as a validated instance of the class. */
 export const Listing =
   (of: new () => object = Paging): ParameterDecorator =>
   (target, name, index) => {
@@ -132,7 +132,10 @@ const pathId = createParamDecorator((name: string, context: ExecutionContext): s
   return id;
 });
 
-/** A path parameter of a read: 1 to 128 letters, digits, `.`, `_`, `:`, `-`. Describe it unless `api-terms.ts` does. */
+/**
+ * A read's path parameter: 1 to 128 letters, digits, `.`, `_`, `:` or `-`. Give a description unless it is one of the
+ * API's shared terms.
+ */
 export const PathId =
   (parameter: string, description?: string): ParameterDecorator =>
   (target, name, index) => {

@@ -1,18 +1,19 @@
-// One address, two answers: browsers get a page, programs the data. The router picks the handler, so that guard and rate limit hold for both.
+// Content negotiation: at the same URL, browsers get a page and programs get data. The router picks the handler, so the
+// guard and rate limit apply to both.
 import { applyDecorators, Get, Post } from '@nestjs/common';
 import { RouteConfig, RouteConstraints } from '@nestjs/platform-fastify';
 import type { FastifyRequest } from 'fastify';
 import { FORM, type FormKind } from './form-body.ts';
 import { describeRoute } from '../openapi/metadata.ts';
 
-/** Browsers name `text/html`; curl, scripts and feeds do not. */
+/** Browsers send `text/html` in Accept; curl, scripts and feed readers do not. */
 export const wantsPage = (accept: string | undefined): boolean => accept !== undefined && accept.includes('text/html');
 
 export const asksForPage = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean => wantsPage(headers.accept);
 
 const PAGE = { representation: 'page' };
 
-/** Fastify's router asks it which handler to take. Where a path has no page, its data is answered. */
+/** The Fastify route constraint that picks the page handler. If a path has no page, its data route is used. */
 export const representation = {
   name: 'representation',
   storage() {
@@ -30,10 +31,10 @@ export const representation = {
 
 const ForBrowsers: MethodDecorator = (target, name) => describeRoute(target, name, { forBrowsers: true });
 
-/** The route answers browsers, beside the one that answers programs. */
+/** Declares a page route, which can share its path with an API route. */
 export const PageRoute = (path: string): MethodDecorator =>
   applyDecorators(Get(path), RouteConstraints(PAGE), ForBrowsers) as MethodDecorator;
 
-/** The route takes a page's form; `file`: one that may bring a file. */
+/** Declares a route that receives a page's form. Use 'file' if the form can upload one. */
 export const FormRoute = (path: string, kind: FormKind = 'fields'): MethodDecorator =>
   applyDecorators(Post(path), RouteConstraints(PAGE), RouteConfig({ [FORM]: kind }), ForBrowsers) as MethodDecorator;

@@ -1,4 +1,5 @@
-// Validation at the edge: class-validator by way of Nest's pipe, refusals as one named rejection with all problems listed.
+// Validates requests with class-validator through Nest's pipe. All problems are listed in one MalformedRequest
+// rejection.
 import { ValidationPipe } from '@nestjs/common';
 import { getMetadataStorage, useContainer, type ValidationError } from 'class-validator';
 import type { Rejection } from '#kernel';
@@ -8,16 +9,16 @@ export interface PropertyProblem {
   /** Path of the property: `quantity.amount`; '' for the whole body. */
   readonly property: string;
   readonly problem: string;
-  /** Name of the check that failed, for who says it in other words; `missing` where there is nothing. */
+  /** The name of the failed check, so that pages can use their own wording. `missing` if the property is absent. */
   readonly code?: string;
 }
 
 const MOST_PROBLEMS = 50;
 
-/** Checks of what kind a value is: while it is of another, the rest of what is said of it, and of what is in it, is beside the point. */
+/** Type checks. If one of these fails, the value's other errors are only noise. */
 const OF_ITS_KIND = ['isObject', 'isArray', 'isString', 'isInt', 'isBoolean'];
 
-/** What is wrong with a property as a whole: it is not there, or of another kind. Every check would say so in its own way. */
+/** Returns a single error if the property is missing or has the wrong type, in place of one error from every check. */
 function faultOf({
   property,
   value,
@@ -42,8 +43,8 @@ export const malformed = (errors: readonly ValidationError[]): Rejection =>
   edgeRejections.MalformedRequest({ problems: [...problemsOf(errors)].slice(0, MOST_PROBLEMS) });
 
 /**
- * The rules of a class, its ancestors' included, found once: class-validator looks for ancestors among all classes that have any, with each object.
- * They are fixed when the first object comes.
+ * Caches each class's rules, including inherited ones, on first use. Otherwise class-validator scans all classes for
+ * every object.
  */
 function findRulesOnce(): void {
   const storage = getMetadataStorage();
@@ -60,7 +61,10 @@ function findRulesOnce(): void {
 
 findRulesOnce();
 
-/** Each rule of each property is a class of its own, and class-validator would search a list of thousands for its instance. */
+/**
+ * A faster container. Every rule is its own class, and class-validator's default searches a list of thousands for the
+ * instance.
+ */
 const instances = new Map<unknown, unknown>();
 useContainer({
   get(type: new () => unknown) {
@@ -69,7 +73,10 @@ useContainer({
   },
 });
 
-/** A pipe that makes a checked instance of the class. One per class and parameter, made when the route is declared. */
+/**
+ * Creates a pipe that validates its input as an instance of the class. Called once per parameter, when the route is
+ * declared.
+ */
 export const checked = (expectedType: new () => object): ValidationPipe =>
   new ValidationPipe({
     expectedType,
@@ -77,9 +84,9 @@ export const checked = (expectedType: new () => object): ValidationPipe =>
     transform: true,
     whitelist: true,
     forbidNonWhitelisted: true,
-    // A command without properties is known all the same; what it does not have is refused by the line above.
+    // Allows commands that have no properties. `forbidNonWhitelisted` still refuses unknown ones.
     forbidUnknownValues: false,
     exceptionFactory: malformed,
-    // Else what is in an object takes the object's own value from the error, and it would count as missing.
+    // Keep values in the errors. Otherwise an object with a nested error would look as if it were missing.
     validationError: { value: true },
   });

@@ -1,4 +1,4 @@
-// Waiting for the log to reach a position, bounded.
+// Waits, with a timeout, for the log to reach a position.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runtimeRejections } from '#runtime';
 import type { LogReader } from '../ports.ts';
@@ -7,7 +7,7 @@ import type { LogReader } from '../ports.ts';
 const PATIENCE = 2_000;
 const STEP = 10;
 
-/** @throws Rejection PositionBeyondHead (422) when the log does not get there in time */
+/** @throws Rejection PositionBeyondHead (422) if the log does not reach the position in time */
 export async function reached(log: Pick<LogReader, 'head'>, position: number): Promise<void> {
   for (let waited = 0; log.head().position < position; waited += STEP) {
     if (waited >= PATIENCE) throw runtimeRejections.PositionBeyondHead({ position, head: log.head().position });

@@ -1,4 +1,4 @@
-// What routes answer with: views as of a position, and acknowledgements of commands.
+// The values that routes return: the results of reads, and acknowledgements of commands.
 import { Type } from 'class-transformer';
 import { IsArray, IsInt, IsISO8601, IsObject, IsString, IsUUID, Min, ValidateNested } from 'class-validator';
 import { derivedId, type Event } from '#kernel';
@@ -6,7 +6,7 @@ import type { Acknowledgement as Executed } from '#runtime';
 import { edgeRejections } from '../problems/rejections.ts';
 import { Doc, Optional } from '#validation';
 
-/** A body with the position that it is as of: sets ETag and Biolithic-Position. */
+/** A response body with the log position that it reflects, which becomes the ETag and Biolithic-Position headers. */
 export class Answer {
   readonly position: number;
   readonly body: unknown;
@@ -19,16 +19,16 @@ export class Answer {
   }
 }
 
-/** With a media type, the body is a text of it; without one, it becomes JSON. */
+/** With a media type, the body is sent as text of that type. Without one, it is sent as JSON. */
 export const answer = (position: number, body: unknown, mediaType?: string): Answer =>
   new Answer(position, body, mediaType);
 
-/** An answer that can change with the time alone, while its position stays the same: it is never replaced by a 304. */
+/** A response that depends on the time as well as the log position, so it never becomes a 304. */
 export class TimedAnswer extends Answer {}
 
 export const timedAnswer = (position: number, body: unknown): Answer => new TimedAnswer(position, body);
 
-/** @throws NotFound always: for `row ?? notFound('lot', id)`. */
+/** Always throws NotFound. Use it as `row ?? notFound('lot', id)`. */
 export function notFound(what: string, id: string): never {
   throw edgeRejections.NotFound({ what, id });
 }
@@ -48,7 +48,7 @@ export class AcknowledgedEvent {
   readonly data!: unknown;
 }
 
-/** What an accepted command did, as told to whoever sent it. A resent command is answered equal. */
+/** The response to an accepted command. A resent command gets the same response. */
 export class Acknowledgement {
   @Doc('The command’s id, which stays the same if you resend it.')
   @IsUUID()
@@ -95,7 +95,7 @@ export class Acknowledgement {
     this.events = events;
   }
 
-  /** Data of the command's event of a type, for answers that say more than where it stands. @throws Error when there is none: a bug */
+  /** The data of the command's first event of this type. @throws Error if there is none, which is a bug */
   dataOf<E extends Event>(type: E['type']): E['data'] {
     const event = this.events.find((one) => one.type === type);
     if (!event) throw new Error(`the command left no ${type}`);

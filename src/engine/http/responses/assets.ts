@@ -1,4 +1,4 @@
-// What pages load besides their text: style, font and scripts, made by the build, kept in memory, and fetched by each browser once.
+// Serves the pages' built styles, fonts and scripts from memory, under versioned URLs that browsers cache.
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -20,13 +20,13 @@ const TYPES: Readonly<Record<string, string>> = {
 interface Asset {
   readonly type: string;
   readonly bytes: Buffer;
-  /** The same, compressed when it was built. */
+  /** The same bytes, compressed at build time. */
   readonly brotli?: Buffer;
 }
 
 function load(): { readonly files: ReadonlyMap<string, Asset>; readonly version: string } {
   const files = new Map<string, Asset>();
-  // Tests of the source run without a build, and without assets.
+  // Tests that run from source have no build, and so no assets.
   const names = existsSync(DIRECTORY) ? readdirSync(DIRECTORY).toSorted() : [];
   for (const name of names) {
     const type = TYPES[extname(name)];
@@ -40,11 +40,11 @@ function load(): { readonly files: ReadonlyMap<string, Asset>; readonly version:
 let loaded: ReturnType<typeof load> | undefined;
 const assets = (): ReturnType<typeof load> => (loaded ??= load());
 
-/** Address of a file: another one after each build that changes any, so that browsers may keep it for good. */
+/** An asset's URL. It changes whenever any asset changes, so browsers can cache it forever. */
 export const assetPath = (name: string): string => `/assets/${assets().version}/${name}`;
 
 const FOR_GOOD = 'public, max-age=31536000, immutable';
-/** A worker loads and connects by the policy of its own file. */
+/** A web worker follows the security policy sent with its own script, not the page's. */
 const WORKER_POLICY = "default-src 'none'; connect-src 'self'";
 
 export function serveAssets(server: FastifyInstance): void {
@@ -66,5 +66,5 @@ export function serveAssets(server: FastifyInstance): void {
   });
 }
 
-/** A built file, for a download that has to work without the service. */
+/** Reads a built asset, for a download that must work offline. */
 export const assetBytes = (name: string): Promise<Buffer> => readFile(DIRECTORY + name);

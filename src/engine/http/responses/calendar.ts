@@ -1,46 +1,48 @@
-// Calendars as iCalendar (RFC 5545): deadlines for whatever people keep their days in.
+// Exports deadlines and events as iCalendar (RFC 5545), for people's calendar apps.
 import ical, { ICalCalendarMethod, ICalEventStatus, ICalEventTransparency } from 'ical-generator';
 import { deadlineInWords, instantOf, timeInWords, type Instant } from '#kernel';
 
-/** Something that is to happen at an instant, or to be done by then. */
+/** An event or a deadline. */
 export interface CalendarEntry {
-  /** The same as long as it is the same deadline, also when it is moved. */
+  /** Stays the same when the entry is rescheduled. */
   readonly uid: string;
   readonly at: Instant;
-  /** When it is over, if it lasts a while. */
+  /** The end time, if the entry has a duration. */
   readonly until?: Instant;
   readonly location?: string;
-  /** Something ends then, rather than begins. */
+  /** True for a deadline, and false for a start time. */
   readonly isEnd?: boolean;
   readonly isCalledOff?: boolean;
   readonly summary: string;
   readonly description: string;
-  /** Of its page. */
+  /** The URL of the entry's page. */
   readonly url: string;
-  /** Position from which on it is so: what comes later replaces what was sent before. */
+  /** The log position of the entry's last change. A higher one replaces the version that was sent before. */
   readonly since: number;
 }
 
 export interface CalendarParts {
   readonly name: string;
-  /** IANA name: instants are UTC in the file, and told in this zone in its words. */
+  /** An IANA time zone, used for the times in descriptions. The entries' own times are in UTC. */
   readonly timeZone: string;
   /** BCP 47 */
   readonly language: string;
   readonly entries: readonly CalendarEntry[];
-  /** When the log took the event at a position, ms. */
+  /** Gives the log time at a position, in ms. */
   readonly timeOf: (position: number) => number;
 }
 
 export const CALENDAR = 'text/calendar; charset=utf-8';
 
-/** What iCalendar has for control characters: nothing. */
+/** Matches control characters, which iCalendar cannot represent. */
 const PRINTABLE = /[\p{Cc}--[\n\t]]/gv;
 
 /** The library escapes the texts of events, but not the calendar's name. */
 const escaped = (text: string): string => text.replaceAll(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');
 
-/** The file, the same for the same parts: METHOD:PUBLISH, a stable UID each, SEQUENCE and LAST-MODIFIED from positions. */
+/**
+ * Renders the calendar. The same input gives the same file, because SEQUENCE and LAST-MODIFIED come from log positions.
+ */
 export function calendarOf({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
   const plain = (text: string): string => text.toWellFormed().replace(PRINTABLE, ' ');
   const prodId = { company: 'Biolithic', product: 'Biolithic', language: 'EN' };
@@ -61,11 +63,11 @@ export function calendarOf({ name, timeZone, language, entries, timeOf }: Calend
       ),
       url,
       status: isCalledOff ? ICalEventStatus.CANCELLED : null,
-      // Nobody is busy because a vote closes.
+      // An entry such as a vote's close should not mark anybody as busy.
       transparency: ICalEventTransparency.TRANSPARENT,
     });
   }
-  // The library would put properties of the calendar behind its events, where RFC 5545 has none.
+  // Inserted by hand, because the library would put this property after the events, which RFC 5545 does not allow.
   const text = calendar.toString().replace('METHOD:PUBLISH\r\n', `METHOD:PUBLISH\r\nX-WR-TIMEZONE:${timeZone}\r\n`);
   return `${text.trimEnd()}\r\n`;
 }

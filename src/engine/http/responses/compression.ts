@@ -1,15 +1,18 @@
-// Pages and spreadsheets are sent compressed: a phone on a bad network waits for bytes, not for us.
+// Compresses pages and CSV files, because on a slow phone connection the download takes longer than the server does.
 import { promisify } from 'node:util';
 import { brotliCompress, brotliCompressSync, constants } from 'node:zlib';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 
 const compress = promisify(brotliCompress);
 
-/** Shorter than this, it fits into the packets that come anyway. */
+/** A shorter response fits in one packet anyway. */
 const WORTH_IT = 1_200;
-/** Twice as quick as the next quality, for a tenth more bytes. */
+/** Twice as fast as the next level, for a tenth more bytes. */
 const QUALITY = 4;
-/** Up to this length it holds the loop little longer than handing it to another thread would, and takes half the CPU in all. */
+/**
+ * Up to this length, compress synchronously. That blocks barely longer than handing off to a thread, and uses half the
+ * CPU.
+ */
 const AT_ONCE = 16_384;
 const TYPES = /^text\/(html|csv)/;
 

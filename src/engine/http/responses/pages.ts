@@ -1,4 +1,4 @@
-// What pages answer with, and what the edge asks of them: refusals, and data that has no page of its own, as browsers can show them.
+// The values that page routes return, and the interface through which errors and plain data are shown as pages.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Rejection } from '#kernel';
 import type { Answer } from './answer.ts';
@@ -18,7 +18,7 @@ export class Html {
   }
 }
 
-/** After a form was taken: the page that shows what came of it. */
+/** A 303 redirect, sent after a form to the page that shows the result. */
 export class SeeOther {
   readonly location: string;
   readonly cookie: string | undefined;
@@ -29,19 +29,19 @@ export class SeeOther {
   }
 }
 
-/** For browsers where a route has no page to give. */
+/** Renders responses for browsers when a route has no page of its own. */
 export abstract class BrowserPages {
   abstract refused(request: FastifyRequest, rejection: Rejection): Promise<Html>;
-  /** Data in words. */
+  /** Shows an API response as a readable page. */
   abstract readable(request: FastifyRequest, answer: Answer): Promise<Html>;
-  /** The rows in an answer that is not a page of rows, if it makes a spreadsheet all the same. */
+  /** Extracts spreadsheet rows from a response that is not a paged list, if it has any. */
   abstract rowsIn(route: string, body: unknown): WholeList['rows'] | undefined;
   abstract sheet(request: FastifyRequest, format: SheetFormat, list: WholeList): Promise<SheetFile>;
 }
 
 const TYPE = 'text/html; charset=utf-8';
 
-/** Everything comes from the service itself; nothing is written into the page that could run. */
+/** Pages load resources only from this service, and allow no inline scripts or styles. */
 const POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -62,14 +62,14 @@ const POLICY = [
 const HEADERS = {
   'content-type': TYPE,
   'content-security-policy': POLICY,
-  // With none at all, browsers would say that our own forms come from nowhere.
+  // With `no-referrer`, browsers would send `Origin: null` with our own forms.
   'referrer-policy': 'same-origin',
-  // A page shows what its reader may see, and its forms carry keys that hold once.
+  // Never cache pages: they depend on the reader, and their forms carry single-use idempotency keys.
   'cache-control': 'no-store',
   vary: 'accept, authorization, cookie',
 };
 
-/** Sets a page's headers; gives the text to send. */
+/** Sets a page's headers and returns the text to send. */
 export function asHtml(reply: FastifyReply, { text, status, savedAs }: Html): string {
   if (savedAs !== undefined) void reply.header('content-disposition', `attachment; filename="${savedAs}"`);
   void reply

@@ -1,4 +1,4 @@
-// Headers that every answer carries: the position it is as of, and whether the client has it already.
+// Turns routes' return values into responses, with position headers, ETags and 304s.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { Answer, notFound, TimedAnswer } from './answer.ts';
 import { asHtml, asRedirect, Html, SeeOther, type BrowserPages } from './pages.ts';
@@ -9,7 +9,7 @@ export const POSITION_HEADER = 'biolithic-position';
 
 const tagOf = (position: number): string => `"${position}"`;
 
-/** `*` or a list with the tag, weak or strong (RFC 9110, 13.1.2). */
+/** Whether If-None-Match is `*` or lists the tag, weak or strong (RFC 9110, 13.1.2). */
 export const isKnownTo = ({ headers: { 'if-none-match': known = '' } }: FastifyRequest, tag: string): boolean =>
   known.trim() === '*' || known.split(',').some((part) => part.trim().replace(/^W\//, '') === tag);
 
@@ -21,7 +21,8 @@ function unwrap(request: FastifyRequest, reply: FastifyReply, answer: Answer): u
     .header(POSITION_HEADER, String(position))
     .header('cache-control', 'private, no-cache')
     .header('vary', 'accept, authorization, cookie');
-  // What a past moment shows also depends on the roles of now, so only reads of now are answered by tag.
+  // A read of the past also depends on the viewer's current roles, which its ETag does not cover, so it never gets a
+  // 304.
   const isPast = (request.query as Record<string, unknown>)['asOf'] !== undefined;
   if (isKnownTo(request, tag) && !isPast && !(answer instanceof TimedAnswer)) {
     reply.code(304);
@@ -31,7 +32,10 @@ function unwrap(request: FastifyRequest, reply: FastifyReply, answer: Answer): u
   return body;
 }
 
-/** Unwraps pages and `Answer`s; an acknowledgement's position becomes a header. `pages`: once there are any. */
+/**
+ * Unwraps pages and `Answer`s, and adds the position header to acknowledgements. `pages` returns undefined until pages
+ * are available.
+ */
 export function describeAnswers(
   server: FastifyInstance,
   pages: () => BrowserPages | undefined,

@@ -1,11 +1,11 @@
-// Headers that keep browsers in line, as helmet sets them: worked out once, since they are the same for every answer.
+// Security headers from helmet. They are the same for every response, so they are computed once.
 import fastifyHelmet from '@fastify/helmet';
 import { fastify, type FastifyInstance } from 'fastify';
 
-/** Answers are data: they load nothing, run nothing and are framed by nobody. */
+/** API responses are data, so they may not load or run anything, or be framed. */
 const POLICY = { useDefaults: false, directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] } };
 
-/** What says nothing of answers that are no pages. */
+/** Turns off the headers that matter only for pages. */
 const FOR_PAGES_ONLY = {
   crossOriginOpenerPolicy: false,
   originAgentCluster: false,

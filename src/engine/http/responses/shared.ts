@@ -1,4 +1,5 @@
-// A crowd shares one copy of an answer. It is made at most once a second, and sent without entering Nest.
+// Caches responses for routes that crowds read. Each is computed at most once a second, and served without entering
+// Nest.
 import { hash } from 'node:crypto';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -8,24 +9,24 @@ import { takesBrotli } from './compression.ts';
 import { isKnownTo } from './responses.ts';
 import { sheetAskedFor } from './sheets.ts';
 
-/** Whatever else in a request changes the answer, such as its language. It must have few values. */
+/** An extra cache key from the request, such as its language. It must have few possible values. */
 type Variant = (request: FastifyRequest) => string;
 
 const SHARED = 'shared';
 
-/** For a `@ForCrowds()` route whose answer is a text that may be a second old. */
+/** Caches a `@ForCrowds()` route's text response for one second. */
 export const Shared = (variant: Variant = () => ''): MethodDecorator => RouteConfig({ [SHARED]: variant });
 
-/** In ms. */
+/** How long a response is cached, in ms. */
 const LIFETIME = 1_000;
-/** Per route. */
+/** The most cached responses per route. */
 const MOST_COPIES = 200;
 
-/** A query with nothing but what social networks and newsletters add to a link. */
+/** Matches a URL whose query holds only tracking parameters from social networks and newsletters. */
 const TRACKING = /^([^?]*)\?(?:(?:utm_\w+|[a-z]+clid|igsh(?:id)?|mibextid|mc_[ce]id)(?:=[^&]*)?(?:&|$))+$/;
 
 interface Copy {
-  /** Names the body. Pages have none. */
+  /** The ETag. Pages have none. */
   readonly tag: string | undefined;
   readonly headers: ReturnType<FastifyReply['getHeaders']>;
   readonly body: Buffer;
@@ -33,7 +34,7 @@ interface Copy {
 
 interface Entry {
   readonly begunAt: number;
-  /** undefined if the request that was to make it failed. */
+  /** Resolves to undefined if the request that was computing the response failed. */
   readonly copy: Promise<Copy | undefined>;
 }
 
@@ -51,7 +52,9 @@ class Copies {
     this.variant = variant;
   }
 
-  /** The first request goes on to its route. Those that follow wait for its answer, so a slow one is still made only once. */
+  /**
+   * Only the first request runs the route. Later ones wait for its response, so even a slow response is computed once.
+   */
   serve(request: FastifyRequest, reply: FastifyReply, goOn: () => void): void {
     const untracked = TRACKING.exec(request.url)?.[1];
     if (untracked !== undefined && asksForPage(request)) return void reply.redirect(untracked);
@@ -70,7 +73,7 @@ class Copies {
     goOn();
   }
 
-  /** @returns what to send to this request */
+  /** Caches the response if this request was computing it. @returns the payload to send */
   keep(request: FastifyRequest, reply: FastifyReply, payload: unknown): unknown {
     const made = this.makers.get(request);
     if (!made) return payload;
@@ -78,7 +81,8 @@ class Copies {
       made(undefined);
       return payload;
     }
-    // A position would not do as the tag: it moves with every vote, and stands still while a delay runs out.
+    // The log position would be a poor ETag: it changes with every vote, but not when a delay expires and changes the
+    // response.
     const tag = asksForPage(request) ? undefined : `"${hash('sha256', payload, 'base64url').slice(0, 16)}"`;
     if (tag !== undefined) void reply.header('etag', tag);
     made({ tag, headers: reply.getHeaders(), body: Buffer.from(payload) });
@@ -88,7 +92,7 @@ class Copies {
   }
 }
 
-/** A route's own hooks run last, so a copy is already compressed. */
+/** Installs the cache. A route's own hooks run last, so responses are cached after compression. */
 export function shareAnswers(server: FastifyInstance): void {
   server.addHook('onRoute', (route) => {
     const variant = (route.config as { readonly [SHARED]?: Variant } | undefined)?.[SHARED];

@@ -1,4 +1,4 @@
-// Lists as spreadsheets: whole, however many pages they have.
+// Exports a list as a spreadsheet, with all its pages.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Answer } from './answer.ts';
 import type { Schema } from '../openapi/api-schemas.ts';
@@ -18,12 +18,12 @@ export interface WholeList {
   /** The route's path: `/facilities/:facility/runs`. */
   readonly route: string;
   readonly rows: readonly Row[];
-  /** Of one row. An empty list takes its headings from it. */
+  /** The schema of one row. It supplies the headings when the list is empty. */
   readonly schema: Schema | undefined;
 }
 
 export interface SheetFile {
-  /** Without an ending. By default, the last part of the address. */
+  /** The file name without its extension. Defaults to the last segment of the URL. */
   readonly name?: string;
   readonly content: string | Buffer;
 }
@@ -40,7 +40,10 @@ const isPage = (body: unknown): body is PageOfRows =>
 const MOST_ROWS = 100_000;
 const PAGE = 500;
 
-/** The rows of a list and of all its further pages, as of one position; undefined for what is no list. Asked over the same routes, so that nobody gets more than by asking page after page. */
+/**
+ * Fetches all pages of a list as of one position, or returns undefined if the response is not a list. It calls the same
+ * route with the caller's credentials, so an export shows no more than paging would.
+ */
 export function allRows(
   server: FastifyInstance,
   request: FastifyRequest,
@@ -81,7 +84,7 @@ async function follow(
   return rows;
 }
 
-/** Sets a file's headers; gives what to send. */
+/** Sets the download headers and returns the body to send. */
 export function asSheet(
   request: FastifyRequest,
   reply: FastifyReply,

@@ -1,4 +1,4 @@
-// How long a list is, where that is known without reading all of it.
+// Adds a list's total row count, if it is known without reading the whole list.
 import type { Page } from '#runtime';
 
 export const TOTAL = {
@@ -8,7 +8,10 @@ export const TOTAL = {
     'How many rows the caller can see on all pages. Given on the first page, unless counting would mean reading the whole list.',
 };
 
-/** Adds `total` to a first page. `count` is only asked when there are more pages, and gives undefined if it cannot tell cheaply. */
+/**
+ * Adds `total` to a first page. `count` is called only if there are more pages, and returns undefined if counting would
+ * be costly.
+ */
 export function withTotal<R>(
   page: Page<R>,
   cursor: string | undefined,

@@ -1,2 +1,2 @@
-// The local issuer alone, for who signs without serving: loads no framework.
+// Exports only the local token issuer, so that the command line can sign tokens without loading the web framework.
 export { SigningIssuer, type MintedToken } from '../auth/local-issuer.ts';

@@ -1,11 +1,12 @@
-// How every search matches, in the views' index, in memory and in the browser. That is why this file imports nothing.
-//
-// Each typed word must be found, in any order, whatever its case and accents. A word that starts with three letters is
-// found anywhere, so "glas" finds "Altglas". Shorter words and numbers must begin a word, or they would match almost anything.
+// The matching rules for every search: in the views' index, in memory and in the browser. That is why this file imports
+// nothing.
+// Each typed word must be found, in any order, ignoring case and accents. A word that starts with three letters matches
+// anywhere, so "glas" finds "Altglas". Shorter words and numbers must begin a word, or they would match almost
+// anything.
 
-/** Longest word that is told from longer ones with the same beginning. */
+/** Words are cut to this length before they are compared. */
 const LONGEST = 64;
-/** Letters that stand for others, and have no decomposition. */
+/** Replacements for letters that Unicode normalisation does not decompose. */
 const FOLDED: Readonly<Record<string, string>> = {
   ø: 'o',
   ł: 'l',
@@ -25,7 +26,7 @@ const FOLDABLE = new RegExp(`[${Object.keys(FOLDED).join('')}]`, 'g');
 const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/gu;
 const WORD = /[\p{L}\p{N}]+/gu;
 
-/** Folded words of a text in order: runs of letters and digits. */
+/** Splits a text into runs of letters and digits, in lower case and without accents. */
 export function wordsOf(text: string): string[] {
   const folded = text
     .normalize('NFKD')
@@ -43,17 +44,20 @@ const PAIRS_OF_DIGITS = /\b\d\d(?:(?:\s+|\.)\d\d){1,2}\b/g;
 
 const withPairsJoined = (text: string): string => text.replace(PAIRS_OF_DIGITS, (pairs) => pairs.replace(/\D/g, ''));
 
-/** The other way to write it: Mueller for Müller, OBrien for O'Brien. */
+/** The alternative spelling: Mueller for Müller, OBrien for O'Brien. */
 const respelled = (text: string): string => text.normalize('NFD').replace(UMLAUT, '$1e').replace(APOSTROPHE, '');
 
-/** The words that a text is found by, each once. */
+/** The distinct words under which a text can be found. */
 export function termsOf(text: string): string[] {
   const plain = text.normalize('NFD');
   const other = withPairsJoined(respelled(plain));
   return [...new Set(wordsOf(other === plain ? plain : `${plain} ${other}`))];
 }
 
-/** The ways to read what was typed. A text matches if it has every word of one of them. Empty if no word was typed. */
+/**
+ * The query's words, once for each spelling. A text matches if it has every word of one spelling. Empty if the query
+ * has no words.
+ */
 export function readingsOf(typed: string): string[][] {
   const plain = withPairsJoined(typed.normalize('NFD'));
   return [...new Set([plain, respelled(plain)])]
@@ -63,24 +67,24 @@ export function readingsOf(typed: string): string[][] {
 
 export const isFoundInside = (word: string): boolean => /^\p{L}{3}/u.test(word);
 
-/** A text's terms, each after a space. Keep it if the text is searched again and again. */
+/** A text's search terms, each preceded by a space. Cache it if the text is searched repeatedly. */
 export type Searchable = string & { readonly isSearchable: true };
 
 export const searchable = (text: string): Searchable => ['', ...termsOf(text)].join(' ') as Searchable;
 
 const soughtAs = (word: string): string => (isFoundInside(word) ? word : ` ${word}`);
 
-/** @param word one of a reading */
+/** @param word a word from `parseSearchQuery` */
 export const hasWord = (text: Searchable, word: string): boolean => text.includes(soughtAs(word));
 
-/** A blank search matches everything. A search of nothing but signs matches nothing. */
+/** A blank search matches everything. A search with only punctuation matches nothing. */
 export function searchFor(typed = ''): (text: Searchable) => boolean {
   if (typed.trim() === '') return () => true;
   const readings = readingsOf(typed).map((words) => words.map(soughtAs));
   return (text) => readings.some((parts) => parts.every((part) => text.includes(part)));
 }
 
-/** `names.filter(matching('vega tom'))` */
+/** Creates a filter for plain strings: `names.filter(matchesSearch('vega tom'))`. */
 export function matching(typed?: string): (text: string) => boolean {
   const fits = searchFor(typed);
   return (text) => fits(searchable(text));

@@ -1,3 +1,3 @@
-// Inquiries: what is answered from the log alone, off the threads that serve.
+// Inquiries: queries that read the log directly, in worker threads.
 export { Inquiries, type Asking } from './inquiries.ts';
 export { wholeLog, type Inquire, type Inquiry, type WholeLog } from './inquiry.ts';

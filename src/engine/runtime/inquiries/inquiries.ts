@@ -1,29 +1,32 @@
-// Inquiries in threads of their own, a few at a time: requests are not held up, and nobody can ask for more than the machine has.
+// Runs inquiries in worker threads, a few at a time, so that they neither block requests nor overload the machine.
 import { runtimeRejections } from '../rejections.ts';
 import type { Inquiry } from './inquiry.ts';
 import type { InquiryWorkerData } from './inquiry-worker.ts';
 import { InquiryThreads } from './threads.ts';
 
 export interface Asking {
-  /** Who asks. */
+  /** The person who asks. */
   readonly by: string;
-  /** Position of the log that the answer is as of. */
+  /** The log position as of which to answer. */
   readonly asOf: number;
 }
 
-/** Threads at work at a time. */
+/** The most inquiries that run at once. */
 const AT_ONCE = 2;
-/** Inquiries that wait for one, and those of one person that are at work or wait; more are turned away. */
+/** Limits on the queue's length, and on one person's running and queued inquiries. Further inquiries are rejected. */
 const MOST_WAITING = 32;
 const MOST_OF_ONE = 4;
-/** Answers that are kept for the service. */
+/** How many answers to the service's own inquiries are cached. */
 const MOST_REMEMBERED = 8;
 
 export class Inquiries {
   private readonly threads: InquiryThreads;
   private readonly waiting: (() => void)[] = [];
   private readonly asking = new Map<string, number>();
-  /** The same question is answered once for all who ask it meanwhile, and for the service again: the same log gives the same answer. */
+  /**
+   * Identical inquiries share one run, and the service's own are also cached. The same log always gives the same
+   * answer.
+   */
   private readonly underWay = new Map<string, Promise<unknown>>();
   private readonly ownAnswers = new Map<string, Promise<unknown>>();
   private atWork = 0;
@@ -33,7 +36,10 @@ export class Inquiries {
     this.threads = new InquiryThreads(log);
   }
 
-  /** @throws Rejection the inquiry's own; TooMuchContention, ShuttingDown @throws LogUnavailable the log's file cannot be read */
+  /**
+   * @throws Rejection from the inquiry, or TooMuchContention or ShuttingDown
+   * @throws LogUnavailable if the log's file cannot be read
+   */
   async answer<A, R>(inquiry: Inquiry<A, R>, asked: A, { by, asOf }: Asking): Promise<Awaited<R>> {
     const own = this.asking.get(by) ?? 0;
     if (own >= MOST_OF_ONE) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
@@ -47,7 +53,10 @@ export class Inquiries {
     }
   }
 
-  /** What the service asks itself goes before what people ask. @throws what `answer` throws, but for a person's share */
+  /**
+   * Runs an inquiry for the service itself, ahead of people's inquiries. Throws like `answer`, but has no per-person
+   * limit.
+   */
   async own<A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number): Promise<Awaited<R>> {
     const question = JSON.stringify([inquiry.name, asked, asOf]);
     const answer = this.ownAnswers.get(question) ?? this.shared(inquiry.name, asked, asOf, true);
@@ -62,7 +71,7 @@ export class Inquiries {
     }
   }
 
-  /** Turns away what waits, and breaks off what is being answered. */
+  /** Rejects queued inquiries and aborts running ones. */
   async close(): Promise<void> {
     this.closed = true;
     for (const wake of this.waiting.splice(0)) wake();
@@ -83,7 +92,7 @@ export class Inquiries {
     if (this.atWork < AT_ONCE) this.atWork += 1;
     else {
       if (this.waiting.length >= MOST_WAITING && !first) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
-      // Who has done hands the place on.
+      // An inquiry that finishes hands its slot to the next one in the queue.
       await new Promise<void>((resolve) => (first ? this.waiting.unshift(resolve) : this.waiting.push(resolve)));
       if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
     }

@@ -1,4 +1,4 @@
-// Inquiry worker: answers inquiries from the log's file, one after the other.
+// The worker thread that answers inquiries from the log's file, one at a time.
 import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { LogError, openLogReader } from '#event-log';
@@ -23,19 +23,19 @@ export interface Question {
   readonly asOf: number;
 }
 
-/** 'unreadable': what the log's file has to do with it. */
+/** `unreadable` holds the error message if the log's file could not be read. */
 type Answer = { readonly answer: unknown } | { readonly rejection: RejectionJson } | { readonly unreadable: string };
-/** `ends`: the thread takes no further question. */
+/** `ends` is true if the thread exits after this answer. */
 export type FromInquiry = Answer & { readonly ends: boolean };
 
-/** Bytes of heap with which a thread is not kept: what a large count took is given back with it. */
+/** A thread whose heap grows beyond this many bytes exits, to free the memory that a large count used. */
 const HEAVY = 128 * 1024 * 1024;
 
 const port = parentPort as MessagePort;
 const { logFile, registryUrl } = workerData as InquiryWorkerData;
 const { catalogue, inquiries } = (await import(registryUrl)) as InquiryRegistry;
 
-/** @throws Error a bug, which ends the thread */
+/** @throws Error only on a bug, which ends the thread */
 async function answerTo({ inquiry: name, asked, asOf }: Question): Promise<Answer> {
   const inquiry = inquiries.find((one) => one.name === name);
   if (!inquiry) throw new Error(`there is no inquiry ${name}`);

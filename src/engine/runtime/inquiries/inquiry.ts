@@ -1,4 +1,4 @@
-// An inquiry: a question that is answered from the log alone, however many events that takes.
+// An inquiry is a query that reads the log directly, and may read any number of events.
 import { pastOf, type LogReader } from '#event-log';
 import type { Event, EventCatalogue, Fold, Place, Recorded } from '#kernel';
 import { recordedOf } from '../recorded.ts';
@@ -6,28 +6,31 @@ import { recordedOf } from '../recorded.ts';
 export interface Inquiry<A = never, R = unknown> {
   /** Unique in the service. */
   readonly name: string;
-  /** Pure: same log, same answer, at once or as a promise. What is asked and what is answered are plain data. @throws Rejection */
+  /**
+   * Must be pure: the same log gives the same answer. May be async. The question and the answer must be plain data.
+   * @throws Rejection
+   */
   readonly answer: (log: WholeLog, asked: A) => R;
 }
 
-/** Answers an inquiry as of a position that the log has. @throws Rejection */
+/** Runs an inquiry as of a position that the log has already reached. @throws Rejection */
 export type Inquire = <A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number) => Promise<Awaited<R>>;
 
-/** The log up to a position, as inquiries read it: events in effect, of types that this version knows. */
+/** The log up to a position, as an inquiry sees it. Void events and unknown event types are left out. */
 export interface WholeLog {
   /** Says who may see each event. */
   readonly catalogue: EventCatalogue;
   fold<E extends Event, S>(fold: Fold<E, S>, stream: string): S;
-  /** Events of some types, by code name, with after < position ≤ upTo, in order. */
+  /** Events of the given types (their names in code) with after < position ≤ upTo, in order. */
   events<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Recorded<E>>;
-  /** The same without who did it by which command, at half the cost: for what is counted by the million. */
+  /** Like `events`, but without the actor and command id, which halves the cost. Use it to count millions of events. */
   facts<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Fact<E>>;
 }
 
-/** What happened, and when. */
+/** An event with only its position, revision and time. */
 export type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position' | 'revision' | 'time'> : never;
 
-/** Positions looked at between two statements: none stays open while events are taken in. */
+/** How many positions one SQL statement reads, so that no statement stays open while events are processed. */
 const SPAN = 4_096;
 
 export function wholeLog(

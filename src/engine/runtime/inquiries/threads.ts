@@ -1,16 +1,19 @@
-// Threads that inquiries are answered in: started when one is needed, kept warm for the next, and gone when none has come for a while.
+// The thread pool for inquiries. Threads start on demand, are reused, and stop after being idle for a while.
 import { Worker } from 'node:worker_threads';
 import { LogUnavailable } from '#event-log';
 import { Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
 import type { FromInquiry, InquiryWorkerData, Question } from './inquiry-worker.ts';
 
-/** A ballot box of a million voters fits; what does not must not take the service with it. */
+/** Enough to count a million ballots. An inquiry that needs more must fail without crashing the service. */
 const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 96 };
-/** A thread takes a third of a second to start. The steps of a close, and of closes at one hour, come within this, ms. */
+/**
+ * How long an idle thread is kept, in ms. Starting one takes a third of a second, and closing votes runs several
+ * inquiries in a row.
+ */
 const WARM = 30_000;
 
-/** Answers one question after the other. */
+/** A worker, and the question that it is answering, if any. */
 interface Thread {
   readonly worker: Worker;
   answering?: {
@@ -27,18 +30,22 @@ export class InquiryThreads {
   private readonly threads = new Set<Thread>();
   private closed = false;
 
-  /** `warm`: how long a thread without work is kept, ms. */
+  /** `warm` is how long an idle thread is kept, in ms. */
   constructor(log: InquiryWorkerData, warm = WARM) {
     this.log = log;
     this.warm = warm;
   }
 
-  /** Threads that there are, at work or warm. */
+  /** The number of threads, busy or idle. */
   get size(): number {
     return this.threads.size;
   }
 
-  /** Each question has a thread to itself: the caller bounds how many are asked at a time. @throws Rejection the inquiry's own; ShuttingDown @throws LogUnavailable */
+  /**
+   * Runs each question in its own thread, so the caller must limit how many run at once.
+   * @throws Rejection from the inquiry, or ShuttingDown
+   * @throws LogUnavailable
+   */
   ask(question: Question): Promise<unknown> {
     const thread = [...this.threads].find(({ answering }) => !answering) ?? this.start();
     clearTimeout(thread.ends);
@@ -49,7 +56,7 @@ export class InquiryThreads {
     });
   }
 
-  /** Breaks off what is being answered. */
+  /** Aborts running inquiries. */
   async close(): Promise<void> {
     this.closed = true;
     await Promise.all([...this.threads].map(({ worker }) => worker.terminate()));
@@ -92,7 +99,7 @@ export class InquiryThreads {
     delete thread.answering;
     if (message.ends) this.threads.delete(thread);
     else {
-      // One that waits keeps no process alive.
+      // An idle thread must not keep the process alive.
       thread.worker.unref();
       thread.ends = setTimeout(() => {
         this.threads.delete(thread);

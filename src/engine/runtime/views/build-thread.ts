@@ -1,4 +1,4 @@
-// Build threads: have views built in worker threads of their own, two where there are the cores.
+// Builds views in worker threads, using two threads if there are enough cores.
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { LogError, type LogReader } from '#event-log';
@@ -16,32 +16,35 @@ export interface BuiltView {
   readonly position: number;
 }
 
-/** Why a view could not be built; what was there before serves on. */
+/** Why a view could not be built. Its previous file stays in use. */
 export interface FailedBuild {
   readonly view: string;
   readonly reason: string;
-  /** Its projection failed: another build of this version would, too. */
+  /** True if the projection itself failed, so that building this version again would fail too. */
   readonly lasting?: boolean;
 }
 
 export interface BuildTask extends Omit<BuildWorkerData, 'memory'> {
-  /** Of the same log: looked at for which views are the most work. */
+  /** The same log as `logFile`. It is sampled to estimate which views take the most work. */
   readonly log: Pick<LogReader, 'head' | 'readAll'>;
-  /** What the module at `registryUrl` exports. */
+  /** The exports of the module at `registryUrl`. */
   readonly registry: Registry;
-  /** Cores for whoever serves meanwhile. */
+  /** How many cores to leave free for serving requests. */
   readonly coresLeft: number;
 }
 
 export interface RunningBuild {
-  /** Never rejects: a thread that dies has failed all its views. */
+  /** Never rejects. If a thread dies, all its views are reported as failed. */
   readonly outcomes: Promise<readonly (BuiltView | FailedBuild)[]>;
   stop(): Promise<void>;
 }
 
-/** Far more than a build holds. With a limit of 2 GB or more, V8 lets the heap grow fourfold before it collects garbage. */
+/**
+ * Far more than a build needs, but under 2 GB. From that limit up, V8 lets the heap grow fourfold before it collects
+ * garbage.
+ */
 export const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 24 };
-/** More would wait for the heaviest view. */
+/** More threads would not help, because the slowest view sets the total time. */
 const THREADS = 2;
 
 export function startBuild(
@@ -56,7 +59,7 @@ export function startBuild(
   const tell = (): void => {
     const unfinished = told.filter((progress) => progress !== 'done');
     if (unfinished.length === 0 || unfinished.includes('nothing yet')) return;
-    // The one that is furthest behind says when all will be there.
+    // Report the slowest thread's progress, since it determines when the build ends.
     const hindmost = (unfinished as BuildProgress[]).reduce((a, b) => (b.position < a.position ? b : a));
     onProgress({ ...hindmost, views: requests.map(({ view }) => view) });
   };
@@ -79,7 +82,7 @@ export function startBuild(
   };
 }
 
-/** The views by thread. */
+/** Splits the views into one group per thread. */
 export function dealtOut(
   views: readonly View[],
   log: BuildTask['log'],
@@ -90,7 +93,7 @@ export function dealtOut(
     return sharesOf(views, Math.max(1, Math.min(THREADS, availableParallelism() - coresLeft)), log, catalogue);
   } catch (error) {
     if (!(error instanceof LogError) && !isSqliteError(error)) throw error;
-    // A log that cannot be read is the thread's to tell.
+    // If the log cannot be read, let the build thread report the error.
     return [views];
   }
 }

@@ -1,4 +1,4 @@
-// Build worker: builds view files in one pass over the log, off the threads that serve.
+// The worker thread that builds view files in one pass over the log.
 import { readlinkSync } from 'node:fs';
 import { platform, setPriority } from 'node:os';
 import { basename } from 'node:path';
@@ -10,19 +10,19 @@ import type { BuildWorkerData } from './protocol.ts';
 import { loadRegistry, viewNamed, viewsOf } from './registry.ts';
 import { ProjectionFailed } from './view-writer.ts';
 
-/** What the thread that asked is told. */
+/** Messages from the worker to the thread that started it. */
 export type FromBuild =
   | { readonly kind: 'progress'; readonly progress: BuildProgress }
   | { readonly kind: 'done'; readonly outcomes: readonly (BuiltView | FailedBuild)[] };
 
-/** Not the least of all: what holds a lock of SQLite's must not be kept waiting long. */
+/** A low priority, but not the lowest, because the thread may hold an SQLite lock that others wait for. */
 const NICE = 10;
 
 const port = parentPort as MessagePort;
 const { logFile, registryUrl, requests, upTo, memory } = workerData as BuildWorkerData;
 const tell = (message: FromBuild): void => port.postMessage(message);
 
-/** Who serves goes first: where there are no cores to spare, this thread gets what is left over. Linux alone has threads with priorities of their own. */
+/** Lower this thread's priority so that serving requests comes first. Only Linux has per-thread priorities. */
 if (platform() === 'linux') setPriority(Number(basename(readlinkSync('/proc/thread-self'))), NICE);
 
 const registry = await loadRegistry(registryUrl);

@@ -1,4 +1,4 @@
-// Build: fills new files of any number of views in one pass over the log.
+// Builds new files for any number of views in one pass over the log.
 import { rmSync } from 'node:fs';
 import type { LogReader } from '#event-log';
 import type { EventCatalogue } from '#kernel';
@@ -11,7 +11,7 @@ import { ViewFileBuild } from './view-file.ts';
 
 export interface BuildRequest {
   readonly view: View;
-  /** The finished file's name; nothing is there yet. */
+  /** The path for the finished file, which must not exist yet. */
   readonly path: string;
 }
 
@@ -29,19 +29,21 @@ export type BuildOutcome =
   | { readonly view: string; readonly error: Error };
 
 export interface BuildOptions {
-  /** Last position to project; default: the log's head when it is reached. */
+  /** The last position to project. By default the build runs until it catches up with the log. */
   readonly upTo?: number;
-  /** What this one's views hold for rows in use, kilobytes; default: all that there is for builds. */
+  /** This build's budget for cached rows, in kilobytes. Defaults to the budget for all builds together. */
   readonly memory?: number;
   readonly onProgress?: (progress: BuildProgress) => void;
 }
 
 type LogOfBuild = Pick<LogReader, 'head' | 'readOf' | 'chainAt'>;
 
-/** Positions per page, whether or not their events are of any concern. */
+/** How many log positions to read at a time, including those of irrelevant events. */
 const PAGE = 1024;
 const PROGRESS_EVERY = 250;
-/** What builds that run at one time hold for rows in use, kilobytes; about twice that with the generation before. */
+/**
+ * The budget for cached rows across all running builds, in kilobytes. The older cache generation roughly doubles it.
+ */
 export const MEMORY = 32 * 1024;
 
 interface Build extends BuildRequest {
@@ -49,7 +51,7 @@ interface Build extends BuildRequest {
   error: Error | undefined;
 }
 
-/** Builds what can be built: a view that fails leaves no file and does not stop the others. */
+/** A view that fails to build leaves no file behind and does not stop the others. */
 export function buildViews(
   log: LogOfBuild,
   catalogue: EventCatalogue,

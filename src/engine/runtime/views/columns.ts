@@ -1,10 +1,10 @@
-// Columns: what a value of each type is in rows and in the file, checked on the way in.
+// Converts column values between their form in rows and their form in SQLite, and checks their types on writing.
 import { instantOf, readInstant } from '#kernel';
 import type { Columns } from '../view.ts';
 
 export type SqlValue = string | number | null;
 
-/** One column's two forms. Encoding refuses what does not fit the declared type: that is a bug in `project`. */
+/** Encodes and decodes one column. `encode` throws on a value of the wrong type, which is a bug in `project`. */
 export interface ColumnForm {
   readonly name: string;
   readonly encode: (value: unknown) => SqlValue;
@@ -13,7 +13,10 @@ export interface ColumnForm {
 
 type Encode = (value: unknown) => SqlValue | undefined;
 
-/** undefined = does not fit. Lone surrogates become U+FFFD as they would in the file, so that no row depends on a cache. */
+/**
+ * Each returns undefined for a value of the wrong type. Lone surrogates become U+FFFD, as in the file, so cached and
+ * stored rows agree.
+ */
 const ENCODE: Record<string, Encode> = {
   text: (value) => (typeof value === 'string' ? value.toWellFormed() : undefined),
   integer: (value) => (Number.isSafeInteger(value) ? (value as number) + 0 : undefined),
@@ -66,7 +69,7 @@ export function formsOf(table: string, columns: Columns): readonly ColumnForm[] 
 
 const told = (value: unknown): string => (value === undefined ? 'undefined' : `${JSON.stringify(value)?.slice(0, 60)}`);
 
-/** Values in the columns' order. @throws TypeError for a missing column, one too many, or a value of another type. */
+/** Returns the values in column order. @throws TypeError for a missing or extra column, or a value of the wrong type */
 export function encodeRow(table: string, forms: readonly ColumnForm[], row: object): SqlValue[] {
   const values: SqlValue[] = [];
   values.length = forms.length;
@@ -83,7 +86,7 @@ export function encodeRow(table: string, forms: readonly ColumnForm[], row: obje
   return values;
 }
 
-/** The row's object; values of `offset` and on are its columns'. */
+/** Builds a row from the values that start at `offset`. */
 export function decodeRow(
   forms: readonly ColumnForm[],
   values: readonly SqlValue[],
@@ -97,7 +100,7 @@ export function decodeRow(
   return row;
 }
 
-/** 53 bits of a text, for indexes: equal texts have equal hashes, and what has an equal hash is still compared. */
+/** A 53-bit hash of a text, for indexes. Hashes can collide, so callers must still compare the texts. */
 export function hash53(text: string): number {
   let a = 0xdeadbeef;
   let b = 0x41c6ce57;

@@ -1,4 +1,4 @@
-// Cursors: where a page of a list ended. Opaque to whoever holds one, and good for that very list alone.
+// Pagination cursors. A cursor is opaque, and is valid only for the list that it came from.
 import { defineRejections } from '#kernel';
 import { hash53 } from './columns.ts';
 
@@ -10,19 +10,19 @@ export const cursorRejections = defineRejections({
   ],
 });
 
-/** The view whose lists are read, and the history that it is of. */
+/** Identifies the view being listed, and the log that it was built from. */
 export interface ListSource {
   readonly name: string;
   readonly version: number;
-  /** Chain hash of the log at a position; undefined beyond its head. */
+  /** The log's chain hash at a position, or undefined beyond the log's head. */
   readonly chainAt: (position: number) => string | undefined;
 }
 
-/** What must be the same for a cursor to go on. */
+/** A cursor is valid only while all of these stay the same. */
 export interface CursorScope {
   readonly source: ListSource;
   readonly table: string;
-  /** List and the values that it is filtered by. */
+  /** The list's name and its filter values. */
   readonly list: string;
   readonly order: string;
 }
@@ -34,13 +34,16 @@ function mark({ source, table, list, order }: CursorScope, position: number, id:
   );
 }
 
-/** `position`: as of which the page was read. Its chain hash is part of the mark, so a log put back to an older state is noticed. */
+/**
+ * `position` is the log position at which the page was read. The checksum covers its chain hash, so a restore to an
+ * older log invalidates the cursor.
+ */
 export const cursorOf = (scope: CursorScope, position: number, id: number): string =>
   Buffer.from(`${id.toString(36)}.${position.toString(36)}.${mark(scope, position, id)}`).toString('base64url');
 
 const CURSOR = /^([0-9a-z]{1,11})\.([0-9a-z]{1,11})\.([0-9a-z]{1,11})$/;
 
-/** The id that the page ended with. @throws InvalidCursor */
+/** Returns the id of the previous page's last row. @throws InvalidCursor */
 export function idOfCursor(scope: CursorScope, cursor: string): number {
   const [, ...parts] = CURSOR.exec(Buffer.from(cursor, 'base64url').toString('latin1')) ?? [];
   const [id = Number.NaN, position = Number.NaN] = parts.map((digits) => Number.parseInt(digits, 36));

@@ -1,4 +1,4 @@
-// Fact reader: a fact table's rows as of any position. Ids rise with positions, so the past is a range of ids.
+// Reads a fact table as of any position. Ids increase with positions, so any past state is a range of ids.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { Columns, ListOptions, Page, Read, Seek } from '../view.ts';
 import type { ListSource } from './cursor.ts';
@@ -99,7 +99,7 @@ export class FactReader {
     };
   }
 
-  /** Where a scan goes on after the fact of a key. */
+  /** The id at which a scan resumes after this key. */
   idAfter(_position: number, key: string): number {
     const [position = 0, n = 0] = key.split('.').map(Number);
     return position * FACTS_PER_EVENT + n + 1;

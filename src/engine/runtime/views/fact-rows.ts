@@ -1,4 +1,4 @@
-// Fact rows: what `project` adds to a fact table.
+// Writes the rows that `project` adds to a fact table.
 import type { DatabaseSync } from 'node:sqlite';
 import { encodeRow } from './columns.ts';
 import { Inserter } from './inserter.ts';

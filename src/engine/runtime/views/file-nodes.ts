@@ -1,4 +1,4 @@
-// File nodes: a history tree's nodes in their table of a view file, changed in memory and written when a batch is flushed.
+// Stores a history tree's nodes in a view file. Nodes are changed in memory, and written when a batch is flushed.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { Generations } from './generations.ts';
 import { newNode, packNode, unpackNode, type HistoryNode, type HistoryNodes } from './history-tree.ts';
@@ -11,7 +11,7 @@ interface Root {
 
 export class FileNodes implements HistoryNodes {
   private readonly cache = new Generations<number, HistoryNode>();
-  /** Inner nodes are few and always in use: they stay. */
+  /** Inner nodes are few and always in use, so they are never evicted. */
   private readonly inner = new Map<number, HistoryNode>();
   private readonly dirty = new Set<HistoryNode>();
   private readonly read: StatementSync;
@@ -34,7 +34,7 @@ export class FileNodes implements HistoryNodes {
     this.reload();
   }
 
-  /** Kilobytes in the young generation, roughly. */
+  /** The approximate size of the cache's young generation, in kilobytes. */
   get weight(): number {
     return this.cache.size * 3;
   }
@@ -93,7 +93,7 @@ export class FileNodes implements HistoryNodes {
     }
   }
 
-  /** Forgets what was not written: the file is as it was. */
+  /** Discards unwritten changes, and reloads the state from the file. */
   reload(): void {
     this.cache.clear();
     this.inner.clear();

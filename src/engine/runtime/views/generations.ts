@@ -1,4 +1,4 @@
-// Generations: a bounded cache. What was not asked for while the young ones filled up is let go with the old.
+// A cache with two generations. An entry that goes unused for a whole generation is evicted.
 
 export class Generations<K, V> {
   private young = new Map<K, V>();
@@ -34,7 +34,7 @@ export class Generations<K, V> {
     this.old.clear();
   }
 
-  /** Lets the old generation go, handing it over, and begins a new one. */
+  /** Starts a new generation, and returns the evicted entries. */
   retire(): Iterable<V> {
     const retired = this.old;
     this.old = this.young;

@@ -1,4 +1,5 @@
-// Hash index: numbers by 53-bit hash, in 12 bytes each, for what a rebuild has written to the file before its indexes exist.
+// A compact in-memory index from 53-bit hashes to numbers, at 12 bytes a slot. A rebuild uses it until the file has its
+// indexes.
 
 const EMPTY = 0;
 const START = 1 << 12;
@@ -13,14 +14,14 @@ export class HashIndex {
     return this.size === 0;
   }
 
-  /** `number` is above 0 and below 2^32; one hash may have several. */
+  /** `number` must be above 0 and below 2^32. One hash may have several numbers. */
   add(hash: number, number: number): void {
     if (this.size * 3 > this.numbers.length * 2) this.grow();
     this.put(hash >>> 0, Math.floor(hash / 4294967296), number);
     this.size++;
   }
 
-  /** The first number with that hash that `is` says yes to. */
+  /** The first number with this hash that the predicate accepts. */
   find(hash: number, is: (number: number) => boolean): number | undefined {
     const [low, high] = [hash >>> 0, Math.floor(hash / 4294967296)];
     const mask = this.numbers.length - 1;

@@ -1,4 +1,4 @@
-// History query: pages and counts of a history tree at any position, read node by node from the file.
+// Reads pages and counts from a history tree as of any position, loading nodes from the file as needed.
 import { FOREVER, wordsOf } from './history-tree.ts';
 import { readable } from './rows-damaged.ts';
 
@@ -29,7 +29,7 @@ export const LAST_ID = FOREVER - 1;
 
 const above = (a: Member, b: Member): number => a.list - b.list || a.id - b.id;
 
-/** At most `limit` members of the range at the position, in order of list and id, or from the end. @throws RowsDamaged */
+/** Returns up to `limit` members of the range, sorted by list and id. @throws RowsDamaged */
 export function membersAt(source: HistorySource, range: HistoryRange, limit: number, descending = false): Member[] {
   const found: Member[] = [];
   if (above(range.low, range.high) <= 0)
@@ -63,7 +63,7 @@ function collect(
   }
 }
 
-/** How many members the range has at the position. Reads every leaf of the range. @throws RowsDamaged */
+/** Counts the members of the range, which reads all its leaves. @throws RowsDamaged */
 export const countAt = (source: HistorySource, range: HistoryRange): number =>
   readable(() => countUnder(source, range, source.rootAt(range.position)));
 
@@ -92,10 +92,10 @@ function isWithin(words: Uint32Array, at: number, { position, low, high }: Histo
   return list > low.list || (list === low.list && (words[at + ID] as number) >= low.id);
 }
 
-/** Children alive at the position whose range meets the one asked for, in order of their routers. */
+/** The children that are alive at the position and overlap the range, in key order. */
 function childrenAt(words: Uint32Array, { position, low, high }: HistoryRange): number[] {
   const within: number[] = [];
-  // The highest router not above `low` leads to where the range begins.
+  // The range begins in the child with the highest key that is not above `low`.
   let first = -1;
   for (let at = 1; at < words.length; at += INNER_STRIDE) {
     if (!isAlive(words, at, position)) continue;

@@ -1,11 +1,10 @@
-// History tree: which ids were in which list at which position, in order of id.
-//
-// A multiversion B-tree (Becker, Gschwind, Ohler, Seeger, Widmayer: "An asymptotically optimal multiversion B-tree", VLDB Journal
-// 5, 1996) over keys (list, id). Every entry is alive from one position to another. A node that overflows, or has too few entries
-// alive, is copied with the living alone and then never changes again; so a page of any list at any position costs a path
-// from that position's root plus the nodes that hold the page, however much has come and gone.
+// A history tree records which ids were in which list at every log position.
+// It is a multiversion B-tree over keys (list, id); see Becker, Gschwind, Ohler, Seeger and Widmayer, "An
+// asymptotically optimal multiversion B-tree", VLDB Journal 5, 1996. Each entry is alive between two positions. When a
+// node overflows or has too few live entries, those are copied to a new node and the old one is frozen. So reading a
+// page at any position costs one path from that position's root plus the page's nodes, however long the history is.
 
-/** `to` of what is alive now. Positions, ids and list numbers must be lower. */
+/** The `to` of an entry that is still alive. Positions, ids and list numbers must be lower. */
 export const FOREVER = 0xffff_ffff;
 
 const LIST = 0;
@@ -16,9 +15,12 @@ const CHILD = 4;
 const STRIDE = 5;
 
 const CAPACITY = 128;
-/** Fewer alive than this, and the node is merged with a neighbour. */
+/** A node with fewer live entries than this is merged with a neighbour. */
 const FEW = 24;
-/** A copy with fewer is merged, with more is split, so that it lasts for a while. */
+/**
+ * A copied node is merged below the first limit and split above the second, so that it will not need copying again
+ * soon.
+ */
 const TOO_FEW = 44;
 const TOO_MANY = 100;
 
@@ -26,32 +28,34 @@ export interface HistoryNode {
   readonly no: number;
   /** 0 = leaf. */
   readonly level: number;
-  /** Entries of list, id, from, to, child. */
+  /** Five words per entry: list, id, from, to and child. */
   readonly words: Uint32Array;
   entries: number;
   alive: number;
-  /** Inner nodes: the living in order, made when they are searched and dropped when they change. */
+  /**
+   * For an inner node, its live children in key order. Built on the first search, and dropped when the node changes.
+   */
   order: Routers | undefined;
-  /** The file's is another. */
+  /** Whether the node has changes that are not in the file. */
   dirty: boolean;
-  /** No longer what the file's node is: another may have taken its place in memory. */
+  /** Whether the node was evicted from the cache. A newer copy of it may be in memory. */
   gone: boolean;
 }
 
-/** List, id and number of every living child, in order; and the children that were looked up. */
+/** The list, id and node number of each live child, in key order, and the children that have been loaded. */
 interface Routers {
   readonly words: Uint32Array;
   readonly children: (HistoryNode | undefined)[];
 }
 
-/** Where nodes live. A node got or added is in the tree's hands until its operation is over. */
+/** Storage for nodes. A node that was loaded or added must stay valid until the tree's current operation ends. */
 export interface HistoryNodes {
   get(no: number): HistoryNode;
   add(level: number): HistoryNode;
   changed(node: HistoryNode): void;
-  /** Will never change again. */
+  /** Stores a node that will never change again. */
   bury(node: HistoryNode): void;
-  /** Was never seen by anybody. */
+  /** Deletes a node that no reader can ever have seen. */
   remove(node: HistoryNode): void;
   root(): { readonly from: number; readonly node: number } | undefined;
   setRoot(from: number, node: number): void;
@@ -68,7 +72,7 @@ export const newNode = (no: number, level: number): HistoryNode => ({
   gone: false,
 });
 
-/** Inner nodes keep five words per entry, leaves four; the level comes first. */
+/** Serialises a node: its level, then five words per entry for an inner node or four for a leaf. */
 export function packNode(node: HistoryNode): Uint8Array {
   if (node.level > 0) {
     const packed = new Uint32Array(1 + node.entries * STRIDE);
@@ -103,12 +107,12 @@ export function unpackNode(no: number, bytes: Uint8Array): HistoryNode {
 const before = (list: number, id: number, otherList: number, otherId: number): boolean =>
   list < otherList || (list === otherList && id < otherId);
 
-/** A node that has only just been begun is small too, but merging it would undo the split that made it. */
+/** A newly split node is small too, but merging it would undo the split. */
 const hasDwindled = ({ alive, entries }: HistoryNode): boolean => alive === 0 || (alive < FEW && alive < entries);
 
 export class HistoryTree {
   private readonly nodes: HistoryNodes;
-  /** From the root to the leaf of the operation under way. */
+  /** The nodes from the root to the leaf for the current operation. */
   private readonly path: HistoryNode[] = [];
 
   constructor(nodes: HistoryNodes) {
@@ -116,7 +120,7 @@ export class HistoryTree {
     if (!nodes.root()) nodes.setRoot(0, nodes.add(0).no);
   }
 
-  /** From this position on the id is in the list. Positions never go down. */
+  /** Adds an id to a list from this position on. Positions must never decrease. */
   enter(list: number, id: number, position: number): void {
     const path = this.pathTo(list, id);
     const leaf = path.at(-1) as HistoryNode;
@@ -125,12 +129,12 @@ export class HistoryTree {
     this.settle(path, path.length - 1, position);
   }
 
-  /** From this position on the id is no longer in the list. @throws Error when it was not: a bug. */
+  /** Removes an id from a list from this position on. @throws Error if it is not in the list, which is a bug */
   leave(list: number, id: number, position: number): void {
     const path = this.pathTo(list, id);
     const leaf = path.at(-1) as HistoryNode;
     const { words } = leaf;
-    // From the end, since the newest entries are the likeliest to leave.
+    // Search from the end, because the newest entries are the most likely to leave.
     let i = leaf.entries - 1;
     while (
       i >= 0 &&
@@ -158,7 +162,7 @@ export class HistoryTree {
     return path;
   }
 
-  /** Makes the node at a depth of the path right again after it changed, and then its parent. */
+  /** Rebalances the changed node at this depth of the path, and then its parent. */
   private settle(path: readonly HistoryNode[], depth: number, position: number): void {
     const node = path[depth] as HistoryNode;
     if (depth === 0) {
@@ -194,15 +198,15 @@ export class HistoryTree {
     const born = (this.nodes.root() as { from: number }).from;
     this.nodes.setRoot(position, root.no);
     this.nodes.changed(root);
-    // What was put below the new root lives on; so does a node that was its parent's only child.
+    // If the tree grew a level, the old root is now below the new one, so leave it in place.
     if (root.level > old.level) return;
     if (born === position) this.nodes.remove(old);
     else this.nodes.bury(old);
   }
 
   /**
-   * Keys mostly come in order: a full node of the living whose last entry has the highest key stays as it is, and a new one begins
-   * with that entry. Nothing is copied, and both are full.
+   * A shortcut for keys that arrive in order: if the entry that overfills a node has its highest key, move just that
+   * entry to a new node. Nothing else is copied, and the old node stays full.
    */
   private splitLast(node: HistoryNode, parent: HistoryNode, position: number): boolean {
     if (node.alive <= TOO_MANY || node.entries > CAPACITY + 1) return false;
@@ -225,7 +229,9 @@ export class HistoryTree {
     return true;
   }
 
-  /** Ends the node in its parent and puts copies of what is alive in its place: one, two, or one made with a neighbour. */
+  /**
+   * Retires a node and copies its live entries to one or two new nodes, merging in a neighbour's if there are too few.
+   */
   private copy(node: HistoryNode, parent: HistoryNode, position: number): void {
     let first = childNo(parent, node.no);
     let router = first * STRIDE;
@@ -248,7 +254,7 @@ export class HistoryTree {
         this.end(parent, first, other, position);
       }
     }
-    // The ranges of the two are apart, so one after the other is in order.
+    // The two nodes' ranges do not overlap, so their entries are already in order.
     const cut = count > TOO_MANY ? count >> 1 : count;
     let made: HistoryNode | undefined;
     let copied = 0;
@@ -286,7 +292,7 @@ function append(node: HistoryNode, list: number, id: number, from: number, child
   node.order = undefined;
 }
 
-/** Ends an entry; one that began at the same position goes without a trace: true. */
+/** Ends an entry. If it began at this same position, deletes it instead and returns true. */
 function end(node: HistoryNode, i: number, position: number): boolean {
   const { words } = node;
   const at = i * STRIDE;
@@ -301,7 +307,7 @@ function end(node: HistoryNode, i: number, position: number): boolean {
   return true;
 }
 
-/** Offsets of the living, in order of their keys. */
+/** The offsets of the live entries, in key order. */
 function aliveIn({ words, entries }: HistoryNode): number[] {
   const living: number[] = [];
   let sorted = true;
@@ -339,7 +345,7 @@ function inOrder(node: HistoryNode): Routers {
   return { words, children: Array<undefined>(living.length).fill(undefined) };
 }
 
-/** Index of the highest router not above the key. The leftmost is (0, 0). */
+/** The index of the child with the highest key that is not above the given one. The first child's key is (0, 0). */
 function search(words: Uint32Array, list: number, id: number): number {
   let low = 0;
   let high = words.length / 3 - 1;
@@ -351,7 +357,7 @@ function search(words: Uint32Array, list: number, id: number): number {
   return low;
 }
 
-/** Index of the living child with the highest router not above the key; -1 when there is none. */
+/** The index of the live child with the highest key that is not above the given one, or -1. */
 function childFor(node: HistoryNode, list: number, id: number): number {
   const { words } = node;
   let best = -1;
@@ -371,7 +377,7 @@ function childFor(node: HistoryNode, list: number, id: number): number {
   return best;
 }
 
-/** The living child next below the router, else the lowest above; -1 when there is none. */
+/** The index of the nearest live child below the key, or else the lowest one above it, or -1. */
 function neighbourOf(node: HistoryNode, list: number, id: number): number {
   const below = childFor(node, list, id);
   if (below >= 0) return below;

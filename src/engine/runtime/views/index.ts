@@ -1,4 +1,4 @@
-// Views: kept up live, rebuilt beside themselves, read as of any position, and compared with a rebuild.
+// The view engine's exports: live projection, rebuilds, reads as of any position, and verification.
 export type { BuildProgress } from './build.ts';
 export type { BuiltView, FailedBuild } from './build-thread.ts';
 export { cursorRejections } from './cursor.ts';

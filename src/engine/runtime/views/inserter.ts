@@ -1,21 +1,21 @@
-// Inserter: gathers rows for one table and writes them several to a statement.
+// Buffers the rows for one table, and inserts several per statement.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { SqlValue } from './columns.ts';
 
-/** Parameters per statement: more make binding no cheaper. */
+/** Parameters per statement. More than this gives no further speed-up. */
 const PARAMETERS = 160;
 
 export class Inserter {
   private readonly one: StatementSync;
   private readonly prepareSeveral: () => StatementSync;
-  /** Prepared when first needed: it is costly, and most tables never get so many rows at once. */
+  /** Prepared on first use, because that is costly and most tables never get this many rows at once. */
   private several: StatementSync | undefined;
   private readonly columns: number;
   private readonly full: number;
   private readonly pending: SqlValue[];
   private filled = 0;
 
-  /** `target`: table and columns, quoted. */
+  /** `target` is the quoted table name with its column list. */
   constructor(db: DatabaseSync, target: string, columns: number) {
     const rows = Math.max(1, Math.floor(PARAMETERS / columns));
     const row = `(${Array(columns).fill('?').join(', ')})`;
@@ -27,7 +27,10 @@ export class Inserter {
     this.prepareSeveral = () => db.prepare(`INSERT OR FAIL INTO ${target} VALUES ${Array(rows).fill(row).join(', ')}`);
   }
 
-  /** Takes a row as the values before and the columns' own. They are copied: the caller may change them afterwards. */
+  /**
+   * Adds a row, given as its internal columns and then its declared ones. The values are copied, so the caller may
+   * reuse the arrays.
+   */
   add(before: readonly SqlValue[], values: readonly SqlValue[]): void {
     const { pending } = this;
     let at = this.filled;
@@ -45,7 +48,7 @@ export class Inserter {
     for (let at = 0; at < filled; at += columns) this.one.run(...pending.slice(at, at + columns));
   }
 
-  /** Drops what was not written. */
+  /** Discards the buffered rows. */
   forget(): void {
     this.filled = 0;
   }

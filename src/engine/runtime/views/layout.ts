@@ -1,17 +1,19 @@
-// Layout: where a view's tables lie in its SQLite file.
-//
-// A temporal table T has `T` with the latest version of every key, `T~past` with the earlier ones, and per list (and for the
-// table as a whole, and per ordered column) a history tree `T~by~columns` that says which ids were in which list when. `_id` numbers keys in order of first
-// appearance. Columns declared as text have an FTS5 index `T~text`, whose documents `T~text~versions` dates. A fact table has `T` alone, its id made of the event's position and the fact's number within the event.
-// Values of lists are numbered in `~values`, so that trees and indexes hold small integers.
+// How a view's tables are laid out in its SQLite file.
+// A temporal table T is stored as:
+// - `T`: the latest version of every key. `_id` numbers the keys in order of first appearance.
+// - `T~past`: the earlier versions.
+// - `T~by~columns`: a history tree for each list, and one for the whole table. Each ordered column has a tree too.
+// - `T~text`: an FTS5 index of the text columns. `T~text~versions` says when each of its documents was current.
+// A fact table has only `T`. Its id combines the event's position with the fact's number within that event.
+// `~values` numbers the values that lists are filtered by, so that trees and indexes hold small integers.
 import type { FactTable, TemporalTable, View } from '../view.ts';
 import { SQL_TYPE, baseTypeOf, formsOf, type ColumnForm, type SqlValue } from './columns.ts';
 
 export interface ListLayout {
-  /** Indices of its columns in the table's; [] = the table as a whole. */
+  /** The indices of the list's columns in the table. Empty for the list of all rows. */
   readonly columns: readonly number[];
   readonly names: readonly string[];
-  /** Name of its tree (temporal) or its column (facts). */
+  /** The name of the list's tree in a temporal table, or of its column in a fact table. */
   readonly at: string;
 }
 
@@ -20,30 +22,30 @@ export interface TableLayout {
   readonly kind: 'temporal' | 'facts';
   readonly forms: readonly ColumnForm[];
   readonly columnIndex: ReadonlyMap<string, number>;
-  /** The table as a whole first. */
+  /** The first list is always the list of all rows. */
   readonly lists: readonly ListLayout[];
   readonly ordered: readonly OrderedLayout[];
   readonly text: TextLayout | undefined;
 }
 
 export interface TextLayout {
-  /** Indices of its columns in the table's. */
+  /** The indices of the searchable columns in the table. */
   readonly columns: readonly number[];
-  /** Index of the column that is declared as its code. */
+  /** The index of the table's `code` column. */
   readonly code: number | undefined;
-  /** Name of its FTS5 table; its documents' rows and positions are in `<at>~versions`. */
+  /** The name of the FTS5 table. `<at>~versions` maps its documents to rows and positions. */
   readonly at: string;
 }
 
 export interface OrderedLayout {
-  /** Index of its column in the table's. */
+  /** The column's index in the table. */
   readonly column: number;
   readonly name: string;
-  /** Name of its tree, whose lists are seconds. */
+  /** The name of the column's tree, which has one list for each second. */
   readonly at: string;
 }
 
-/** Facts of one event in one table, at most. */
+/** The most facts that one event may add to one table. */
 export const FACTS_PER_EVENT = 65_536;
 
 const NAME = /^[A-Za-z][A-Za-z0-9_]*$/;
@@ -51,7 +53,7 @@ const VIEW_NAME = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;
 
 export const quoted = (name: string): string => `"${name}"`;
 
-/** @throws Error for a definition that no file could hold. */
+/** @throws Error if the view's definition is invalid */
 export function layoutOf(view: View): readonly TableLayout[] {
   if (!VIEW_NAME.test(view.name)) throw new Error(`view name ${view.name} is not of the form words-with-hyphens`);
   if (!Number.isSafeInteger(view.version) || view.version < 1)
@@ -109,13 +111,13 @@ function tableLayout(where: string, name: string, table: TemporalTable | FactTab
 }
 
 export interface DefinitionTexts {
-  /** Tables and what must be there before the first row. */
+  /** Statements that must run before the first row is written. */
   readonly tables: readonly string[];
-  /** Indexes, made last by a rebuild. */
+  /** Statements that a rebuild runs last. */
   readonly indexes: readonly string[];
 }
 
-/** SQL that makes an empty file of the view. */
+/** The SQL that creates an empty file for the view. */
 export function definitionOf(view: View, layout: readonly TableLayout[]): DefinitionTexts {
   const tables = [
     `CREATE TABLE "~checkpoint" (one INTEGER PRIMARY KEY CHECK (one = 1), position INTEGER NOT NULL, chain TEXT NOT NULL) STRICT`,
@@ -147,10 +149,10 @@ export function definitionOf(view: View, layout: readonly TableLayout[]): Defini
     if (text) {
       const versions = quoted(`${text.at}~versions`);
       tables.push(
-        // No text is kept twice, and words alone are asked for: neither where they stand nor how many there are.
+        // A minimal index: it stores no copy of the text, and no word positions or counts.
         `CREATE VIRTUAL TABLE ${quoted(text.at)} USING fts5 (words, content = '', detail = none, columnsize = 0, tokenize = 'ascii')`,
         `CREATE TABLE ${versions} (doc INTEGER PRIMARY KEY, _id INTEGER NOT NULL, _from INTEGER NOT NULL, _to INTEGER) STRICT`,
-        // From the first row on: a row that is worded anew looks its last wording up.
+        // This index is needed even during a rebuild, because changing a row's text looks up its previous document.
         `CREATE INDEX ${quoted(`${text.at}~versions~id`)} ON ${versions} (_id) WHERE _to IS NULL`,
       );
     }
@@ -164,7 +166,7 @@ export function definitionOf(view: View, layout: readonly TableLayout[]): Defini
   return { tables, indexes };
 }
 
-/** One text per combination of values in a list: length-prefixed, so that no two combinations share one. */
+/** Encodes a row's values for a list as one string. Length prefixes keep different combinations distinct. */
 export function listText(list: ListLayout, values: readonly SqlValue[]): string {
   let text = '';
   for (const i of list.columns) {
@@ -175,10 +177,13 @@ export function listText(list: ListLayout, values: readonly SqlValue[]): string 
   return text;
 }
 
-/** Second of an ordered value as a tree has it: instants out of its range share its ends, and are told apart by their rows. */
+/**
+ * Converts ms to the seconds that an ordered tree uses. Values out of range are clamped, and then sorted by reading
+ * their rows.
+ */
 export const secondOf = (ms: number): number => Math.min(Math.max(Math.floor(ms / 1000), 0), LAST_SECOND);
 
 const LAST_SECOND = 0xffff_fffe;
 
-/** What the file remembers of the view's definition: a file with another one is built anew. */
+/** The table definitions as stored in the file. If they differ from the view's, the file is rebuilt. */
 export const tablesText = (view: View): string => JSON.stringify(view.tables);

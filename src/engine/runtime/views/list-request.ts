@@ -1,10 +1,10 @@
-// List request: a filter, cursor and limit, checked against what a table declares.
+// Validates a read's filter, cursor and limit against the table's declaration.
 import type { Columns, FindOptions, ListOptions } from '../view.ts';
 import type { SqlValue } from './columns.ts';
 import { cursorOf, idOfCursor, type CursorScope, type ListSource } from './cursor.ts';
 import { listText, type ListLayout, type TableLayout } from './layout.ts';
 
-/** One of a table's lists, with the text of the values that it is filtered by; '' for the table as a whole. */
+/** One of a table's lists, with its encoded filter values. `text` is '' for the list of all rows. */
 export interface Filter {
   readonly list: ListLayout;
   readonly text: string;
@@ -19,7 +19,7 @@ function indexOf(table: TableLayout, name: string): number {
 const encoded = (table: TableLayout, index: number, value: unknown): SqlValue =>
   (table.forms[index] as TableLayout['forms'][number]).encode(value);
 
-/** @throws Error for a filter that is no declared list: a bug of the caller. */
+/** @throws Error if the filter matches no declared list, which is a bug in the caller */
 export function filterOf(table: TableLayout, where: object | undefined): Filter {
   const values: SqlValue[] = [];
   let named = 0;
@@ -38,24 +38,24 @@ export function filterOf(table: TableLayout, where: object | undefined): Filter 
 export interface PageRequest {
   readonly descending: boolean;
   readonly limit: number;
-  /** Id that the page before ended with. */
+  /** The id of the previous page's last row. */
   readonly after: number | undefined;
   readonly cursorAt: (id: number) => string;
 }
 
 export interface ListRequest extends Filter, PageRequest {}
 
-/** A search: the list that it begins with, and what is looked at in each of its rows. */
+/** A search: the list to start from, and the conditions to check on each row. */
 export interface FindRequest extends Filter, PageRequest {
   readonly match: string | undefined;
   readonly names: ReadonlyMap<string, string> | undefined;
-  /** Column by index, and the value that it must have. */
+  /** Pairs of a column index and the value that it must have. */
   readonly sieve: readonly (readonly [column: number, value: SqlValue])[];
 }
 
 const [PAGE, GREATEST_PAGE] = [50, 500];
 
-/** @throws InvalidCursor; Error for a filter that is no declared list, or a limit out of bounds */
+/** @throws InvalidCursor, or Error for an undeclared list or a limit out of range */
 export function listRequest(
   source: ListSource,
   table: TableLayout,
@@ -66,7 +66,7 @@ export function listRequest(
   return { ...filter, ...pageRequest(source, table, position, options, `${filter.list.at} ${filter.text}`) };
 }
 
-/** @throws InvalidCursor; Error for a table without text that is searched for some, or a limit out of bounds */
+/** @throws InvalidCursor, or Error for a text search on a table without text columns or a limit out of range */
 export function findRequest(
   source: ListSource,
   table: TableLayout,
@@ -79,7 +79,7 @@ export function findRequest(
     ([name, value]) => [indexOf(table, name), encoded(table, indexOf(table, name), value)] as const,
   );
   const given = new Map(sieve);
-  // Of the lists that the filter covers, the one of most columns has the fewest rows.
+  // Of the lists that the filter covers, pick the one with the most columns, because it has the fewest rows.
   const list = table.lists
     .filter(({ columns }) => columns.every((i) => given.has(i)))
     .reduce((a, b) => (b.columns.length > a.columns.length ? b : a));

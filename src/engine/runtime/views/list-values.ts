@@ -1,17 +1,19 @@
-// List values: numbers for the values by which a view's lists are asked for, in order of first appearance.
+// Assigns a number to each combination of values that a list can be filtered by, in order of first appearance.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { hash53, type SqlValue } from './columns.ts';
 import { HashIndex } from './hash-index.ts';
 import { Inserter } from './inserter.ts';
 import { listText, type ListLayout } from './layout.ts';
 
-/** The number of a row's values in one list. */
+/** Gives the number for a row's values in one list. */
 export type NumberOf = (values: readonly SqlValue[]) => number;
 
 export class ListValues {
   private readonly lists = new Map<ListLayout, ListNumbers>();
   private readonly index: HashIndex | undefined;
-  /** Numbers that the file may not have yet: two lists may have one text, and then they have one number. */
+  /**
+   * Numbers that may not be in the file yet. They are kept by text, because lists with the same values share a number.
+   */
   private readonly unwritten = new Map<string, number>();
   private readonly inserter: Inserter;
   private readonly byHash: StatementSync;
@@ -19,7 +21,7 @@ export class ListValues {
   private readonly lastNumber: StatementSync;
   private last = 0;
 
-  /** `indexed`: the file has its indexes; else this keeps one of its own, from an empty file on. */
+  /** If `indexed` is false, the file is empty and has no indexes yet, so an in-memory index is used. */
   constructor(db: DatabaseSync, indexed: boolean) {
     this.index = indexed ? undefined : new HashIndex();
     this.inserter = new Inserter(db, '"~values" (n, hash, value)', 3);
@@ -35,7 +37,7 @@ export class ListValues {
     return size >> 2;
   }
 
-  /** From 1, and 0 for the table as a whole; new values get the next number. */
+  /** Returns a list's numbering function. Numbers start at 1, and 0 means the list of all rows. */
   numbersOf(list: ListLayout): NumberOf {
     if (list.columns.length === 0) return () => 0;
     let numbers = this.lists.get(list);
@@ -84,7 +86,7 @@ export class ListValues {
 
 type Branch = Map<SqlValue, Branch | number>;
 
-/** Numbers of one list that were in use lately, by the values of its columns, so that no text has to be made of them. */
+/** Caches one list's recently used numbers by column values, which avoids encoding those values as text. */
 class ListNumbers {
   size = 0;
   private readonly list: ListLayout;

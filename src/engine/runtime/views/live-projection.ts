@@ -1,5 +1,5 @@
-// Live projection: keeps any number of view files up with the log. Front-runners first: a file that is behind, or broken,
-// does not hold up the others.
+// Keeps view files up to date with the log. The files furthest ahead go first, so a lagging or broken one does not
+// delay the others.
 import { LogError, type LogReader } from '#event-log';
 import type { Event, EventCatalogue, Recorded } from '#kernel';
 import { recordedOf } from '../recorded.ts';
@@ -10,25 +10,25 @@ import { isSqliteError, ProjectionFailed } from './view-writer.ts';
 import type { FromProjection, OpenedFile } from './protocol.ts';
 
 const PAGE = 1024;
-/** Every so many steps the turn is that of the file furthest behind, for a page that those at the front can wait for. */
+/** Every few steps, the file furthest behind gets a turn, with a small page so that the others do not wait long. */
 const HINDMOST_EVERY = 4;
 const HINDMOST_PAGE = 128;
-/** A file that nothing is written to still notes how far it got after so many events. */
+/** A file saves its checkpoint after this many events, even if none of them changed it. */
 const NOTED_EVERY = 8192;
-/** After a full disk or the like, a file is tried again after this long, ms. */
+/** How long to wait before retrying a file after an error such as a full disk, in ms. */
 const RETRY_AFTER = 1000;
-/** Caches begin a new generation beyond this, kilobytes per view. */
+/** The cache size at which a view starts a new cache generation, in kilobytes. */
 const MEMORY = 2048;
 
 interface Projected extends OpenedFile {
   readonly definition: View;
   file: LiveViewFile | undefined;
   position: number;
-  /** Checkpoint in the file. */
+  /** The position saved in the file's checkpoint. */
   noted: number;
-  /** Takes its view's place when it has got as far as what serves now. */
+  /** A rebuilt file, which replaces the view's current one once it has caught up with it. */
   candidate: boolean;
-  /** 'paused' until `retryAt`. */
+  /** A paused file is retried at `retryAt`. */
   state: 'running' | 'paused' | 'stopped';
   retryAt: number;
 }
@@ -51,7 +51,7 @@ export class LiveProjection {
     this.parts = parts;
   }
 
-  /** Opens a file that was built, or makes an empty one. What goes wrong is told, not thrown. */
+  /** Opens a built file, or creates an empty one. Problems with the file are reported as messages, not thrown. */
   take(opened: OpenedFile, how: 'adopt' | 'create'): void {
     const { log, views, tell } = this.parts;
     const definition = views.find(({ name }) => name === opened.view);
@@ -81,7 +81,7 @@ export class LiveProjection {
     } catch (error) {
       if (error instanceof ViewFileUnusable) tell({ ...opened, kind: 'unusable', reason: error.message });
       else if (isSqliteError(error) || error instanceof LogError) {
-        // Nothing can be said of the file now: it is tried again like one that broke down later.
+        // The error may be temporary, so pause the file and retry it later.
         this.files.push(projected);
         this.pause(projected, error);
       } else throw error;
@@ -89,8 +89,9 @@ export class LiveProjection {
   }
 
   /**
-   * Applies one page to the files that are furthest on, and now and then to the one that is furthest behind: commits without end
-   * must not keep a new build from catching up. 'unseen': the log's reader does not yet see what is said to be there.
+   * Applies one page of events to the files furthest ahead. Now and then it serves the one furthest behind instead, so
+   * that constant commits cannot starve a new build. Returns 'unseen' if this thread's log reader cannot see the new
+   * events yet.
    */
   step(head: number): 'applied' | 'nothing' | 'unseen' {
     this.retryPaused();
@@ -112,13 +113,13 @@ export class LiveProjection {
     return 'applied';
   }
 
-  /** When the next paused file is to be tried, on the monotonic clock; undefined when none is. */
+  /** The monotonic time of the next retry, or undefined if no file is paused. */
   nextRetry(): number | undefined {
     const paused = this.files.filter(({ state }) => state === 'paused');
     return paused.length === 0 ? undefined : Math.min(...paused.map(({ retryAt }) => retryAt));
   }
 
-  /** Notes how far every file got, and closes. */
+  /** Saves every file's checkpoint, and closes the files. */
   close(): void {
     for (const projected of this.files) {
       if (projected.state === 'running') this.guarded(projected, () => this.note(projected));
@@ -150,7 +151,10 @@ export class LiveProjection {
     );
   }
 
-  /** Runs what may break: a bug of the view stops it at the event before, trouble with the file lets it pause. */
+  /**
+   * Runs work on a file and handles its errors. A projection bug stops the view, damage discards the file, and anything
+   * else pauses it.
+   */
   private guarded(projected: Projected, work: () => void, events: readonly Recorded<Event>[] = []): void {
     try {
       work();
@@ -168,7 +172,7 @@ export class LiveProjection {
     projected.noted = position;
   }
 
-  /** The rows stay as they were before the event that the view could not take. */
+  /** Stops the view, keeping its rows as they were just before the event that failed. */
   private stop(projected: Projected, failed: ProjectionFailed, events: readonly Recorded<Event>[]): void {
     const before = failed.position - 1;
     this.guarded(projected, () => {
@@ -213,7 +217,7 @@ export class LiveProjection {
       const { view, slot } = projected;
       try {
         this.open(projected);
-        // Writing shows whether it can be written again.
+        // Rewrite the checkpoint to test whether the file is writable again.
         projected.file?.commit({ position: projected.noted, chain: this.parts.log.chainAt(projected.noted) as string });
         projected.state = 'running';
         this.parts.tell({ kind: 'recovered', view });
@@ -234,7 +238,7 @@ export class LiveProjection {
     projected.noted = checkpoint.position;
   }
 
-  /** Trying again would not help: the file goes. */
+  /** Discards a file that retrying cannot fix. */
   private giveUp(projected: Projected, reason: string): void {
     const { view, path, slot } = projected;
     this.shut(projected);
@@ -242,7 +246,7 @@ export class LiveProjection {
     this.parts.tell({ kind: 'unusable', reason, view, path, slot });
   }
 
-  /** Has reads go to a file, unless it is a candidate that has not got as far as what serves. */
+  /** Starts serving reads from a file, unless it is a rebuilt one that has not yet caught up with the current file. */
   private promote(candidate: Projected): void {
     const before = candidate.candidate
       ? this.files.find((one) => one.view === candidate.view && one !== candidate)

@@ -1,4 +1,4 @@
-// Live views: all views of the service, read as of any position, from whichever file is kept up for each.
+// The service's entry point for reading views as of any position, from each view's current file.
 import type { Rejection } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
 import type { ReadAt, Snapshot, Tables, View, Views } from '../view.ts';
@@ -25,17 +25,20 @@ export interface OwedAt {
   readonly owed: ReturnType<typeof openObligations>;
 }
 
-/** While a view is being built, who cannot do without it looks again this often, ms. */
+/** How often to check again while waiting for a view that is being built, in ms. */
 const BUILD_GLANCE = 1_000;
 
 /** A read waits this many ms for a view that is at most `NEAR` events behind. */
 const FRESHEN = 250;
 const NEAR = 1_024;
 
-/** Different ways in which rows made no sense, remembered at most. */
+/** The most distinct row errors to remember. */
 const MOST_SAID = 100;
 
-/** @throws ViewsLocked another process keeps these views; Error (`EACCES`, …) when the directory cannot be made */
+/**
+ * @throws ViewsLocked if another process has these views open, or Error (`EACCES`, …) if the directory cannot be
+ * created
+ */
 export async function openViews(parts: ViewsParts): Promise<LiveViews> {
   const upkeep = new Upkeep(parts, new ViewDirectory(parts.directory));
   try {
@@ -50,7 +53,7 @@ export async function openViews(parts: ViewsParts): Promise<LiveViews> {
 export class LiveViews implements Views {
   private readonly parts: ViewsParts;
   private readonly upkeep: Upkeep;
-  /** By view and what was said: the file whose rows made no sense. */
+  /** For each view and error message, the file in which that row error was first seen. */
   private readonly nonsense = new Map<string, string>();
   private closing: Promise<void> | undefined;
 
@@ -78,13 +81,13 @@ export class LiveViews implements Views {
     };
   }
 
-  /** What all processes owe, as of a position not before `atLeast`. */
+  /** The open obligations of all processes, as of position `atLeast` or later. */
   async owed(atLeast: number): Promise<OwedAt> {
     const { processes } = this.parts.registry;
     if (processes.length === 0) return { position: atLeast, owed: [][Symbol.iterator]() as unknown as OwedAt['owed'] };
     const view = obligationsView(processes);
     const serving = this.upkeep.named(view.name);
-    // On a long log the view may have to be built first, which takes as long as it takes.
+    // The view may need building first, which is slow on a long log, so there is no timeout here.
     while (!this.closing && !serving.standsStill && !(await this.upkeep.reached(serving, atLeast, BUILD_GLANCE)));
     const { position, tables } = await this.read(view, { waitFor: atLeast });
     return { position, owed: openObligations(tables) };
@@ -99,43 +102,46 @@ export class LiveViews implements Views {
     });
   }
 
-  /** Settles when nothing is being built any more. */
+  /** Resolves once no build is running. */
   settled(): Promise<void> {
     return this.upkeep.settled();
   }
 
   /**
-   * Builds views anew beside the live ones, in one pass, and swaps them in when they have got as far.
-   * @throws RebuildFailed for those that could not be built; the others are swapped in
+   * Rebuilds views in one pass while the current ones keep serving, and swaps each in once it has caught up.
+   * @throws RebuildFailed for the views that could not be built; the others are still swapped in
    */
   rebuild(names?: readonly string[], onProgress?: (progress: BuildProgress) => void): Promise<void> {
     return this.upkeep.rebuild(names, onProgress);
   }
 
-  /** Stops building, lets the worker note how far it got, and closes. Idempotent. */
+  /** Stops any build, lets the worker save its checkpoints, and closes. Idempotent. */
   close(): Promise<void> {
     const views = [...this.upkeep.serving.values()];
     this.closing ??= Promise.all(views.map((serving) => this.freshened(serving))).then(() => this.upkeep.close());
     return this.closing;
   }
 
-  /** Lets a view take in what the pace has held back. One that is far behind, or has failed, is not waited for. */
+  /**
+   * Waits briefly for a view to apply the events that batching has delayed. Does not wait for a failed view, or one
+   * that is far behind.
+   */
   private async freshened(serving: ServingView): Promise<void> {
     const head = this.parts.log.head().position;
     const { state, lag } = serving.status(head);
     if (state === 'live' && lag > 0 && lag <= NEAR) await this.upkeep.reached(serving, head, FRESHEN);
   }
 
-  /** A file that turns out to be damaged while it is read is built anew; until then reads of what is lost have to wait. */
+  /** If a read finds the file damaged, starts a rebuild and returns ViewLagging, so that the caller retries. */
   private readFailed(serving: ServingView, error: unknown): unknown {
-    // A snapshot in somebody's hands has nothing to read between a file that went and the next one.
+    // The view has no file right now: the old one was discarded, and its replacement is not ready.
     if (serving.position === undefined) return this.lagging(serving, 0);
     if (!isDamage(error) && !this.isNonsenseIn(serving, error)) return error;
     this.upkeep.condemn(serving, `the file is damaged: ${error.message}`);
     return this.lagging(serving, serving.position ?? 0);
   }
 
-  /** Said again of a file that was built anew for it, it is no damage but a bug. */
+  /** Whether a row error counts as damage. If the same error recurs in a rebuilt file, it is a bug instead. */
   private isNonsenseIn({ view, path }: ServingView, error: unknown): error is RowsDamaged {
     if (!(error instanceof RowsDamaged) || path === undefined) return false;
     const said = `${view.name}: ${error.message}`;

@@ -1,4 +1,4 @@
-// Obligations view: the to-do lists of all processes as one ordinary view.
+// An ordinary view that holds the open obligations of all processes.
 import { instantOf, type Event, type Recorded } from '#kernel';
 import { owedChanges, type Process } from '../process.ts';
 import { temporal, type ReaderOf, type TemporalRows, type View } from '../view.ts';
@@ -19,7 +19,7 @@ export type ObligationsView = View<ObligationsTables>;
 
 const keyOf = (process: string, key: string): string => `${process}\u001f${key}`;
 
-/** What is owed and not yet discharged, at any position. Its version follows from those of the processes. */
+/** Builds the view of open obligations. Its version is derived from the processes' versions. */
 export function obligationsView(processes: readonly Process[]): ObligationsView {
   const byType = new Map<string, Process[]>();
   for (const process of processes) {
@@ -50,7 +50,7 @@ export function obligationsView(processes: readonly Process[]): ObligationsView 
   return { name: OBLIGATIONS, version: versionOf(processes), tables, project };
 }
 
-/** Another process, or another version of one, makes another version of the view. */
+/** Adding or changing a process changes the view's version, which causes a rebuild. */
 function versionOf(processes: readonly Process[]): number {
   const versions = processes.map(({ name, version, opens, discharges }) => [
     name,
@@ -61,7 +61,7 @@ function versionOf(processes: readonly Process[]): number {
   return 1 + (hash53(JSON.stringify(versions)) % 1_000_000_000);
 }
 
-/** Everything owed, in the shape that the runner takes: at the position of the tables. */
+/** Lists the open obligations in the form that the runner uses. */
 export function* openObligations({ owed }: ReaderOf<ObligationsTables>) {
   for (const { process, owedKey, openedAt, due, data } of owed.scan())
     yield { process, key: owedKey, openedAt, due, data };

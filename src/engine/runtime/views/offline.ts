@@ -1,4 +1,4 @@
-// Offline: views rebuilt from a log that no service has open for writing, or whose service keeps its views elsewhere.
+// Rebuilds and inspects view files directly, without a running service.
 import { openLogReader, type LogReader } from '#event-log';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type BuiltView, type FailedBuild } from './build-thread.ts';
@@ -15,8 +15,8 @@ export interface OfflineParts {
 }
 
 /**
- * Rebuilds views (default: all) while no service runs on the directory; older files go when their successors are in place.
- * @throws ViewsLocked a service keeps these views; Error for a view that there is not
+ * Rebuilds views, by default all of them. Old files are deleted once their replacements are in place.
+ * @throws ViewsLocked if a service has these views open, or Error for an unknown view
  */
 export async function rebuildViews(
   parts: OfflineParts,
@@ -45,14 +45,14 @@ export async function rebuildViews(
 export interface OfflineStatus {
   readonly name: string;
   readonly version: number;
-  /** 'missing' is built, 'unusable' built anew when the service starts. */
+  /** A 'missing' or 'unusable' view is built when the service starts. */
   readonly state: 'there' | 'missing' | 'unusable';
   readonly reason?: string;
   readonly position: number;
   readonly lag: number;
 }
 
-/** How far the files of a directory are, whether or not a service runs on it. */
+/** Reads each view file's position, whether or not a service is running. */
 export function viewFilesStatus(parts: Omit<OfflineParts, 'registryUrl'>): OfflineStatus[] {
   const log = openLogReader(parts.logFile);
   try {

@@ -1,5 +1,5 @@
-// Pace: when the projection hears of new events. Committing a view file costs far more than projecting an event into it,
-// so events are gathered for a moment, unless a reader is waiting.
+// Batches new events for the projection. A commit costs far more than projecting an event, so events are collected
+// briefly unless a reader is waiting.
 
 const GATHER_MS = 100;
 
@@ -19,7 +19,7 @@ export class Pace {
     else this.timer ??= setTimeout(() => this.release(), GATHER_MS).unref();
   }
 
-  /** Nothing is held back until `wait` settles. */
+  /** Turns batching off until `wait` settles. */
   async hurried<T>(wait: Promise<T>): Promise<T> {
     this.readers += 1;
     this.release();

@@ -1,4 +1,4 @@
-// Projection worker: the one thread that keeps all live views up with the log.
+// The single worker thread that keeps all live views up to date with the log.
 import { setImmediate as tick } from 'node:timers/promises';
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { LogError, openLogReader } from '#event-log';
@@ -7,7 +7,7 @@ import { SharedPositions, type FromProjection, type ProjectionWorkerData, type T
 import { loadRegistry, viewsOf } from './registry.ts';
 import { isSqliteError } from './view-writer.ts';
 
-/** The log is read again after trouble with it, ms. */
+/** The delay before reading the log again after an error, in ms. */
 const LOG_RETRY = 500;
 const LOG_GLANCE = 5;
 
@@ -45,7 +45,7 @@ async function sleep(ms: number | undefined): Promise<void> {
   clearTimeout(timer);
 }
 
-/** @returns ms to wait; 0 = go on at once; undefined = until woken */
+/** @returns how many ms to sleep: 0 to continue at once, or undefined to sleep until woken */
 function work(): number | undefined {
   try {
     const done = projection.step(positions.head());
@@ -55,7 +55,7 @@ function work(): number | undefined {
     const retry = projection.nextRetry();
     return retry === undefined ? undefined : Math.max(1, retry - performance.now());
   } catch (error) {
-    // Files have their own guard: this is the log.
+    // Errors in view files are handled elsewhere, so this one came from the log.
     if (!isSqliteError(error) && !(error instanceof LogError)) throw error;
     tell({ kind: 'log-trouble', reason: error.message });
     logTrouble = true;
@@ -71,7 +71,7 @@ while (!stopped) {
     continue;
   }
   positions.setIdle(true);
-  // A head that came after the look at it may have found this thread awake, and not woken it.
+  // Check the head again: if it moved before this thread was marked idle, no wake-up message was sent.
   if (positions.head() === head && !stopped) await sleep(wait);
   positions.setIdle(false);
 }

@@ -1,4 +1,4 @@
-// Protocol: what main thread and view workers tell each other, and the numbers they share.
+// The messages and shared memory between the main thread and the view workers.
 
 /** An opened view file and its slot in the shared positions. */
 export interface OpenedFile {
@@ -14,22 +14,22 @@ export interface ProjectionWorkerData {
 }
 
 export type ToProjection =
-  /** Keep this file up. Where the view has one already, take its place once it has got as far. */
+  /** Keep this file up to date. If the view already has a file, replace it once this one has caught up. */
   | ({ readonly kind: 'adopt' } & OpenedFile)
-  /** Make an empty file and keep it up. */
+  /** Create an empty file and keep it up to date. */
   | ({ readonly kind: 'create' } & OpenedFile)
-  /** There is more in the log. */
+  /** The log has new events. */
   | { readonly kind: 'wake' }
   | { readonly kind: 'stop' };
 
 export type FromProjection =
-  /** Reads may go to this file; whatever the view had before is closed. */
+  /** Reads can now use this file. The view's previous file is closed. */
   | ({ readonly kind: 'serving' } & OpenedFile)
-  /** The file cannot go on as this view: build it anew. */
+  /** The file cannot be used, so the view must be rebuilt. */
   | ({ readonly kind: 'unusable'; readonly reason: string } & OpenedFile)
-  /** Positions have moved. */
+  /** Some files have advanced. */
   | { readonly kind: 'applied' }
-  /** The file stands still; `lasting`: until its view is changed and started again, else it is tried again and again. */
+  /** The file has stopped advancing. If `lasting`, the view's code must be fixed; otherwise the file is retried. */
   | {
       readonly kind: 'failed';
       readonly view: string;
@@ -38,7 +38,7 @@ export type FromProjection =
       readonly lasting: boolean;
     }
   | { readonly kind: 'recovered'; readonly view: string }
-  /** The log cannot be read now, and is tried again; or, without a reason, it can be read again. */
+  /** The log cannot be read and will be retried. Without a reason, it is readable again. */
   | { readonly kind: 'log-trouble'; readonly reason: string | undefined };
 
 export interface BuildWorkerData {
@@ -46,7 +46,7 @@ export interface BuildWorkerData {
   readonly registryUrl: string;
   readonly requests: readonly { readonly view: string; readonly path: string }[];
   readonly upTo?: number;
-  /** As in `BuildOptions`. */
+  /** See `BuildOptions`. */
   readonly memory: number;
 }
 
@@ -55,7 +55,7 @@ const IDLE = 1;
 const FIRST_SLOT = 2;
 const SLOTS = 1024;
 
-/** Head of the log as main knows it, whether the worker sleeps, and how far each file has got. */
+/** Shared memory that holds the log's head, whether the worker is asleep, and each file's position. */
 export class SharedPositions {
   readonly buffer: SharedArrayBuffer;
   private readonly words: Uint32Array;
@@ -69,14 +69,14 @@ export class SharedPositions {
     return Atomics.load(this.words, HEAD);
   }
 
-  /** @returns whether the worker sleeps and must be woken */
+  /** @returns whether the worker is asleep and must be woken */
   setHead(position: number): boolean {
     if (position <= this.head()) return false;
     Atomics.store(this.words, HEAD, position);
     return Atomics.exchange(this.words, IDLE, 0) === 1;
   }
 
-  /** The worker is going to sleep: it looks at the head once more after this. */
+  /** After marking itself idle, the worker must check the head once more. */
   setIdle(idle: boolean): void {
     Atomics.store(this.words, IDLE, idle ? 1 : 0);
   }
@@ -85,7 +85,10 @@ export class SharedPositions {
     return Atomics.load(this.words, FIRST_SLOT + slot);
   }
 
-  /** What was applied once stays applied: a file that goes over events again, which say nothing to it, is not behind. */
+  /**
+   * A position never moves back. A reopened file may re-read events that did not affect it, but it is not really
+   * behind.
+   */
   advance(slot: number, position: number): void {
     if (position > this.position(slot)) Atomics.store(this.words, FIRST_SLOT + slot, position);
   }

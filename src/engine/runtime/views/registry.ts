@@ -1,17 +1,17 @@
-// Registry: what a worker thread loads to know the service's events, views and processes.
+// The registry as a worker thread loads it: the service's events, views and processes.
 import type { EventCatalogue } from '#kernel';
 import type { Process } from '../process.ts';
 import type { View } from '../view.ts';
 import { obligationsView } from './obligations-view.ts';
 
-/** What the module at `registryUrl` exports. */
+/** The exports of the module at `registryUrl`. */
 export interface Registry {
   readonly catalogue: EventCatalogue;
   readonly views: readonly View[];
   readonly processes: readonly Process[];
 }
 
-/** All views of the service: the modules' own, and what the processes owe. @throws Error for two views of one name */
+/** All the service's views, including the obligations view. @throws Error if two views share a name */
 export function viewsOf({ views, processes }: Pick<Registry, 'views' | 'processes'>): readonly View[] {
   const all = processes.length > 0 ? [...views, obligationsView(processes)] : views;
   const names = new Set(all.map(({ name }) => name));

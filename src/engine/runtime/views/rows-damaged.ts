@@ -1,4 +1,4 @@
-// Rows that make no sense, though SQLite takes their file for whole: what it checks was not hit.
+// The error for malformed rows in a file that SQLite's own checks consider intact.
 
 export class RowsDamaged extends Error {
   constructor(cause: Error) {
@@ -7,15 +7,18 @@ export class RowsDamaged extends Error {
   }
 }
 
-/** What reading of something that is not as it was written ends in: nothing where there is always something, numbers and texts out of form. */
+/** The errors that reading malformed rows causes: missing values, numbers out of range and invalid JSON. */
 const NONSENSE: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError'];
 
-/** Reads rows, with what is asked for checked before. @throws RowsDamaged for damage, or a bug; SQLite's own errors as they are */
+/**
+ * Runs a read whose arguments are already validated. SQLite's own errors pass through.
+ * @throws RowsDamaged for malformed rows, or for a bug
+ */
 export function readable<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {
-    // Not by `instanceof`: the errors of built-in modules may be of another realm.
+    // Avoid `instanceof`, because errors from built-in modules may belong to another realm.
     if (NONSENSE.includes((error as Error).name)) throw new RowsDamaged(error as Error);
     throw error;
   }

@@ -1,4 +1,4 @@
-// Serving: what one view serves reads from, how far it is, and who waits for it.
+// One view's serving state: the file that reads use, its position, and the reads that are waiting for it.
 import type { LogReader } from '#event-log';
 import type { View } from '../view.ts';
 import type { BuildProgress } from './build.ts';
@@ -8,15 +8,18 @@ import { ViewReader } from './view-reader.ts';
 export interface ViewStatus {
   readonly name: string;
   readonly version: number;
-  /** 'building': reads come from what was there before, or wait. 'failed': it stands still; what it had serves on. */
+  /**
+   * While 'building', reads use the previous file or wait. When 'failed', the view stops advancing but still serves
+   * what it has.
+   */
   readonly state: 'live' | 'building' | 'failed';
   /** Why it failed. */
   readonly reason?: string;
-  /** Position that reads without `asOf` are as of now; 0 when nothing can be read. */
+  /** The position that reads without `asOf` get, or 0 if there is nothing to read. */
   readonly position: number;
-  /** Events behind the log's head. */
+  /** How many events the view is behind the log. */
   readonly lag: number;
-  /** Of a build under way, also of one beside a live view. */
+  /** Set while a build is running, including a rebuild of a live view. */
   readonly progress?: BuildProgress;
 }
 
@@ -27,7 +30,7 @@ interface Waiting {
 
 interface Source {
   readonly reader: ViewReader;
-  /** undefined: an older version's file, which nobody keeps up. */
+  /** undefined for an older version's file, which is not kept up to date. */
   readonly slot: number | undefined;
   readonly position: number;
 }
@@ -59,7 +62,7 @@ export class ServingView {
     return this.source?.slot;
   }
 
-  /** Reads come from this version's own file. */
+  /** Whether reads use a file of the view's current version. */
   get isOwn(): boolean {
     return this.source?.slot !== undefined;
   }
@@ -73,12 +76,12 @@ export class ServingView {
     return this.failure?.reason;
   }
 
-  /** Will not move until it is changed and started again. */
+  /** Whether the view has stopped until its code is fixed and the service is restarted. */
   get standsStill(): boolean {
     return this.failure?.lasting === true;
   }
 
-  /** Reads come from this file from now on. @throws ViewFileUnusable */
+  /** Switches reads to this file. @throws ViewFileUnusable */
   serve(path: string, slot: number | undefined, log: Pick<LogReader, 'chainAt'>): void {
     const reader = new ViewReader(path, this.view, log);
     this.source?.reader.close();
@@ -89,7 +92,7 @@ export class ServingView {
 
   fail(reason: string, lasting: boolean): void {
     this.failure = { reason, lasting };
-    // Who waits for what a stopped view will never reach need not wait.
+    // A stopped view will never advance, so release the waiting reads.
     if (lasting) for (const { settle } of this.waiting) settle();
   }
 
@@ -97,14 +100,14 @@ export class ServingView {
     this.failure = undefined;
   }
 
-  /** No longer reads from this file, which is about to go. */
+  /** Stops reading from a file that is about to be deleted. */
   leave(path: string): void {
     if (this.path !== path) return;
     this.source?.reader.close();
     this.source = undefined;
   }
 
-  /** Settles when the view has got there, will not get there, or `ms` have passed. */
+  /** Resolves to true once the view reaches the position, or to false if it stops or `ms` pass. */
   async reached(position: number, ms: number): Promise<boolean> {
     const there = (): boolean => (this.position ?? -1) >= position;
     if (there()) return true;
@@ -122,7 +125,7 @@ export class ServingView {
     return there();
   }
 
-  /** Lets go whoever waited for what is there now. */
+  /** Releases the reads whose position has now been reached. */
   advanced(): void {
     if (this.waiting.size === 0) return;
     const { position = -1 } = this;

@@ -1,19 +1,19 @@
-// Shares: which views are built together. Each share is one thread's, and one pass over the log.
+// Divides views into groups for building. Each group gets one thread and one pass over the log.
 import type { LogReader } from '#event-log';
 import type { EventCatalogue } from '#kernel';
 import type { View } from '../view.ts';
 
-/** Places in the log that are looked at, and events at each. */
+/** How many places in the log to sample, and how many events to read at each. */
 const SAMPLES = 32;
 const SAMPLE = 64;
 
-/** Wire names of the events that a view has anything to say to. */
+/** The wire names of the events that a view handles. */
 export function typesOf(view: View, catalogue: EventCatalogue): readonly string[] {
   const handled = catalogue.types().filter((type) => '*' in view.project || type in view.project);
   return handled.flatMap((type) => catalogue.wireNamesOf(type));
 }
 
-/** Deals views out so that every share takes about as long: the heaviest first, each to the share that has least to do. */
+/** Balances the groups: each view, heaviest first, goes to the group with the least work. */
 export function sharesOf(
   views: readonly View[],
   threads: number,
@@ -33,7 +33,7 @@ export function sharesOf(
   return shares.map((share) => share.views);
 }
 
-/** What is written costs most: rows for every event that the view handles, and every list that a row goes into. */
+/** Estimates a view's build cost from its writes: the sampled events that it handles, times its number of lists. */
 function weightOf(view: View, sample: readonly string[], catalogue: EventCatalogue): number {
   const types = new Set(typesOf(view, catalogue));
   const lists = Object.values(view.tables).reduce(
@@ -43,7 +43,7 @@ function weightOf(view: View, sample: readonly string[], catalogue: EventCatalog
   return 1 + lists * sample.filter((type) => types.has(type)).length;
 }
 
-/** Types of events, evenly from all over the log. */
+/** Samples event types evenly from the whole log. */
 function sampleOf(log: Pick<LogReader, 'head' | 'readAll'>): string[] {
   const { position: head } = log.head();
   return Array.from({ length: SAMPLES }, (_, n) => Math.floor((head * n) / SAMPLES)).flatMap((after) =>

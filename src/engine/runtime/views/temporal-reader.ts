@@ -1,7 +1,6 @@
-// Temporal reader: a temporal table's rows as of any position up to the file's own.
-//
-// Rows keep their past, so what is read as of a position stays the same however far the file moves on between two statements:
-// no transaction is held, and no statement stays open.
+// Reads a temporal table as of any position that the file has reached.
+// Rows keep their history, so a read as of a position is stable even while the file advances. It therefore needs no
+// transaction and leaves no statement open.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { msOf } from '#kernel';
 import type { Columns, FindOptions, ListOptions, Page, Read } from '../view.ts';
@@ -18,7 +17,7 @@ type Cells = SqlValue[];
 
 const SCAN_PAGE = 500;
 
-/** A part of a scan, and the id that the next one begins at; without it, there is no next one. */
+/** One page of a scan. `next` is the id at which the next page starts, if there is one. */
 export interface Scanned {
   readonly rows: readonly ReadRow[];
   readonly next?: number;
@@ -28,7 +27,10 @@ export class TemporalReader {
   private readonly source: ListSource;
   private readonly layout: TableLayout;
   private readonly valueNumber: (text: string) => number | undefined;
-  /** The version of a position: the latest, where it began by then; else, only then looked for, one of the past. */
+  /**
+   * These find a row's version at a position. They try the latest version first, and the past table only if that is too
+   * new.
+   */
   private readonly byKey: StatementSync;
   private readonly byId: StatementSync;
   private readonly trees: ReadonlyMap<string, HistorySource>;
@@ -101,7 +103,7 @@ export class TemporalReader {
     return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
   }
 
-  /** Ids that a search looks at, in its order: those with its words, or those of its list. */
+  /** The ids that a search must check, in order: those that match its text, or else all those in its list. */
   private *candidates(position: number, request: FindRequest): Generator<number, void> {
     const { descending, match, names } = request;
     let [low, high] = boundsOf(request);
@@ -132,7 +134,7 @@ export class TemporalReader {
     return countAt(this.tree(filter.list.at), { position, low: { list, id: 0 }, high: { list, id: LAST_ID } });
   }
 
-  /** Where a scan goes on after the row of a key. @throws Error when there is none */
+  /** The id at which a scan resumes after this key. @throws Error if there is no such row */
   idAfter(position: number, key: string): number {
     const hash = hash53(key);
     const cells = this.byKey.get(hash, key, position, hash, key, position) as Cells | undefined;
@@ -165,7 +167,7 @@ export class TemporalReader {
     );
     const cut = members[limit - 1];
     if (members.length > limit && cut) {
-      // The tree knows seconds: all of the last second have to be looked at to tell the earliest.
+      // The tree orders only by whole seconds, so load every row of the last second to find the earliest ones.
       while (members.at(-1)?.list === cut.list || members.length > limit) members.pop();
       members.push(
         ...membersAt(
@@ -209,7 +211,7 @@ export class TemporalReader {
   }
 }
 
-/** Ids between which the rest of a list lies. */
+/** The range of ids that remains after the cursor. */
 const boundsOf = ({ after, descending }: PageRequest): [low: number, high: number] =>
   descending ? [0, after === undefined ? LAST_ID : after - 1] : [after === undefined ? 0 : after + 1, LAST_ID];
 

@@ -1,7 +1,6 @@
-// Temporal rows: how `project` opens, changes and closes the rows of one table, and how they get into the file.
-//
-// Rows are held in memory as long as they are in use. A version is written when it is over, the latest one when a batch is flushed
-// (live) or when nobody asks for it any more (rebuild), so that a rebuild writes nearly every version once.
+// Implements opening, changing and closing the rows of a temporal table, and writes them to the file.
+// Rows in use are cached. An old version is written when it ends. The latest is written at each flush in a live view,
+// but only on eviction in a rebuild, so that a rebuild writes nearly every version once.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { decodeRow, encodeRow, hash53, type ColumnForm, type SqlValue } from './columns.ts';
 import { FileNodes } from './file-nodes.ts';
@@ -18,18 +17,18 @@ interface HeldRow {
   readonly key: string;
   readonly hash: number;
   from: number;
-  /** null = open. */
+  /** null while the row is open. */
   to: number | null;
   values: SqlValue[];
-  /** What `current` says of `values`, once it was asked. */
+  /** The decoded `values`, cached for `current`. */
   row: Record<string, unknown> | undefined;
-  /** Has a row in the file. */
+  /** Whether the row exists in the file. */
   stored: boolean;
-  /** The file's is another. */
+  /** Whether the row has changes that are not in the file. */
   changed: boolean;
 }
 
-/** A list that rows come into and leave: its tree, and the list's number for a row's values. */
+/** One of the table's lists: its tree, and the function that gives a row's list number. */
 interface List {
   readonly columns: readonly number[];
   readonly number: NumberOf;
@@ -37,16 +36,16 @@ interface List {
   readonly tree: HistoryTree;
 }
 
-/** Of a row that is in none of the lists. */
+/** The list number of a row that is left out, because its ordered column is null. */
 const NONE = -1;
 
-/** Whether one of the first `count` columns is the list's. */
+/** Whether the list uses any of the first `count` columns in `changed`. */
 function concerns({ columns }: List, changed: readonly number[], count: number): boolean {
   for (let n = 0; n < count; n++) if (columns.includes(changed[n] as number)) return true;
   return false;
 }
 
-/** Where the event being projected stands. */
+/** The position of the event being projected. */
 export interface Place {
   position: number;
 }
@@ -56,16 +55,16 @@ export class TemporalRowsWriter {
   private readonly values: ListValues;
   private readonly place: Place;
   private readonly held = new Generations<string, HeldRow>();
-  /** Live only: what the next flush writes. */
+  /** In a live view, the rows that the next flush must write. */
   private changed: HeldRow[] = [];
-  /** Rebuild only: what was let go, in place of the index on hashes. */
+  /** In a rebuild, an index of the evicted rows, because the file has no index yet. */
   private readonly index: HashIndex | undefined;
-  /** Projections ask for a row and then change it: the last one asked for. */
+  /** The last row looked up, cached because projections often read a row and then change it. */
   private lastKey: string | undefined;
   private last: HeldRow | undefined;
   private lists: readonly List[];
   private readonly text: TextRowsWriter | undefined;
-  /** What a change changes: held here, so that no change makes arrays of its own. */
+  /** Scratch arrays for the changed columns, reused to avoid allocating on every change. */
   private readonly differing: { readonly columns: number[]; readonly encoded: SqlValue[] } = {
     columns: [],
     encoded: [],
@@ -103,7 +102,7 @@ export class TemporalRowsWriter {
     this.reload();
   }
 
-  /** Roughly the kilobytes that the young generation holds. */
+  /** The approximate size of the cache's young generation, in kilobytes. */
   get weight(): number {
     return this.lists.reduce((sum, { nodes }) => sum + nodes.weight, this.held.size >> 1);
   }
@@ -142,7 +141,7 @@ export class TemporalRowsWriter {
     this.enterAll(made);
   }
 
-  /** A change that changes nothing makes no version. */
+  /** A patch that changes nothing creates no new version. */
   change(key: string, patch: object): void {
     const { layout } = this;
     const { position } = this.place;
@@ -215,7 +214,7 @@ export class TemporalRowsWriter {
     return held?.to === null ? (this.layout.forms[i] as ColumnForm).decode(held.values[i] as SqlValue) : undefined;
   }
 
-  /** Writes everything that the file does not have. */
+  /** Writes all pending changes to the file. */
   flush(): void {
     if (this.index) {
       for (const held of this.held.values()) this.write(held);
@@ -228,7 +227,7 @@ export class TemporalRowsWriter {
     for (const { nodes } of this.lists) nodes.flush();
   }
 
-  /** Lets go what was not used for a while. */
+  /** Writes and evicts the rows that have not been used recently. */
   retire(): void {
     this.remember(undefined, undefined);
     const retired = [...this.held.retire()];
@@ -241,7 +240,7 @@ export class TemporalRowsWriter {
     for (const { nodes } of this.lists) nodes.retire();
   }
 
-  /** Forgets what was not written: the file is as it was. */
+  /** Discards unwritten changes, and reloads the state from the file. */
   reload(): void {
     this.held.clear();
     this.remember(undefined, undefined);
@@ -306,7 +305,7 @@ export class TemporalRowsWriter {
     return held;
   }
 
-  /** What was valid from one position to a later one stays readable. */
+  /** Saves the row's outgoing version to the past table, unless it began at this same position. */
   private keepVersion(held: HeldRow, to: number): void {
     if (held.from < to) this.past.add([held.id, held.from, to], held.values);
   }

@@ -1,16 +1,16 @@
-// Text reader: ids of the rows of a temporal table that had certain words at a position.
+// Full-text search: finds the ids of the rows that contained certain words at a position.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { RecentlyUsed } from '../recently-used.ts';
 import { quoted, type TextLayout } from './layout.ts';
 import { matchOf } from './tokens.ts';
 
 const REMEMBERED_BYTES = 16 * 1024 * 1024;
-/** Roughly what an entry takes besides its key and ids. */
+/** A cache entry's approximate overhead, in addition to its key and ids. */
 const ENTRY_BYTES = 300;
 
 export class TextReader {
   private readonly all: StatementSync;
-  /** The index works out every match however few are wanted, so a search that is read page by page asks it once. */
+  /** Results are cached because FTS5 computes every match on each query, which paging would otherwise repeat. */
   private readonly remembered = new RecentlyUsed<{ readonly ids: Uint32Array; bytes: number }>(REMEMBERED_BYTES);
 
   constructor(db: DatabaseSync, { at }: TextLayout) {
@@ -20,7 +20,7 @@ export class TextReader {
     );
   }
 
-  /** Ids from `low` to `high`, ascending. */
+  /** The matching ids from `low` to `high`, in ascending order. */
   idsWith(
     text: string,
     names: ReadonlyMap<string, string> | undefined,
@@ -33,7 +33,7 @@ export class TextReader {
     return ids.subarray(countBelow(ids, low), countBelow(ids, high + 1));
   }
 
-  /** What was found as of a position stays the same however far the file moves on. */
+  /** Results as of a position never change, so they are safe to cache. */
   private matching(match: string, position: number): Uint32Array {
     const key = `${position} ${match}`;
     const known = this.remembered.get(key);

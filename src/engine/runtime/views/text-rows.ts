@@ -1,7 +1,6 @@
-// Text rows: the words of a temporal table's rows, in an FTS5 index that knows from which position to which they were the row's.
-//
-// Every wording of a row is a document of its own, numbered in order of appearance, and stays in the index: what was found once is found
-// again as of then. Words are folded before they are indexed, so the tokenizer has nothing to decide.
+// Maintains a temporal table's full-text index.
+// Each version of a row's text is a separate FTS5 document and is never removed, so that past states can be searched.
+// Words are normalised before indexing, so the tokenizer only has to split them.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { SqlValue } from './columns.ts';
 import { quoted, type TextLayout } from './layout.ts';
@@ -27,7 +26,7 @@ export class TextRowsWriter {
     this.reload();
   }
 
-  /** Whether one of the first `count` columns is searched. */
+  /** Whether any of the first `count` columns in `changed` is searchable. */
   concerns(changed: readonly number[], count: number): boolean {
     for (let n = 0; n < count; n++) if (this.columns.includes(changed[n] as number)) return true;
     return false;
@@ -45,7 +44,7 @@ export class TextRowsWriter {
     this.close.run(position, id);
   }
 
-  /** After a rollback: the file is as it was. */
+  /** Reloads the state from the file after a rollback. */
   reload(): void {
     this.last = (this.greatest.get() as { doc: number | null }).doc ?? 0;
   }

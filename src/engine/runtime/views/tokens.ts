@@ -1,6 +1,5 @@
-// Tokens: what the full-text index holds of a row, and how it is asked, so that it matches as `kernel/search` does.
-//
-// FTS5 finds tokens by their beginning only, so the endings of a word are tokens too. A sign that no word contains sets them apart.
+// Builds the full-text index's tokens and queries, so that it matches by the same rules as every other search.
+// FTS5 matches only prefixes, so a word's suffixes are indexed too, marked with a character that no word contains.
 import { hasWord, isFoundInside, readingsOf, searchable, termsOf } from '#engine/kernel/search';
 import { hash53 } from './columns.ts';
 
@@ -21,7 +20,10 @@ export function tokensOf(text: string, code: string | undefined): string {
   return [...tokens].join(' ');
 }
 
-/** What FTS5 is asked for. Quoted, so that nothing typed is syntax. undefined: no word was typed. */
+/**
+ * Builds the FTS5 query, or returns undefined if no word was typed. Words are quoted, so that user input is never read
+ * as syntax.
+ */
 export function matchOf(typed: string, names: ReadonlyMap<string, string> = new Map()): string | undefined {
   const codes = [...names].map(([code, name]) => ({ code, name: searchable(name) }));
   const anyFor = (word: string): string =>

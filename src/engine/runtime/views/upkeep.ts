@@ -1,4 +1,4 @@
-// Upkeep of view files: what the projection worker is given to keep up, what is built beside it, and which file reads go to.
+// Supervises the view files: hands them to the projection worker, starts rebuilds, and chooses which file serves reads.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { followSurely, type EventLog, type Following } from '#event-log';
@@ -21,13 +21,13 @@ import { ViewFileUnusable } from './view-file.ts';
 export interface UpkeepParts {
   readonly log: EventLog;
   readonly registry: Registry;
-  /** Module that exports a Registry: workers load it. */
+  /** The URL of a module that exports a Registry, for workers to load. */
   readonly registryUrl: string;
-  /** A view has failed; its status says so too. */
+  /** Called when a view fails. Its status also shows the failure. */
   readonly onFailed?: (view: string, reason: string) => void;
 }
 
-/** A rebuild of these views failed; what they had before serves on. */
+/** Rebuilding these views failed. Their previous files stay in use. */
 export class RebuildFailed extends Error {
   readonly failures: readonly FailedBuild[];
 
@@ -38,23 +38,23 @@ export class RebuildFailed extends Error {
   }
 }
 
-/** What became of a file that the projection worker was given. */
+/** The outcome of handing a file to the projection worker. */
 type Given = 'serving' | { readonly unusable: string } | { readonly paused: string };
 
-/** Logs up to this length are projected live from the start: a build thread would take longer to come up. */
+/** A log of up to this many events is projected live from the start, which is faster than starting a build thread. */
 const SHORT = 2_000;
-/** A build that the service needs is tried again after this long, ms. */
+/** The delay before retrying a failed build of a missing view, in ms. */
 const RETRY_BUILD = 5_000;
-/** What a batch leaves is garbage at once: a larger nursery would only be larger. */
+/** Nothing outlives a batch, so a larger young generation would only waste memory. */
 const LIMITS = { maxYoungGenerationSizeMb: 12 };
 const CLOSING = 'the views are closing';
 
 export class Upkeep {
-  /** Settles when every file that was there has been looked at. */
+  /** Resolves once all existing view files have been checked. */
   readonly opened: Promise<void>;
-  /** By view: what its reads come from. */
+  /** Each view's serving state, by name. */
   readonly serving: ReadonlyMap<string, ServingView>;
-  /** Why nothing at all is projected, now or any more. */
+  /** Set while no view can be projected at all. */
   trouble: { readonly reason: string; readonly lasting: boolean } | undefined;
   private readonly parts: UpkeepParts;
   private readonly directory: ViewDirectory;
@@ -65,9 +65,9 @@ export class Upkeep {
   private readonly freeSlots = Array.from({ length: SLOT_COUNT }, (_, i) => SLOT_COUNT - 1 - i);
   private readonly worker: Worker;
   private readonly following: Following;
-  /** By path: what the projection worker has been given and not yet answered for. */
+  /** The files handed to the projection worker that await its reply, by path. */
   private readonly given = new Map<string, OpenedFile & { readonly settle: (given: Given) => void }>();
-  /** By view: the file that was found to be damaged, or may be. */
+  /** For each view, the file that is known or suspected to be damaged. */
   private readonly condemned = new Map<string, string>();
   private readonly timers = new Set<NodeJS.Timeout>();
   private builds: Promise<unknown> = Promise.resolve();
@@ -94,19 +94,19 @@ export class Upkeep {
     return serving;
   }
 
-  /** Settles when the view has got there, will not get there, or `ms` have passed. */
+  /** Resolves to true once the view reaches the position, or to false if it stops or `ms` pass. */
   reached(serving: ServingView, position: number, ms: number): Promise<boolean> {
     return this.pace.hurried(serving.reached(position, ms));
   }
 
-  /** Settles when nothing is being built any more. */
+  /** Resolves once no build is running. */
   async settled(): Promise<void> {
     for (let builds; builds !== this.builds;) await (builds = this.builds);
   }
 
   /**
-   * Builds views anew beside the live ones, in one pass, and swaps them in when they have got as far.
-   * @throws RebuildFailed for those that could not be built; the others are swapped in
+   * Rebuilds views in one pass while the current ones keep serving, and swaps each in once it has caught up.
+   * @throws RebuildFailed for the views that could not be built; the others are still swapped in
    */
   rebuild(
     names: readonly string[] = [...this.serving.keys()],
@@ -121,7 +121,7 @@ export class Upkeep {
     return built;
   }
 
-  /** Has a view built anew whose file turned out to be damaged while it was read. */
+  /** Rebuilds a view whose file a read has found to be damaged. */
   condemn(serving: ServingView, reason: string): void {
     const { view, path } = serving;
     if (path === undefined || this.condemned.get(view.name) === path) return;
@@ -130,17 +130,17 @@ export class Upkeep {
     this.keepBuilding([serving]);
   }
 
-  /** Stops building, lets the worker note how far it got, and closes. */
+  /** Stops any build, lets the worker save its checkpoints, and closes. */
   async close(): Promise<void> {
     this.closing = true;
     this.following.close();
     for (const timer of this.timers) clearTimeout(timer);
-    // A file that the projection has not answered for is looked at again at the next start.
+    // A file that still awaits the worker's reply is checked again at the next start.
     for (const { settle } of this.given.values()) settle({ paused: CLOSING });
     await this.building?.stop();
     await this.builds;
     await this.opened.catch(() => undefined);
-    // The worker's connections are the last to close: they put the write-ahead logs away.
+    // Close the readers first, so that the worker's connections close last and remove the write-ahead logs.
     for (const serving of this.serving.values()) serving.close();
     if (this.worker.threadId !== -1) {
       const exited = once(this.worker, 'exit');
@@ -160,7 +160,7 @@ export class Upkeep {
     });
     worker.on('message', (message: FromProjection) => this.hear(message));
     worker.on('error', (error) => {
-      // A bug of the engine or an unloadable registry: nothing is projected any more, and every view says so.
+      // The worker crashed, from an engine bug or a registry that cannot be loaded. Mark every view as failed.
       this.trouble = { reason: `the projection has ended: ${error.message}`, lasting: true };
       for (const { view } of this.serving.values()) this.fail(view.name, this.trouble.reason, true);
       for (const { settle } of this.given.values()) settle({ paused: this.trouble.reason });
@@ -198,7 +198,7 @@ export class Upkeep {
     this.keepBuilding(missing);
   }
 
-  /** Until its successor is built, an older version's file answers reads that it can answer. */
+  /** Serves reads from an older version's file, if one is compatible, until the new one is built. */
   private serveOlder(serving: ServingView): void {
     for (const { path } of this.directory.filesOf(serving.view.name)) {
       try {
@@ -210,7 +210,7 @@ export class Upkeep {
     }
   }
 
-  /** Builds what the service cannot do without, again and again until it is there or shown to be a bug. */
+  /** Builds missing views, and retries until they succeed or fail because of a bug. */
   private keepBuilding(missing: readonly ServingView[]): void {
     this.builds = this.builds.then(async () => {
       if (this.closing) return;
@@ -259,7 +259,7 @@ export class Upkeep {
     return failures;
   }
 
-  /** Gives the worker a file to keep up. Settles when reads go to it, or with why they do not yet, or never will. */
+  /** Hands a file to the projection worker. Resolves when it serves reads, or with the reason why it cannot. */
   private give(view: string, path: string, kind: 'adopt' | 'create'): Promise<Given> {
     if (this.closing) return Promise.resolve({ paused: CLOSING });
     if (this.trouble?.lasting) return Promise.resolve({ paused: this.trouble.reason });
@@ -289,7 +289,7 @@ export class Upkeep {
         this.discard(message, message.reason);
         return;
       case 'failed':
-        // Trouble with a file that is being built beside the live one is the build's.
+        // If the failed file is a rebuild of a live view, only the rebuild fails.
         if (this.isAllThereIs(message)) this.stopped(message);
         this.given.get(message.path)?.settle({ paused: message.reason });
         return;
@@ -304,7 +304,7 @@ export class Upkeep {
     }
   }
 
-  /** What a view cannot take may be its file's fault, or a bug: one build tells. */
+  /** A projection error may come from a damaged file or from a bug. One rebuild shows which. */
   private stopped({ view, path, reason, lasting }: Extract<FromProjection, { kind: 'failed' }>): void {
     this.fail(view, reason, lasting);
     if (!lasting || this.condemned.get(view) === path) return;
@@ -312,7 +312,7 @@ export class Upkeep {
     this.builds = this.builds.then(() => this.build([this.named(view)]));
   }
 
-  /** A file that cannot go on. When nobody waits for it, it broke down later: the view is built anew. */
+  /** Discards an unusable file. If it was already in use, rebuilds the view. */
   private discard({ view, path, slot }: OpenedFile, reason: string): void {
     const given = this.given.get(path);
     if (given) {
@@ -329,7 +329,7 @@ export class Upkeep {
     this.keepBuilding([serving]);
   }
 
-  /** The view is read from this file, or from none of its own. */
+  /** Whether the view has no other current file to serve reads from. */
   private isAllThereIs({ view, path }: Pick<OpenedFile, 'view' | 'path'>): boolean {
     const serving = this.named(view);
     return serving.path === path || !serving.isOwn;

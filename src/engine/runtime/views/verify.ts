@@ -1,4 +1,4 @@
-// Verification: a view's file compared, row by row, with what a build from the log makes of the same events.
+// Verifies view files by comparing them, row by row, with a fresh build from the log.
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
@@ -20,18 +20,18 @@ import { isDamage, openViewFile, ViewFileUnusable } from './view-file.ts';
 export interface VerifiedView {
   readonly view: string;
   readonly version: number;
-  /** Position up to which file and build were compared: the file's own. */
+  /** The position up to which they were compared, which is the file's checkpoint. */
   readonly position: number;
   /** Rows compared: every version of every key, and every fact. */
   readonly rows: number;
-  /** The first difference, or why nothing could be compared; absent: equal. */
+  /** The first difference, or why the view could not be compared. Omitted if they are equal. */
   readonly problem?: string;
 }
 
 interface Opened {
   readonly view: View;
   readonly path: string;
-  /** Held open: a running service may swap the file meanwhile. */
+  /** Kept open, because a running service may replace the file meanwhile. */
   readonly db: DatabaseSync;
   readonly position: number;
 }
@@ -39,9 +39,9 @@ interface Opened {
 const PAGE = 1_000;
 
 /**
- * Compares view files (default: all) with a fresh build, also beside a running service. Files are only read; the build goes to a
- * directory of its own that is removed.
- * @throws Error for a view that there is not
+ * Compares view files, by default all, with a fresh build in a temporary directory. It only reads them, so it is safe
+ * while a service runs.
+ * @throws Error for an unknown view
  */
 export async function verifyViews(
   parts: OfflineParts,
@@ -51,7 +51,7 @@ export async function verifyViews(
   const all = viewsOf(parts.registry);
   const chosen = names ? names.map((name) => viewNamed(all, name)) : all;
   const log = openLogReader(parts.logFile);
-  // Cleared away by the next service if this process dies.
+  // If this process dies, the service removes the directory at its next start.
   const scratch = join(parts.directory, 'views', `verify.building-${process.pid}`);
   const opened: Opened[] = [];
   try {
@@ -146,7 +146,7 @@ function compared({ view, path, db: kept, position }: Opened, built: string, log
   }
 }
 
-/** The first place where two differ, in words. */
+/** Describes the first difference between two sequences of rows. */
 function difference(
   a: Iterator<Cells, void>,
   b: Iterator<Cells, void>,
@@ -187,7 +187,7 @@ function* factsOf(db: DatabaseSync, { name, forms, lists }: TableLayout, positio
   }
 }
 
-/** Who is in which of a tree's lists at the position. */
+/** Every list and id in a tree at the position. */
 function* membersOf(db: DatabaseSync, tree: string, position: number): Generator<Cells, void> {
   const source = treeOf(db, tree);
   const high = { list: FOREVER, id: LAST_ID };
@@ -200,7 +200,7 @@ function* membersOf(db: DatabaseSync, tree: string, position: number): Generator
   }
 }
 
-/** Which row had which document from when to when. */
+/** Each full-text document, with its row and the positions between which it was current. */
 function* wordingsOf(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
   const page = arrays(
     db,
@@ -215,11 +215,11 @@ function* wordingsOf(db: DatabaseSync, at: string, position: number): Generator<
   }
 }
 
-/** Every word of the index with the documents that have it, in order. */
+/** Every word in the index with each document that contains it, in order. */
 function* wordsIn(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
   const name = quoted(`${at}~words`);
   db.exec(`CREATE VIRTUAL TABLE IF NOT EXISTS temp.${name} USING fts5vocab (main, ${quoted(at)}, instance)`);
-  // The table gives words in order and their documents in order, and begins where it is told to.
+  // fts5vocab returns words and their documents in order, and can start at a given word.
   const page = db.prepare(
     `SELECT term, doc, _from FROM temp.${name} JOIN ${quoted(`${at}~versions`)} USING (doc) WHERE term >= ? AND (term > ? OR doc > ?) LIMIT ${PAGE}`,
   );
@@ -233,7 +233,7 @@ function* wordsIn(db: DatabaseSync, at: string, position: number): Generator<Cel
   }
 }
 
-/** The values that lists are numbered by. */
+/** The numbered filter values of the lists. */
 function* valuesOf(db: DatabaseSync, last: number): Generator<Cells, void> {
   const page = arrays(db, `SELECT n, value FROM "~values" WHERE n > ? AND n <= ? ORDER BY n LIMIT ${PAGE}`);
   for (let after = 0; after < last;) {
@@ -244,7 +244,7 @@ function* valuesOf(db: DatabaseSync, last: number): Generator<Cells, void> {
   }
 }
 
-/** Every version up to the position as `[id, key, from, to, …]`, by key in order of appearance, as the file had it there. */
+/** Every row version up to the position, as `[id, key, from, to, …]`, in id order. */
 function* versionsOf(db: DatabaseSync, { name, forms }: TableLayout, position: number): Generator<Cells, void> {
   const columns = forms.map((form) => `, ${quoted(form.name)}`).join('');
   const latest = arrays(
@@ -256,7 +256,7 @@ function* versionsOf(db: DatabaseSync, { name, forms }: TableLayout, position: n
     `SELECT _id, NULL, _from, _to${columns} FROM ${quoted(`${name}~past`)} WHERE _id BETWEEN ? AND ? ORDER BY _id, _from`,
   );
   for (let after = -1; ;) {
-    // A version that is passing from one table to the other is in exactly one of them.
+    // Read both tables in one transaction, so that a version being moved to the past table is seen exactly once.
     db.exec('BEGIN');
     const page = latest(after);
     const [first, last] = [page[0]?.[0], page.at(-1)?.[0]] as [number | undefined, number | undefined];

@@ -1,7 +1,6 @@
-// View directory: which files of which views lie there, and the lock that makes one process their writer.
-//
-// A file is `<view>-v<version>.<build>.sqlite`. Every build has a number of its own, so that a new one is swapped in by opening it,
-// while the old one stays readable under its own name, and no write-ahead log ever meets another file.
+// The directory of view files, and the lock that lets only one process write to them.
+// Files are named `<view>-v<version>.<build>.sqlite`. Each build gets a new number, so the old file stays readable
+// while the new one is swapped in, and a write-ahead log is never paired with the wrong file.
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -28,7 +27,7 @@ export class ViewDirectory {
   readonly path: string;
   private readonly lock: DatabaseSync;
 
-  /** Makes `<directory>/views` when missing. @throws ViewsLocked */
+  /** Creates `<directory>/views` if it is missing. @throws ViewsLocked */
   constructor(directory: string) {
     this.path = join(directory, 'views');
     mkdirSync(this.path, { recursive: true, mode: 0o700 });
@@ -49,19 +48,19 @@ export class ViewDirectory {
     return filesOf(this.path, view);
   }
 
-  /** As `filesOf`, for who only looks: takes no lock and makes nothing. */
+  /** Like `filesOf`, but read-only: it takes no lock and creates nothing. */
   static filesIn(directory: string, view: string): ViewFileName[] {
     const path = join(directory, 'views');
     return existsSync(path) ? filesOf(path, view) : [];
   }
 
-  /** A name that no file of the view has had since the newest was made. */
+  /** The file name for a view's next build. */
   newFile(view: string, version: number): ViewFileName {
     const build = (this.filesOf(view)[0]?.build ?? 0) + 1;
     return { path: join(this.path, `${view}-v${version}.${build}.sqlite`), view, version, build };
   }
 
-  /** Forgets a file that nobody has open. */
+  /** Deletes a view file, which must not be open. */
   remove(path: string): void {
     for (const suffix of ['', '-wal', '-shm', '-journal']) rmSync(path + suffix, { force: true });
   }
@@ -79,10 +78,10 @@ function filesOf(directory: string, view: string): ViewFileName[] {
   return files.sort((a, b) => b.build - a.build);
 }
 
-/** Where a file is while it is being built. */
+/** A file's temporary path while it is being built. */
 export const buildingPath = (path: string): string => `${path}.building`;
 
-/** Puts a complete file, which no connection has open, under its name, durably. */
+/** Durably renames a finished build to its final name. No connection may have it open. */
 export function putInPlace(path: string): void {
   sync(buildingPath(path));
   renameSync(buildingPath(path), path);

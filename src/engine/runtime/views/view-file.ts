@@ -1,4 +1,4 @@
-// View file: the SQLite file of one view and version, with what it is, how far it got, and in which history.
+// A view's SQLite file. It stores the view's rows, its definition, and a checkpoint that ties it to the log.
 import { DatabaseSync } from 'node:sqlite';
 import type { Checkpoint, LogReader } from '#event-log';
 import type { View } from '../view.ts';
@@ -8,10 +8,10 @@ import { isSqliteError, ViewWriter } from './view-writer.ts';
 
 /** 'BIOV' */
 const APPLICATION = 0x42494f56;
-/** Of the files, whatever the view: raise it when what is written changes. */
+/** The file format version, shared by all views. Increase it when the storage format changes. */
 const FORMAT = 1;
 
-/** Why a file cannot go on as this view. It is built anew. */
+/** The file cannot be used for this view, so the view must be rebuilt. */
 export class ViewFileUnusable extends Error {
   constructor(file: string, why: string) {
     super(`${file} ${why}`);
@@ -19,7 +19,7 @@ export class ViewFileUnusable extends Error {
   }
 }
 
-// Page caches are small, since every view has two connections: the operating system has the files in its own.
+// Page caches are small, because every view has two connections and the operating system caches the files anyway.
 const LIVE = [
   'journal_mode = WAL',
   'synchronous = NORMAL',
@@ -27,7 +27,7 @@ const LIVE = [
   'busy_timeout = 10000',
   'journal_size_limit = 16777216',
 ];
-// A file that is being built is nobody's yet: after a crash it is thrown away.
+// A build needs no durability, because an unfinished file is discarded after a crash.
 const BUILDING = ['journal_mode = OFF', 'synchronous = OFF', 'cache_size = -4096', 'locking_mode = EXCLUSIVE'];
 const READING = ['cache_size = -1024', 'busy_timeout = 10000'];
 
@@ -38,7 +38,7 @@ function configured(db: DatabaseSync, pragmas: readonly string[]): DatabaseSync 
   return db;
 }
 
-/** A new, empty file in a transaction that is left open: rows come before the indexes and the commit. */
+/** Creates an empty view file and leaves its transaction open. The caller adds rows and indexes, and commits. */
 function begin(path: string, view: View, layout: readonly TableLayout[], pragmas: readonly string[]): DatabaseSync {
   const db = configured(new DatabaseSync(path), pragmas);
   try {
@@ -54,7 +54,7 @@ function begin(path: string, view: View, layout: readonly TableLayout[], pragmas
   return db;
 }
 
-/** A file that is filled in one go and then finished. */
+/** A view file that is built in one pass. */
 export class ViewFileBuild {
   readonly writer: ViewWriter;
   private readonly view: View;
@@ -68,7 +68,7 @@ export class ViewFileBuild {
     this.writer = new ViewWriter(view, layout, this.db, false);
   }
 
-  /** Writes what is left, indexes and checkpoint, and closes the file. It is not yet synced. */
+  /** Writes the remaining rows, the indexes and the checkpoint, and closes the file without syncing it. */
   finish({ position, chain }: Checkpoint): void {
     this.writer.flush();
     for (const sql of definitionOf(this.view, this.layout).indexes) this.db.exec(sql);
@@ -85,8 +85,8 @@ export class ViewFileBuild {
 }
 
 /**
- * Opens a view's file and checks that it is one, of this view and version, and of this log's history.
- * @throws ViewFileUnusable it must be built anew
+ * Opens a view file, and checks that it matches this view, its version and this log's history.
+ * @throws ViewFileUnusable if the view must be rebuilt
  */
 export function openViewFile(
   path: string,
@@ -96,7 +96,7 @@ export function openViewFile(
 ): { db: DatabaseSync; checkpoint: Checkpoint } {
   const db = new DatabaseSync(path, { readOnly: mode === 'read' });
   try {
-    // The header first: opening a foreign file must not change it.
+    // Check the header before setting any pragma, so that a foreign file is not modified.
     const { application_id: application } = db.prepare('PRAGMA application_id').get() as { application_id: number };
     const { user_version: format } = db.prepare('PRAGMA user_version').get() as { user_version: number };
     if (application !== APPLICATION || format !== FORMAT)
@@ -127,10 +127,10 @@ const openingError = (path: string, error: unknown): unknown =>
 /** SQLITE_ERROR (no such table), CORRUPT, NOTADB */
 const DAMAGED = new Set([1, 11, 26]);
 
-/** The file itself is at fault: it must be built anew. */
+/** Whether the error means that the file is damaged and must be rebuilt. */
 export const isDamage = (error: unknown): error is Error => isSqliteError(error) && DAMAGED.has(error.errcode & 0xff);
 
-/** @throws ViewFileUnusable it has none */
+/** @throws ViewFileUnusable if the file has no checkpoint */
 export function readCheckpoint(path: string, db: DatabaseSync): Checkpoint {
   const row = db.prepare('SELECT position, chain FROM "~checkpoint"').get() as
     | { position: number; chain: string }
@@ -147,7 +147,9 @@ interface Table {
   readonly text?: readonly string[];
 }
 
-/** An older version's file serves reads of a newer definition when it has all tables, columns and lists that this names. */
+/**
+ * Whether an older version's file has all the tables, columns and lists that the current definition needs for reads.
+ */
 function coversTables(text: string, view: View): boolean {
   const held = JSON.parse(text) as Record<string, Table>;
   return Object.entries(view.tables as Record<string, Table>).every(([name, wanted]) => {
@@ -163,7 +165,7 @@ function coversTables(text: string, view: View): boolean {
   });
 }
 
-/** A view file that is kept up batch by batch: rows and checkpoint in one transaction. */
+/** A view file that is updated live. Each batch of rows is committed together with its checkpoint. */
 export class LiveViewFile {
   readonly path: string;
   readonly writer: ViewWriter;
@@ -171,7 +173,7 @@ export class LiveViewFile {
   private readonly write: { run(position: number, chain: string): unknown };
   private inTransaction = false;
 
-  /** Makes a file that is kept up from the first event on. */
+  /** Creates an empty file, to be projected live from the first event. */
   static create(path: string, view: View, layout: readonly TableLayout[], genesis: Checkpoint): LiveViewFile {
     const db = begin(path, view, layout, LIVE);
     try {

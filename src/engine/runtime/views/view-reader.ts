@@ -1,4 +1,4 @@
-// View reader: a view file opened for reading, and its tables as of a position.
+// Opens a view file for reading, and gives access to its tables as of a position.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { Checkpoint, LogReader } from '#event-log';
 import type { Columns, FactsReader, FindOptions, ListOptions, ReaderOf, Tables, View } from '../view.ts';
@@ -54,8 +54,9 @@ export class ViewReader {
 }
 
 /**
- * A view's tables as of a position. `reader` is asked each time: a rebuilt file, once swapped in, says the same.
- * @param onFailed what to throw instead of what a table threw
+ * A view's tables as of a position. `reader` is called for every read, which is safe because a rebuilt file gives the
+ * same results.
+ * @param onFailed converts a table's error to the one to throw
  */
 export function tablesAt<T extends Tables>(
   view: View<T>,
@@ -77,7 +78,7 @@ export function tablesAt<T extends Tables>(
       list: (options: ListOptions<Columns> = {}) => guarded(() => reader().table(name).list(position, options)),
       find: (options: FindOptions<Columns>) => guarded(() => reader().table(name).find(position, options)),
       count: (where) => guarded(() => reader().table(name).count(position, where)),
-      // Every part comes from the file that serves then: a scan may outlast a swap.
+      // Each page uses the current file, because a rebuild may swap the file during a scan.
       *scan(where, after) {
         for (
           let from: number | undefined =

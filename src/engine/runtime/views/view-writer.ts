@@ -1,4 +1,4 @@
-// View writer: projects events into one view file. The same for live views and rebuilds; only when what is written differs.
+// Projects events into one view file. Live views and rebuilds share it, and differ only in when rows are written.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Event, EventCatalogue, Recorded } from '#kernel';
 import type { View } from '../view.ts';
@@ -10,7 +10,7 @@ import { TemporalRowsWriter } from './temporal-rows.ts';
 
 type Handler = (event: Recorded<Event>, rows: object, catalogue: EventCatalogue) => void;
 
-/** `project` threw: a bug of the view, which stops at the event before. */
+/** `project` threw, which is a bug in the view. The view stops just before that event. */
 export class ProjectionFailed extends Error {
   readonly view: string;
   readonly position: number;
@@ -35,7 +35,7 @@ export class ViewWriter {
   private readonly every: Handler | undefined;
   private readonly place = { position: 0 };
 
-  /** `indexed`: the file has its indexes and is kept up row by row; else it is empty and being rebuilt. */
+  /** `indexed` is true for a live file. It is false for an empty file that is being rebuilt and has no indexes yet. */
   constructor(view: View, layout: readonly TableLayout[], db: DatabaseSync, indexed: boolean) {
     this.view = view;
     this.values = new ListValues(db, indexed);
@@ -53,12 +53,12 @@ export class ViewWriter {
     this.handlers = handlers;
   }
 
-  /** Roughly the kilobytes held for rows that were in use lately. */
+  /** The approximate size of the recently used rows in memory, in kilobytes. */
   get weight(): number {
     return this.tables.reduce((sum, table) => sum + table.weight, this.values.weight);
   }
 
-  /** Whether the view has anything to say to such events. */
+  /** Whether the view handles this event type. */
   handles(type: string): boolean {
     return this.every !== undefined || this.handlers.has(type);
   }
@@ -79,25 +79,25 @@ export class ViewWriter {
     }
   }
 
-  /** Writes everything that the file does not have, into the transaction that is open. */
+  /** Writes all pending changes in the open transaction. */
   flush(): void {
     this.values.flush();
     for (const table of this.tables) table.flush();
   }
 
-  /** Lets go what was not used for a while. */
+  /** Evicts the rows that have not been used recently. */
   retire(): void {
     this.values.retire();
     for (const table of this.tables) table.retire();
   }
 
-  /** After a rollback: forgets everything, the file is as it was. */
+  /** Discards the caches and unwritten changes after a rollback. */
   reload(): void {
     this.values.reload();
     for (const table of this.tables) table.reload();
   }
 }
 
-/** Not by `instanceof`: the errors of built-in modules may be of another realm. */
+/** Avoids `instanceof`, because errors from built-in modules may belong to another realm. */
 export const isSqliteError = (error: unknown): error is Error & { errcode: number } =>
   typeof error === 'object' && error !== null && 'code' in error && error.code === 'ERR_SQLITE_ERROR';

@@ -4,8 +4,8 @@ import write, { type Cell } from 'write-excel-file/node';
 import type { Worksheet } from './write-workbook.ts';
 
 /**
- * The library looks texts up in a plain object, and writes a damaged file for one such as `constructor`.
- * It drops the added character again, since XML cannot hold it.
+ * The library looks texts up in a plain object, so one such as `constructor` corrupts the file. Appending NUL avoids
+ * that, and the library then strips it because XML cannot hold it.
  */
 const safeText = (text: string): string => (text in Object.prototype ? `${text}\0` : text);
 

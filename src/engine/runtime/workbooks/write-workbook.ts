@@ -1,4 +1,5 @@
-// Writes .xlsx files in a thread, one at a time: the longest list takes many seconds and hundreds of megabytes.
+// Writes .xlsx files in a worker thread, one at a time, because the longest list takes many seconds and hundreds of
+// megabytes.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
@@ -32,7 +33,7 @@ let previous: Promise<unknown> = Promise.resolve();
 
 export function writeWorkbook(sheet: Worksheet): Promise<Buffer> {
   const written = previous.then(() => inThread(sheet));
-  // The next one waits for the end of this one, whose failure goes to its own caller.
+  // The next workbook waits for this one, but must not fail if this one does.
   previous = Promise.allSettled([written]).then(() => undefined);
   return written;
 }

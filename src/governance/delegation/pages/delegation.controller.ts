@@ -1,4 +1,4 @@
-// Who votes for the reader: on one proposal, on a topic, or on everything.
+// The page where readers choose who votes for them: on one proposal, on a topic, or on everything.
 import { Controller } from '@nestjs/common';
 import { delegationsOf, delegationsView, proposalFor, proposalIn, protocolStatus } from '#governance';
 import { GiveDelegation, RevokeDelegation } from '../../commands/index.ts';

@@ -8,10 +8,10 @@ export interface DelegationSeen {
   readonly visit: Visit;
   readonly rows: readonly DelegationShown[];
   readonly titleOf: (proposal: string) => string | undefined;
-  /** Where the reader comes from. */
+  /** The proposal whose page the reader came from. */
   readonly proposal: string | undefined;
   readonly members: readonly Named[];
-  /** Too many to list: they are looked for by name. */
+  /** True if there are too many members to list, so the reader searches by name. */
   readonly areMany: boolean;
 }
 

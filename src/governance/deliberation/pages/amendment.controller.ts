@@ -1,4 +1,5 @@
-// The page of an amendment: what it would change, for everybody; its proposer takes it over or declines it, its author takes it back.
+// Serves an amendment's page. The proposal's proposer can accept or reject the amendment, and its author can withdraw
+// it.
 import { Controller } from '@nestjs/common';
 import { amendmentsView, amendmentShown, proposalFor, protocolStatus, revisionFor, textsView } from '#governance';
 import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../../commands/index.ts';

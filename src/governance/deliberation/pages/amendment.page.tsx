@@ -1,4 +1,4 @@
-// Words that somebody else suggests for a proposal: what would change, and what its proposer makes of it.
+// Shows amendments to a proposal: what each would change, and the proposer's response.
 import { isDeepStrictEqual } from 'node:util';
 import {
   waysOf,
@@ -15,7 +15,6 @@ import { Written } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { saysOf } from '../../proposals/pages/effect.ts';
 
-/** What became of it, in a sentence. */
 function fateOf(
   {
     words: {
@@ -46,11 +45,11 @@ interface ListSeen {
   readonly row: ProposalRow;
   readonly amendments: readonly AmendmentShown[];
   readonly possible: PossibleWithProposal;
-  /** Cursor of the next ones. */
+  /** The cursor for the next page. */
   readonly next?: string | undefined;
 }
 
-/** On the proposal's page: who suggests what, and what became of it. */
+/** The list of amendments on a proposal's page, with their authors and states. */
 export function Amendments({ visit, row, amendments, possible, next }: ListSeen) {
   const {
     words: {
@@ -100,11 +99,11 @@ export interface AmendmentSeen {
   readonly row: ProposalRow;
   readonly tables: GovernanceTables;
   readonly amendment: AmendmentShown;
-  /** The text that it is against. */
+  /** The revision that the amendment would change. */
   readonly before: RevisionRow;
 }
 
-/** What decides how a text is voted on. */
+/** The settings that determine how a proposal is voted on. */
 function votingOf({ topic, privacy, requires, measure }: AmendmentShown | RevisionRow) {
   const does = measure as Measure;
   return [topic, privacy, requires, does.kind === 'choose-one' && [does.method, does.tie]];

@@ -7,7 +7,10 @@ import { Written } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { theProposal } from '../../proposals/pages/subjects.ts';
 
-/** The comment in the path. A hidden text is left to the comment's own page, which records who reads it. */
+/**
+ * Loads the comment named in the URL. Hidden text is left out: only the comment's own page shows it, because that page
+ * records who reads it.
+ */
 async function theComment(visit: Visit) {
   const { title, href, row } = await theProposal(visit);
   const id = visit.params['comment'] ?? '';

@@ -1,4 +1,4 @@
-// One comment: what it says, what stewards have done about it, and what the reader can do.
+// A comment's page: its text, how stewards have moderated it, and what the reader can do.
 import {
   HIDDEN,
   type CommentPage as CommentWithHistory,
@@ -29,7 +29,7 @@ const LINKS = [
 
 type Possible = Partial<Record<(typeof LINKS)[number][0], boolean>>;
 
-/** Which links make sense for the reader. The decider has the last word. */
+/** Chooses which action links to offer the reader. The decider still checks each command. */
 function possibleWith({ visit, row, one }: Props): Possible {
   const { viewer, isPast } = visit;
   if (isPast || viewer.person === undefined || one.state === 'withdrawn') return {};
@@ -74,7 +74,7 @@ function Text({ visit, one }: Props) {
   );
 }
 
-/** A comment as it stands in a list. */
+/** A comment as it appears in a list. */
 export function Said(props: Props) {
   const { visit, one } = props;
   return (

@@ -1,4 +1,4 @@
-// The page of one comment, and the reading of comments for it and for the proposal's page.
+// Serves a comment's page, and loads comments for that page and for the proposal's page.
 import { Controller, Injectable } from '@nestjs/common';
 import { Disclosures } from '#community/services';
 import { authorsInConfidence, commentOn, commentsOn, commentsView, type CommentsRead } from '#governance';
@@ -11,7 +11,10 @@ import { theProposal } from '../../proposals/pages/subjects.ts';
 
 const pageAfter = (after: string | undefined) => ({ limit: 100, ...(after === undefined ? {} : { after }) });
 
-/** Whether a comment may be read is judged as of now. Whoever reads a hidden one is put on record. */
+/**
+ * Loads comments. Access depends on a comment's current state, even on a page about the past. Every reading of a hidden
+ * comment is recorded.
+ */
 @Injectable()
 export class CommentReader {
   constructor(

@@ -1,4 +1,4 @@
-// What people say about a proposal, with answers below what they answer.
+// The comments on a proposal, with replies nested under the comment they answer.
 import type { CommentShown } from '#governance';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { Said } from './comment.page.tsx';
@@ -8,7 +8,7 @@ interface CommentSeen extends CommentShown {
   readonly answers: readonly CommentShown[];
 }
 
-/** Answers to answers stand below the first comment, in order. */
+/** Threads are one level deep: replies to replies are listed, in order, under the thread's first comment. */
 function threaded(rows: readonly CommentShown[]): CommentSeen[] {
   const firstOf = new Map<string, string>();
   for (const { key, replyTo } of rows) firstOf.set(key, replyTo === null ? key : (firstOf.get(replyTo) ?? key));
@@ -24,7 +24,7 @@ export function Comments({ visit, seen: { row, comments, moreComments, possible 
   } = visit;
   const action = `/proposals/${row.key}/comments`;
   const mayComment = possible.comment && !isPast;
-  // An answer that comes back stays below the comment it answers.
+  // If a reply was refused, show its form again under the comment it answers.
   const typed = visit.refused?.typed;
   const answered = comments.find(({ key }) => key === typed?.get('replyTo'))?.key;
   if (comments.length === 0 && !mayComment) return null;

@@ -1,4 +1,4 @@
-// A dispute's page, where its arbiters also rule.
+// Serves a dispute's page, including the form on which arbiters rule.
 import { Controller } from '@nestjs/common';
 import { GiveOpinion } from '../../commands/index.ts';
 import { BALLOTS_KEY, disputeShown, disputesView, protocolStatus, recount, type Recount } from '#governance';
@@ -37,7 +37,7 @@ export class DisputePages {
     const id = visit.params['dispute'] ?? '';
     const tables = await visit.read(disputesView);
     const dispute = disputeShown(tables, this.secrets, vote.key, id);
-    // Stepping back through the past leads to a time before the dispute.
+    // A reader who is browsing the past may go back to before the dispute was opened.
     if (!dispute) return visit.isPast ? new SeeOther(visit.to(href)) : notFound('dispute', id);
     const opened = tables.opening.get(id)?.since;
     if (opened === undefined) return new SeeOther(visit.to(pathOf(dispute)));
@@ -70,7 +70,7 @@ export class DisputePages {
     return this.forms.choose(command, acting, `/proposals/${command.proposal}/disputes/${command.dispute}`);
   }
 
-  /** Only members may read ballots. */
+  /** Returns undefined for non-members, because only members may read ballots. */
   private async recountAt({ viewer }: Visit, proposal: string, asOf: number): Promise<Recount | undefined> {
     if (!viewer.member || viewer.person === undefined) return undefined;
     const asked = { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) };

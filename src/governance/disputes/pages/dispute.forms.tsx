@@ -1,4 +1,4 @@
-// Opening or joining a dispute, and correcting one's complaint.
+// Forms for opening or joining a dispute, and for correcting a complaint.
 import { CorrectDispute, OpenDispute } from '../../commands/index.ts';
 import {
   disputesView,
@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 import { disputesAbout, pathOf } from './dispute.ts';
 import { WhoWouldRule } from './on-proposal.page.tsx';
 
-/** A vote is recounted only once. */
+/** The remedies that can still be requested. A vote is recounted only once. */
 const remediesLeft = (disputes: readonly DisputeRow[]): readonly Remedy[] =>
   disputes.some(({ remedy, state }) => remedy === 'recount' && state === 'upheld') ? ['annul'] : REMEDIES;
 

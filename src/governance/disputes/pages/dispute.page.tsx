@@ -1,4 +1,4 @@
-// One dispute: the complaint, the count in question, the arbiters and their ruling.
+// A dispute's page: the complaint, the disputed count, the arbiters and their ruling.
 import {
   FINDINGS,
   leastAffected,
@@ -28,7 +28,7 @@ interface Seen {
   readonly vote: ProposalRow;
   readonly dispute: DisputeShown;
   readonly stage: Stage;
-  /** The position at which the dispute was opened, and the proposal as it was then. */
+  /** The log position at which the dispute was opened. `disputed` is the proposal as of that position. */
   readonly opened: number;
   readonly disputed: ProposalRow;
   readonly recount: Recount | undefined;
@@ -247,7 +247,7 @@ export function DisputePage(seen: Seen) {
         </div>
         <div>
           {member && <Arbiters {...seen} />}
-          {/* A refused form comes back even after the ruling, so that nothing typed is lost. */}
+          {/* A refused form is shown again even after the ruling, so that the arbiter's text is not lost. */}
           {(mayRule(seen) || (member && visit.refused)) && <OpinionForm {...seen} />}
           <CaseFileLink visit={visit} kind="vote" id={vote.key} />
         </div>

@@ -1,4 +1,4 @@
-// What the pages need to know about a dispute: whose it is, where it stands and who could rule on it. Pure.
+// Look-ups for the dispute pages: the reader's claim, a dispute's stage, and who could rule on it. Pure.
 import {
   BENCHES,
   concerns,
@@ -24,11 +24,11 @@ type Claim = Pick<DisputeRow, 'key' | 'proposal' | 'heardIn'>;
 export const pathOf = ({ proposal, key, heardIn }: Claim): string =>
   `/proposals/${proposal}/disputes/${heardIn ?? key}`;
 
-/** Oldest first, without the claims that joined them. */
+/** A proposal's disputes, oldest first. Claims that joined an existing dispute are left out. */
 export const disputesAbout = ({ opening, dispute }: DisputeTables, proposal: string): DisputeRow[] =>
   [...opening.scan({ proposal })].flatMap(({ key }) => dispute.get(key) ?? []);
 
-/** Everybody has at most one claim on each vote. */
+/** Finds the reader's claim. Each person has at most one claim per vote. */
 export function ownClaim(
   { viewer: { person } }: Visit,
   { dispute }: DisputeTables,
@@ -47,14 +47,14 @@ export function stageOf({ state, round, lot }: Omit<DisputeRow, 'reasons'>, vote
   return vote.state === 'annulled' || vote.round !== round ? 'overtaken' : 'open';
 }
 
-/** Why a decided vote cannot be disputed. Undefined while it can, and if there is no result to dispute. */
+/** Why a decided vote cannot be disputed. Returns undefined if it still can be, or if there is no result to dispute. */
 export function whyClosed(visit: Visit, vote: ProposalRow): 'noTime' | 'notClose' | 'over' | undefined {
   if (vote.certificate === null || vote.state === 'annulled' || disputableUntil(visit, vote) !== null) return undefined;
   if (!(vote.aftermath as Aftermath | null)?.disputes) return 'noTime';
   return vote.contestableUntil === null ? 'notClose' : 'over';
 }
 
-/** What came of a dispute that was upheld. */
+/** The outcome of an upheld dispute's remedy. */
 export function remedyOf(
   { remedy, recount }: Pick<DisputeRow, 'remedy' | 'recount'>,
   certificate: Certificate,
@@ -66,7 +66,7 @@ export function remedyOf(
   return agrees ? 'confirmed' : 'sameOutcome';
 }
 
-/** Who could be drawn if the reader disputed the vote now. Undefined if nobody could. */
+/** Who could be drawn to rule if the reader disputed the vote now. Returns undefined if nobody is eligible. */
 export function benchFor(
   { people, viewer, now }: Visit,
   vote: ProposalRow,

@@ -1,4 +1,4 @@
-// On a proposal's page: its disputes, who would rule on another one, and the way to open it.
+// The disputes section of a proposal's page: existing disputes, who would rule on a new one, and a link to open it.
 import { disputesView, isOpen, type DisputeRow, type Irregularity, type ProposalRow } from '#governance';
 import { disputableUntil, isAboutReader } from '../../proposals/pages/state.ts';
 import type { Visit } from '#web/visit.ts';
@@ -9,7 +9,7 @@ interface Props {
   readonly vote: ProposalRow;
 }
 
-/** Nobody should spend their one dispute without knowing who would hear it. */
+/** Each person can dispute a vote only once, so tell them beforehand who would hear the dispute. */
 export function WhoWouldRule({ visit, vote }: Props) {
   const { bench: words } = visit.words.disputes;
   const bench = benchFor(visit, vote);

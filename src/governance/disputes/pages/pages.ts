@@ -1,4 +1,4 @@
-// Disputing a vote.
+// Registers the pages for disputing a vote.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { DisputePages } from './dispute.controller.ts';
 import { correctionForm, disputeForm } from './dispute.forms.tsx';

@@ -1,15 +1,15 @@
-// Who is offered the guardians' powers.
+// Decides who is offered the guardians' powers, and builds links to prefilled forms.
 import type { Visit } from '#web/visit.ts';
 
 export const actsAsGuardian = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('guardian');
 
 export const mayPropose = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.member;
 
-/** The address of the proposal form, with its kind and subject chosen. */
+/** The URL of the proposal form, with the kind and subject preselected. */
 export const proposing = (chosen: Readonly<Record<string, string>>): string =>
   `/proposals/new?${new URLSearchParams(chosen).toString()}`;
 
-/** What a barrier's form starts with. */
+/** The initial values of a barrier form. */
 export interface BarrierDraft {
   readonly materials?: readonly string[];
   readonly parties?: readonly string[];
@@ -24,5 +24,5 @@ export function draftAsQuery({ materials = [], parties = [], title = '' }: Barri
 export const orderingBarrier = (draft: BarrierDraft): string =>
   `/barriers/new?${new URLSearchParams(draftAsQuery(draft)).toString()}`;
 
-/** A list in an address, such as `materials=glass,copper`. */
+/** Parses a comma-separated query value, as in `materials=glass,copper`. */
 export const listIn = (text = ''): string[] => [...new Set(text.split(',').filter(Boolean))];

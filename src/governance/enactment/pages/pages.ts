@@ -1,4 +1,4 @@
-// Pages for the guardians' powers, and for what is ordered in an emergency.
+// Registers the pages for the guardians' powers and for emergency measures.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { barrierForm } from '../../sessions/pages/mandates/barrier.forms.ts';
 import { MandatePages } from '../../sessions/pages/mandates/mandates.controller.ts';

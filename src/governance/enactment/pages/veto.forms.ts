@@ -1,11 +1,11 @@
-// A guardian's veto of a proposal that has passed.
+// The form on which a guardian vetoes a proposal that has passed.
 import { VETO_GROUNDS } from '#community';
 import { VetoProposal } from '../../commands/index.ts';
 import type { Aftermath, ProposalRow } from '#governance';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { theProposal } from '../../proposals/pages/subjects.ts';
 
-/** The charter as it stood at the freeze decides which grounds count. */
+/** The valid grounds for a veto come from the charter as it was when the vote was called. */
 const groundsFor = ({ aftermath }: ProposalRow) => (aftermath as Aftermath | null)?.veto?.grounds ?? VETO_GROUNDS;
 
 export const vetoForm = commandForm(VetoProposal, {

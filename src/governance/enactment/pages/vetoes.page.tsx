@@ -1,4 +1,4 @@
-// On a proposal's page: the vetoes so far, and a guardian's link to the form.
+// The section of a proposal's page that lists its vetoes and links guardians to the veto form.
 import type { ProposalRow, VetoShown } from '#governance';
 import { Written } from '#web/kit/written.tsx';
 import { Visit } from '#web/visit.ts';

@@ -1,4 +1,4 @@
-// Claims to a place on the roll of a vote, for stewards to decide on.
+// The page where stewards decide on people's claims that they belong on a vote's roll.
 import { Controller } from '@nestjs/common';
 import { communityRejections, type Somebody } from '#community';
 import {
@@ -38,7 +38,7 @@ export class ClaimPages {
     const id = params['proposal'] ?? '';
     const row = proposalFor(votes, viewer, id) ?? notFound('proposal', id);
     const { rows } = polling.claim.list({ where: { vote: presentVote(row) }, limit: MOST });
-    // As the API does: whoever reads what is told in confidence is on record with it.
+    // Claims are confidential, so record who reads them, as the API does.
     await this.disclosures.record(
       viewer,
       'claim',

@@ -1,4 +1,4 @@
-// Who has voted without being on the roll, and says why they belong there.
+// Lists the people who voted without being on the roll, with their reasons why they belong on it.
 import type { ClaimState, ProposalRow } from '#governance';
 import type { Instant } from '#kernel';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
@@ -9,7 +9,7 @@ export interface ClaimSeen {
   readonly voter: string;
   readonly castAt: Instant;
   readonly state: ClaimState;
-  /** undefined where it was erased. */
+  /** undefined if the text has been erased. */
   readonly grounds: string | undefined;
   readonly findings: readonly { readonly steward: string; readonly isUpheld: boolean; readonly reason: string }[];
   readonly mayFind: boolean;

@@ -7,7 +7,7 @@ interface Props {
   readonly visit: Visit;
   readonly label: string;
   readonly found: number;
-  /** Where the list is cut off. */
+  /** The maximum number of results that the list shows. */
   readonly most: number;
 }
 

@@ -1,4 +1,4 @@
-// The top of a page that belongs to something else, with the way back to it.
+// The heading of a subpage, with a link back to its parent.
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 

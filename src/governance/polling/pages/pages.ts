@@ -1,4 +1,4 @@
-// Pages for paper votes, mistakes in the roll, and trustees.
+// Registers the pages for paper votes, mistakes in the roll, and trustees.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { BatchPages } from './papers/count.controller.ts';
 import { closeCanvassForm, newStationForm, officersForm } from './papers/station.forms.ts';

@@ -1,4 +1,5 @@
-// A trustee makes a key, and releases it after the close. Both happen in the browser: see `trustee.island.ts`.
+// The pages where a trustee creates a key and, after the vote closes, releases it. A script handles the key in the
+// browser.
 import type { ComponentChildren } from 'preact';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { Mend, PostForm } from '#web/kit/form.tsx';
@@ -79,7 +80,7 @@ export function ReleaseKeyPage({ visit, of, publicKey }: Props & { readonly publ
           <label for="privateKey">{release.file}</label>
           <span class="hint key-name">{release.fileHint(`${publicKey}.key`)}</span>
           <span class="err" role="alert" data-wrong={release.wrong} />
-          {/* Without a name, the file itself is never sent. */}
+          {/* This input has no name, so the browser never sends the file itself. */}
           <input class="f" id="privateKey" type="file" required />
         </div>
         <p class="consequence">{release.consequence}</p>

@@ -44,7 +44,7 @@ export class TrusteePages {
     const of = await theProposal(visit);
     const own = (await trusteesIn(visit, of.row)).find(({ trustee }) => trustee === visit.viewer.person);
     if (!own) throw trusteeRejections.NotTheTrustee();
-    // Before the close there is no form, so that no key is sent early by mistake.
+    // The form is not shown until the vote closes, so that nobody releases a key early by mistake.
     const isAwaited = !visit.isPast && of.row.state === 'unsealing' && !own.hasReleased;
     if (!isAwaited && !visit.refused) return new SeeOther(visit.to(of.href));
     return this.pages.show(visit, {

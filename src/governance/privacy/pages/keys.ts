@@ -11,11 +11,14 @@ import {
 } from '#governance';
 import type { Visit } from '#web/visit.ts';
 
-/** Whether a proposal asks for a sealed vote, or gets one by the charter. */
+/** Whether the vote will be sealed, because the proposal asks for that or the charter requires it. */
 export const willBeSealed = ({ community }: Visit, { privacy, title, prose, measure }: ProposalRow): boolean =>
   (privacy ?? privacyOf({ title, prose, measure: measure as Measure }, community?.rules ?? {})) === 'sealed';
 
-/** What a freeze can name: each member's newest key, since somebody who lost theirs makes another. */
+/**
+ * The keys available when the vote is called. Only each member's newest key counts, because a member who loses a key
+ * makes another.
+ */
 export async function keysOffered(visit: Visit, row: ProposalRow): Promise<Trustee[]> {
   const { trusteeKey } = await visit.read(trusteesView);
   const newest = new Map([...trusteeKey.scan({ vote: presentVote(row) })].map(({ trustee, key }) => [trustee, key]));
@@ -24,7 +27,7 @@ export async function keysOffered(visit: Visit, row: ProposalRow): Promise<Trust
     .map(([trustee, key]) => ({ trustee, key }));
 }
 
-/** The people whose keys a frozen vote is sealed for. None if the service opens it alone. */
+/** The trustees whose keys can open a sealed vote that has been called. Empty if the service opens it alone. */
 export async function trusteesIn(
   visit: Visit,
   row: ProposalRow,

@@ -15,7 +15,10 @@ import type { Visit } from '#web/visit.ts';
 import type { Board, Group, Listed } from './board.ts';
 import { disputeOf, openingOf, stateOf } from './state.ts';
 
-/** What matters of it now, in a line. The tables tell whether what it enacted is still in force. */
+/**
+ * Summarises a proposal's status in one line. With `tables`, the line also says whether what the proposal enacted is
+ * still in force.
+ */
 export function lineOf(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
   const { decisions } = visit.words;
   const { say } = visit;
@@ -84,7 +87,7 @@ const ORDER: readonly Group[] = ['open', 'called', 'toAdmit', 'talked', 'drafts'
 interface Shown extends Reading {
   readonly board: Board;
   readonly found: Page<ProposalRow> | undefined;
-  /** The session that is under way or comes next. */
+  /** The session in progress, or else the next one. */
   readonly session: SessionRow | undefined;
 }
 

@@ -1,4 +1,4 @@
-// The board: proposals by what can be done with them now. Pure.
+// Builds the proposals board, which groups proposals by what people can do with them now. Pure.
 import { admissionsOf } from '#community';
 import { maySee } from '#kernel';
 import { matching } from '#engine/kernel/search';
@@ -9,7 +9,7 @@ import type { Visit } from '#web/visit.ts';
 
 export interface Listed {
   readonly row: ProposalRow;
-  /** Whether it is an open vote without the reader's ballot. */
+  /** True if the vote is open and still waits for the reader's ballot. */
   readonly isAwaited: boolean;
 }
 
@@ -66,7 +66,7 @@ export function boardOf({ viewer, people }: Visit, tables: GovernanceTables): Bo
 const A_PAGE = 30;
 const ABOUT_PEOPLE = ['grant-role', 'recall-role', 'expel-member'];
 
-/** The search index holds no names, so the latest proposals about people are searched by the titles that the reader sees. */
+/** The search index holds no personal names, so this searches the displayed titles of recent proposals about people. */
 function foundByName({ viewer }: Visit, { proposal }: GovernanceTables, search: string): ProposalRow[] {
   if (!maySee(viewer, ['community'])) return [];
   const fits = matching(search);
@@ -74,7 +74,7 @@ function foundByName({ viewer }: Visit, { proposal }: GovernanceTables, search: 
   return rows.filter(({ kind, title }) => ABOUT_PEOPLE.includes(kind) && fits(title));
 }
 
-/** The proposals that the address asks for, if it asks for a list instead of the board. */
+/** Returns the page of proposals that the query string asks for, or undefined if the board should be shown instead. */
 export function foundOn(visit: Visit, tables: GovernanceTables): Page<ProposalRow> | undefined {
   const { after, all } = visit.query;
   const search = searchIn(visit);

@@ -1,4 +1,4 @@
-// On a proposal's page: what it would change, or did.
+// The section of a proposal's page that shows what it would change, or has changed.
 import type { RuleChange } from '#community/charter/pages/changes.ts';
 import { hasNew, Marked } from '#web/kit/marked.tsx';
 import { Written } from '#web/kit/written.tsx';
@@ -26,7 +26,7 @@ function Options({ visit, options }: { readonly visit: Visit; readonly options: 
 interface RulesProps {
   readonly visit: Visit;
   readonly rules: readonly RuleChange[];
-  /** Afterwards, the present rule is no longer the one that it was to replace. */
+  /** True while the change is still to come. Only then is the current rule the one that the proposal would replace. */
   readonly isAhead: boolean;
 }
 

@@ -1,4 +1,4 @@
-// What a proposal would do, in sentences. Pure.
+// Describes in sentences what a proposal would do. Pure.
 import type { Clause } from '#community';
 import {
   isElection,
@@ -17,25 +17,27 @@ import { isStatement, stageOf } from './state.ts';
 
 export interface OptionShown {
   readonly title: string;
-  /** Absent if it only repeats the title. */
+  /** undefined if it would only repeat the title. */
   readonly prose: string | undefined;
   readonly says: readonly string[];
   readonly isChosen: boolean;
 }
 
 export interface Effect {
-  /** One each; new words in them are marked. */
+  /** One sentence for each effect. Wording that differs from the protocol in force is marked. */
   readonly sentences: readonly string[];
   readonly rules: readonly RuleChange[];
   readonly options: readonly OptionShown[];
-  /** The protocol in force that most of it says already. */
+  /** The title of the protocol in force that the proposal would replace. */
   readonly inForce: string | undefined;
   readonly requires: ReturnType<typeof requirementsOf>;
 }
 
 const titlesIn = (tables: GovernanceTables | undefined) => (id: string) => tables && ruleNamed(tables, id)?.title;
 
-/** All that a measure does, a sentence each. With the tables, protocols and barriers go by their titles. */
+/**
+ * Describes each effect of a measure in one sentence. With `tables`, protocols and barriers are named by their titles.
+ */
 export function saysOf(visit: Visit, measure: Measure, tables?: GovernanceTables): readonly string[] {
   if (isElection(measure))
     return measure.options.map((option) => {
@@ -48,7 +50,7 @@ export function saysOf(visit: Visit, measure: Measure, tables?: GovernanceTables
   ];
 }
 
-/** A text without words of its own stores its title as its prose. undefined for such a text. */
+/** Returns the prose, or undefined if the proposer wrote none. In that case the stored prose is a copy of the title. */
 export function ownProse(visit: Visit, { title, prose, measure }: Pick<ProposalRow, 'title' | 'prose' | 'measure'>) {
   const asTitle = retitled({ title: prose, measure }, (person) => visit.nameOf(person), visit.say.language).title;
   return asTitle === title ? undefined : prose;
@@ -85,11 +87,13 @@ export function effectOf(visit: Visit, tables: GovernanceTables, row: ProposalRo
   };
 }
 
-/** The proposals that it depends on. The title is absent where the reader may not see one. */
+/** The proposals that this one depends on. The title is undefined for any that the reader may not see. */
 const requirementsOf = ({ viewer }: Visit, tables: GovernanceTables, { requires }: ProposalRow) =>
   (requires as readonly string[]).map((id) => ({ id, title: proposalFor(tables, viewer, id)?.title }));
 
-/** "nobody from outside gets our glass": if that is all that it does, and while it may still pass. */
+/**
+ * A headline such as "nobody from outside gets our glass". Only an undecided proposal that does nothing else gets one.
+ */
 export function headlineOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
   const measure = row.measure as Measure;
   const [clause, ...more] = measure.kind === 'adopt-protocol' ? measure.clauses : [];

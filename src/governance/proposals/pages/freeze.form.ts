@@ -1,4 +1,4 @@
-// Calling a vote: from the form's fields to the command.
+// The fields of the form that calls a vote, and their conversion to a FreezeProposal command.
 import { IsBoolean, IsInt, IsISO8601, IsObject, IsUUID, Matches, Max, Min, ValidateIf } from 'class-validator';
 import { FreezeProposal } from '../../commands/index.ts';
 import { Optional } from '#validation';
@@ -14,18 +14,18 @@ export class FilledFreeze {
   @Max(1_000_000_000)
   readonly textRevision!: number;
 
-  /** In the community's time zone. Without it, the vote is as short as the charter allows. */
+  /** The last day of voting, in the community's time zone. Defaults to the shortest vote that the charter allows. */
   @ValidateIf(({ lastDay }: FilledFreeze) => Boolean(lastDay))
   @Matches(/^\d{4}-\d\d-\d\d$/)
   @IsISO8601({ strict: true })
   readonly lastDay?: string;
 
-  /** A sealed vote must say who opens it, even if no trustee is ticked. */
+  /** Set for a sealed vote, whose command must list the trustees even if none is ticked. */
   @Optional()
   @IsBoolean()
   readonly sealed?: boolean;
 
-  /** The ticked boxes, by the trustees' public keys. */
+  /** The ticked trustees, keyed by public key. */
   @Optional()
   @IsObject()
   readonly trustees?: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-// On a proposal's page: calling its vote, with the dates that this gives.
+// The form on a proposal's page that calls the vote and shows when voting would open and close.
 import { USUAL_PRIVACY, type Rules } from '#community';
 import { after } from '#kernel';
 import { lasting } from '#web/kit/clause.ts';
@@ -6,7 +6,7 @@ import { Field, FieldGroup, PostForm } from '#web/kit/form.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
 
-/** Two open the ballots, and one is to spare. */
+/** Two trustees are needed to open the ballots, and the third is a spare. */
 const FEWEST_TRUSTEES = 3;
 
 function Trustees({ visit, seen: { row, keys = [] }, rules }: ProposalProps & { readonly rules: Rules }) {
@@ -38,7 +38,7 @@ export function Freeze({ visit, seen }: ProposalProps) {
   const { rules } = community;
   const opens = after(now, rules.reading);
   const closes = after(opens, rules.voting);
-  // A proposer who calls the vote alone gets the charter's own periods.
+  // Only a steward may choose a later deadline. A proposer who calls the vote gets the charter's periods.
   const mayChoose = viewer.roles.includes('steward') && !isAboutReader(visit, row);
   return (
     <PostForm action={`/proposals/${row.key}/freeze`} class="yours freeze">

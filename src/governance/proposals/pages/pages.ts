@@ -1,4 +1,4 @@
-// Pages of decisions: proposals with their votes, protocols in force, resolutions.
+// Registers the pages for proposals and their votes, protocols in force, and resolutions.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { ClaimPages } from '../../polling/pages/claims.controller.ts';
 import { commentForms } from '../../deliberation/pages/comment.forms.tsx';

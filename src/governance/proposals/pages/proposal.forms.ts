@@ -1,4 +1,4 @@
-// Small steps around a proposal that are derived from their commands.
+// Simple forms for actions on a proposal, generated from their commands.
 import {
   FindInadmissible,
   RenewProtocol,
@@ -49,7 +49,7 @@ export const proposalForms = [
     section: 'decisions',
     subject: theProtocol,
     text: (words) => words.decisions.forms.renew,
-    // For as long again.
+    // Suggest an extension as long as the protocol's current term.
     initial: ({ row: { enactedAt, until } }) =>
       until === null ? {} : { until: instantOf(2 * msOf(until) - msOf(enactedAt)) },
     sample: () => ({}),

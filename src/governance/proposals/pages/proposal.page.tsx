@@ -55,7 +55,7 @@ function Title({ visit, seen: { row, headline, stage, state, explanation } }: Pr
   );
 }
 
-/** Counts stay folded while the vote is open, so that nobody just votes with the others. */
+/** Shows the count. It is collapsed while the vote is open, so that voters do not simply follow the majority. */
 function Stands({ visit, seen: { row, standing } }: Props) {
   const { decisions } = visit.words;
   const told = (

@@ -1,4 +1,4 @@
-// A proposal as its page tells it, and how its vote stands. Pure.
+// The data for a proposal's page, including the running count or result of its vote. Pure.
 import type { ComponentChildren } from 'preact';
 import { quorumOf, type DecisionRule, type Outcome } from '#community';
 import {
@@ -25,7 +25,7 @@ import type { Stage } from './state.ts';
 
 export interface Standing {
   readonly count: RollShown | undefined;
-  /** What it would come to, in a sentence or two. */
+  /** The result, or the outlook while the vote is open, in a sentence or two. */
   readonly sentences: readonly string[];
 }
 
@@ -33,24 +33,24 @@ export interface ProposalSeen {
   readonly row: ProposalRow;
   readonly headline: string | undefined;
   readonly stage: Stage;
-  /** Its state in a few words, and why it is in it. */
+  /** A short label for the proposal's state. `explanation` gives the reason for that state. */
   readonly state: string;
   readonly explanation: string;
   readonly effect: Effect;
   readonly standing: Standing | undefined;
   readonly steps: readonly Step[];
   readonly possible: PossibleWithProposal;
-  /** Who supports the text while it waits to be admitted. */
+  /** The members who sponsor the text while it waits to be admitted. */
   readonly sponsors: readonly string[];
-  /** The keys that trustees offer, if the reader can call its vote and that will be sealed. */
+  /** The trustees' public keys. Set only if the reader can call the vote and its ballots will be sealed. */
   readonly keys: readonly { readonly key: string; readonly trustee: string }[] | undefined;
   readonly comments: readonly CommentShown[];
   readonly moreComments: string | undefined;
   readonly amendments: readonly AmendmentShown[];
   readonly moreAmendments: string | undefined;
-  /** The vote cannot be called until its roll has been checked. */
+  /** True if the roll must be inspected before the vote can be called. */
   readonly awaitsInspection: boolean;
-  /** What other features add: meetings, paper votes, trustees. */
+  /** Sections that other features add to the page: meetings, paper votes, trustees. */
   readonly procedures: ComponentChildren;
 }
 
@@ -64,7 +64,7 @@ const quorumIn = ({ rule, rollSize }: ProposalRow): number =>
 
 const OPEN = ['voting', 'override-voting'];
 
-/** Which option was chosen and why, and where the others came in. */
+/** Says which option won and why, and how the others did. */
 function electionInWords(
   { words: { decisions }, say }: Visit,
   row: ProposalRow,
@@ -89,7 +89,10 @@ function electionInWords(
   return [chosen, approvals.join(' · '), decisions.marked(say.number(ballots))];
 }
 
-/** How an open vote stands, as far as it is told before the close; what a closed one came to. `counted`: with what delegates carry. */
+/**
+ * Describes a closed vote's result, or as much of an open vote's running count as the reader may see.
+ * `counted` is the running count, including delegated votes.
+ */
 export function standingOf(
   visit: Visit,
   tables: GovernanceTables,
@@ -123,7 +126,7 @@ export function standingOf(
   const tally = tables.tally.get(presentVote(row));
   if (row.privacy !== 'open' || isBetweenOptions(row))
     return { count: undefined, sentences: [decisions.sealedSoFar(say.number(tally?.marked ?? 0))] };
-  // More delegations than are looked at one by one.
+  // There are too many delegations to resolve for a running count, so show only the number of ballots cast.
   if (!counted && tally && row.delegation !== null)
     return { count: undefined, sentences: [decisions.manyDelegate(say.number(tally.yes + tally.no + tally.abstain))] };
   const outlook = counted && (outlookFor(tables, row, {}, counted) as VoteOutlook | undefined);

@@ -1,4 +1,4 @@
-// Pages of proposals: the board, one of them with its ballot and what is said about it, and the receipt of a ballot.
+// Serves the proposals board, a proposal's page with its ballot and comments, and the ballot receipt.
 import { Controller } from '@nestjs/common';
 import { admissionsOf, type Privacy } from '#community';
 import { maySee } from '#kernel';
@@ -205,13 +205,16 @@ export class ProposalPages {
     return this.forms.carryOut(freezeOf(visit, filled), acting, `/proposals/${filled.proposal}`);
   }
 
-  /** Ballots so far, with the votes that delegates carry: for members, of a vote that is told before its close. */
+  /**
+   * The running count, including delegated votes. Only for members, and only if the vote is in progress and its ballots
+   * are neither sealed nor secret.
+   */
   private async counted(visit: Visit, tables: GovernanceTables, row: Found): Promise<SoFar | undefined> {
     if (!isOpen(row) || row.privacy !== 'open' || !maySee(visit.viewer, ['community'])) return undefined;
     return (await this.lookups.countsOf([row], tables, await visit.read(delegationsView), visit.people))(row);
   }
 
-  /** Of the present text, while it waits to be admitted. */
+  /** The sponsors of the current revision of the text, while it waits to be admitted. */
   private async sponsorsOf(visit: Visit, { key, state, textRevision }: Found): Promise<readonly string[]> {
     if (!visit.viewer.member || !(SPONSORABLE as readonly string[]).includes(state)) return [];
     const { sponsor } = await visit.read(sponsorsView);
@@ -220,19 +223,19 @@ export class ProposalPages {
       .map((one) => one.sponsor);
   }
 
-  /** @throws NotFound also for what the reader may not see */
+  /** @throws NotFound if the proposal does not exist or the reader may not see it */
   private found(visit: Visit, tables: GovernanceTables): Found {
     return proposalFor(tables, visit.viewer, idIn(visit)) ?? notFound('proposal', idIn(visit));
   }
 
-  /** Protocols in force, by the moments from which they bound. */
+  /** Timeline marks for the moments when the newest protocols came into force. */
   private marksOf({ protocol }: GovernanceTables): Mark[] {
     return protocol
       .list({ order: 'newest', limit: 8 })
       .rows.map(({ since, title, enactedAt }) => ({ at: since, title, time: enactedAt }));
   }
 
-  /** A proposal's own moments, as the log has them. */
+  /** Timeline marks for when the proposal was drafted and when its vote opened and closed. */
   private momentsOf(
     {
       words: {

@@ -1,4 +1,5 @@
-// A protocol's status, and what it refused lately: for Today, the list of protocols and its own page.
+// Shows a protocol's status and the transfers it refused recently. Used on Today, in the protocol list and on the
+// protocol's page.
 import type { Clause } from '#community';
 import type { GovernanceTables, SuspendedClause } from '#governance';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
@@ -10,7 +11,7 @@ export type ProtocolRow = NonNullable<ReturnType<GovernanceTables['protocol']['g
 interface Props {
   readonly visit: Visit;
   readonly row: ProtocolRow;
-  /** From `recentRefusals`. */
+  /** The result of `recentRefusals`. */
   readonly refusals: RecentRefusals | undefined;
 }
 
@@ -18,7 +19,7 @@ const LISTED = 5;
 
 const isEnforced = ({ clauses }: ProtocolRow): boolean => (clauses as readonly Clause[]).length > 0;
 
-/** `In force since 14 April, until 1 May. One clause is suspended.` */
+/** For example: `In force since 14 April, until 1 May. One clause is suspended.` */
 export function statusOf({ words: { decisions }, say }: Visit, row: ProtocolRow): string {
   const { protocols } = decisions;
   const since = protocols[isEnforced(row) ? 'since' : 'adopted'](say.day(row.enactedAt));
@@ -38,7 +39,7 @@ function refusedBy({ visit, row, refusals }: Props): { count: string; rows: read
   return refusals.isCut ? undefined : { rows, count: protocols.noRefusals(RECENT_DAYS) };
 }
 
-/** Two short paragraphs, to stand below the protocol's title. */
+/** Two short paragraphs for below the protocol's title: its status and its latest refusal. */
 export function ProtocolStatus(props: Props) {
   const { visit, row } = props;
   const refused = refusedBy(props);

@@ -1,4 +1,4 @@
-// One protocol: what it says, whether it is in force, what it refused, and the vote that made it.
+// A protocol's page: its clauses, whether it is in force, what it refused, and the vote that enacted it.
 import { sharePath } from '#chronicle/adoption';
 import type { Clause, ProtocolOrigin } from '#community';
 import type { ProposalRow, ProtocolTextRow, SuspendedClause } from '#governance';
@@ -15,13 +15,13 @@ import type { RecentRefusals } from './recent-refusals.ts';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
 
 export interface ProtocolSeen {
-  /** undefined: it is no longer in force. */
+  /** undefined if the protocol is no longer in force. */
   readonly row: ProtocolRow | undefined;
-  /** Its latest text. */
+  /** The latest version of the protocol's text. */
   readonly text: ProtocolTextRow;
   readonly earlier: readonly ProtocolTextRow[];
   readonly origin: ProtocolOrigin | undefined;
-  /** The vote that made it, if the reader may see it. */
+  /** The proposal that enacted the protocol, if the reader may see it. */
   readonly vote: ProposalRow | undefined;
   readonly standing: Standing | undefined;
   readonly refusals: RecentRefusals | undefined;
@@ -32,7 +32,7 @@ interface Props {
   readonly seen: ProtocolSeen;
 }
 
-/** `Repealed on 3 May`. */
+/** For example: `Repealed on 3 May`. */
 export const endOf = ({ words, say }: Visit, { ending, endedAt }: ProtocolTextRow): string =>
   endedAt === null ? '' : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended'](say.day(endedAt));
 

@@ -1,4 +1,4 @@
-// Pages of what is in force: protocols with what they say, and by which vote.
+// Serves the list of protocols and each protocol's page.
 import { Controller } from '@nestjs/common';
 import { latestText, originOf } from '#chronicle/adoption';
 import { proposalFor, protocolHistory, protocolStatus, textsView } from '#governance';

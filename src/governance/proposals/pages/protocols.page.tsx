@@ -1,4 +1,4 @@
-// What is in force: protocols, those that have ended, and statements.
+// Lists the protocols in force, the resolutions, and the protocols that have ended.
 import type { Clause } from '#community';
 import type { GovernanceTables, ProtocolTextRow } from '#governance';
 import { clauseInWords } from '#web/kit/clause.ts';

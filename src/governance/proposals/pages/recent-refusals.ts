@@ -1,29 +1,31 @@
-// What each protocol has refused lately: requests from outside, and the community's own offers.
+// Loads the transfers that protocols refused recently: outsiders' requests and the community's own offers.
 import { materialCustody, type DecidingClause } from '#custody';
 import { defenceLog, type DefenceTables } from '#defence/defence-log';
 import { after, maySee, type Instant, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 export const RECENT_DAYS = 30;
-/** Rows read of each kind, so that a siege does not slow down Today. */
+/** The maximum number of requests, and of offers, to read. This keeps Today fast during a flood of refusals. */
 const MOST = 100;
 
 export interface Refusal {
   readonly at: Instant;
   readonly href: string;
   readonly protocols: readonly string[];
-  /** `40 kg of copper for Harbour Metals`. Names are only looked up for refusals that are shown. */
+  /**
+   * For example: `40 kg of copper for Harbour Metals`. Lazy, so that names are looked up only for the refusals shown.
+   */
   readonly inWords: () => string;
 }
 
 export interface RecentRefusals {
   /** Newest first. */
   readonly rows: readonly Refusal[];
-  /** Whether there may have been more than were read. */
+  /** True if the limit was reached, so there may be more recent refusals than these. */
   readonly isCut: boolean;
 }
 
-/** The latest refusals, however old, newest first. They are the same for every member. */
+/** The latest refusals of any age, newest first. The result is the same for every member. */
 export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
   const newest = { order: 'newest', limit: MOST } as const;
   const requests = attempt.list(newest).rows.map((row) => ({ ...row, href: `/refused-requests/${row.key}` }));
@@ -32,14 +34,14 @@ export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
     .rows.map((row) => ({ ...row, party: row.intendedReceiver, href: `/lots/${row.lot}` }));
   return {
     rows: [...requests, ...offers].toSorted((a, b) => b.since - a.since),
-    /** The last row of each kind that may have more. */
+    /** The oldest row of each list that reached the limit. */
     cuts: [requests[MOST - 1], offers[MOST - 1]].filter((row) => row !== undefined),
   };
 }
 
 export type LatestRefusals = ReturnType<typeof latestRefusals>;
 
-/** undefined for a reader who may not see the defence log. */
+/** Returns undefined if the reader may not see the defence log. */
 export async function recentRefusals(visit: Visit, latest = latestRefusals): Promise<RecentRefusals | undefined> {
   if (!maySee(visit.viewer, ['community'])) return undefined;
   const [defence, custody] = await Promise.all([visit.read(defenceLog), visit.read(materialCustody)]);

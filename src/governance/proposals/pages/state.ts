@@ -1,4 +1,5 @@
-// What state a proposal is truly in, and why. Its row says `enacted` for good, even after the protocol has been repealed. Pure.
+// Works out and explains the state to show for a proposal. The stored state is not enough: it stays `enacted` even
+// after the protocol is repealed. Pure.
 import type { Outcome } from '#community';
 import {
   decidedIn,
@@ -19,7 +20,7 @@ import type { Words } from '#web/words';
 
 type Fate = keyof Words['decisions']['fate'];
 
-/** `over`: it was in force. `dropped`: it never will be. */
+/** `over` means it was once in force. `dropped` means it never will be. */
 export type Stage = 'undecided' | 'waiting' | 'done' | 'over' | 'dropped';
 
 const WAITING: readonly ProposalState[] = ['passed', 'contestable', 'timelocked'];
@@ -34,15 +35,15 @@ const DROPPED: readonly ProposalState[] = [
   'withdrawn',
 ];
 
-/** Whether it is about the reader, or about a party that they act for. */
+/** Whether the proposal is about the reader or a party that the reader represents. */
 export const isAboutReader = ({ viewer: { person, parties } }: Visit, row: ProposalRow): boolean =>
   person !== undefined && isAbout(row, { person, parties });
 
-/** Words that nothing enforces. */
+/** Whether the measure is only a statement, with nothing for the service to enforce. */
 export const isStatement = (measure: Measure): boolean =>
   measure.kind === 'resolution' || (measure.kind === 'adopt-protocol' && measure.clauses.length === 0);
 
-/** What an enacted proposal did: its measure, or that of the option that won. */
+/** The measure that a proposal enacted. In a vote between options, this is the winning option's measure. */
 export const enactedBy = ({ title, prose, measure, elected }: ProposalRow): Measure =>
   decidedIn({ title, prose, measure: measure as Measure }, elected ?? undefined).measure;
 
@@ -67,19 +68,22 @@ export function stageOf(tables: GovernanceTables, row: ProposalRow): Stage {
   return fate === 'replaced' || fate === 'repealed' || fate === 'ended' ? 'over' : 'done';
 }
 
-/** In a few words. Without the tables, an enacted proposal is only said to have been carried out. */
+/**
+ * A short label for the proposal's state. Without `tables`, it does not say whether an enacted proposal is still in
+ * force.
+ */
 export function stateOf({ words: { decisions } }: Visit, row: ProposalRow, tables?: GovernanceTables): string {
   const fate = tables && fateOf(tables, row);
   return fate ? decisions.fate[fate] : decisions.state[row.state as ProposalState];
 }
 
-/** Whether it waits longer than usual, because the result was close. */
+/** Whether the proposal has to wait longer than usual because the result was close. */
 function waitsAsClose({ aftermath, certificate, corrections }: ProposalRow): boolean {
   if (!(aftermath as Aftermath | null)?.close) return false;
   return isClose(certificate as Certificate, (corrections as RollCorrections | null) ?? undefined);
 }
 
-/** When a vote that has been called begins. */
+/** Says when a vote that has been called will open. */
 export const openingOf = (visit: Visit, { opensAt, meeting }: ProposalRow): string =>
   opensAt === null ? '' : visit.words.decisions.why[meeting === null ? 'opens' : 'hands'](visit.when(opensAt));
 
@@ -123,7 +127,10 @@ function causeOf(visit: Visit, row: ProposalRow, moves: readonly Move[]): string
   }
 }
 
-/** Null if its vote cannot be disputed now. A charter can make a result wait without allowing disputes. */
+/**
+ * The deadline for disputing the vote, or null if it cannot be disputed now. A charter can delay a result without
+ * allowing disputes.
+ */
 export function disputableUntil(
   { now }: Visit,
   { state, aftermath, contestableUntil: until }: ProposalRow,
@@ -132,7 +139,7 @@ export function disputableUntil(
   return isAllowed && until !== null && until > now ? until : null;
 }
 
-/** What can still overturn its vote, if anything. */
+/** Says that the vote is being disputed or can still be disputed. undefined if neither is true. */
 export function disputeOf(visit: Visit, row: ProposalRow): string | undefined {
   const { why } = visit.words.decisions;
   if (row.disputes && row.state !== 'annulled') return why.disputed;
@@ -140,6 +147,6 @@ export function disputeOf(visit: Visit, row: ProposalRow): string | undefined {
   return until === null ? undefined : why.disputable(visit.deadline(until));
 }
 
-/** Why it is where it is; empty where its state says it all. */
+/** Explains why the proposal is in its state. Empty if the state needs no explanation. */
 export const explanationOf = (visit: Visit, row: ProposalRow, moves: readonly Move[]): string =>
   [causeOf(visit, row, moves), disputeOf(visit, row)].filter(Boolean).join(' ');

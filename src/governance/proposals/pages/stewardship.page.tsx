@@ -1,4 +1,4 @@
-// On a proposal's page: what moves it on before its vote, and who can do so if the reader cannot.
+// The actions on a proposal's page that move it towards a vote. If the reader cannot take one, the page says who can.
 import { sponsorsAsked } from '#community';
 import { concerns, ownFreezeFrom, TENDED, type Measure, type ProposalRow, type ProposalState } from '#governance';
 import { PostForm } from '#web/kit/form.tsx';
@@ -7,7 +7,7 @@ import { Freeze } from './freeze.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
 
-/** Stewards in office whom the proposal is not about. */
+/** The active stewards, except any whom the proposal is about. */
 const stewardsFor = ({ people }: Visit, { measure }: ProposalRow): string[] =>
   [...people.role.scan({ role: 'steward' })]
     .filter(({ person, resting }) => !resting && !concerns(measure as Measure, person, []))
@@ -58,7 +58,7 @@ function Admit({ visit, seen: { row, possible } }: ProposalProps) {
   );
 }
 
-/** Members can admit a text without a steward. */
+/** Enough sponsors can admit a proposal without a steward. */
 function Sponsors({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
   const { community, say, viewer } = visit;
   const { decisions } = visit.words;

@@ -1,4 +1,4 @@
-// Tasks that come from proposals and votes.
+// The tasks that proposals and votes put on the reader's to-do list.
 import type { Task, Waiting } from '#personal/my-page';
 import { tasksFrom } from '#web/feature-pages.ts';
 import type { Visit } from '#web/visit.ts';

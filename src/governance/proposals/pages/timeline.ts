@@ -15,7 +15,7 @@ function moveInWords(visit: Visit, row: ProposalRow, { type, by, at }: Move): st
     return maySee(visit.viewer, ['community']) ? step.declined(name) : undefined;
   if (type === 'ProposalTakenOver') return step.takenOver(name);
   if (type === 'ProposalFrozen') return step.called(name);
-  // The row knows only the roll of the latest vote.
+  // The row stores only the latest vote's roll size, so earlier votes are described without one.
   if (type === 'VotingOpened' && row.rollSize !== null && row.frozenTime !== null && at >= row.frozenTime)
     return step.opened(visit.say.number(row.rollSize));
   if (type === 'ProposalEnacted' && isStatement(enactedBy(row))) return step.adopted;
@@ -23,7 +23,7 @@ function moveInWords(visit: Visit, row: ProposalRow, { type, by, at }: Move): st
   return step.past[type as keyof typeof step.past];
 }
 
-/** What happened in the same minute is one step. */
+/** Lists the past steps. Events in the same minute are merged into one step. */
 export function stepsSoFar(visit: Visit, row: ProposalRow, moves: readonly Move[]): Step[] {
   const steps = new Map<string, Step>();
   for (const move of moves) {
@@ -38,10 +38,10 @@ export function stepsSoFar(visit: Visit, row: ProposalRow, moves: readonly Move[
 
 type Coming = readonly [at: Instant | null, text: string];
 
-/** The close of a vote, and when its result would take effect. */
+/** The steps for when the vote closes and when its result would take effect. */
 function closing(visit: Visit, row: ProposalRow, closesAt: Instant): Coming[] {
   const { step } = visit.words.decisions;
-  // Neither a vote in an emergency nor one on a veto has the usual waits.
+  // The usual waiting periods do not apply to emergency votes, votes to override a veto, or statements.
   if (row.emergency !== null || row.vetoedCertificate !== null || isStatement(row.measure as Measure))
     return [[closesAt, step.closes]];
   const { close, ...usual } = (row.aftermath ?? {}) as Aftermath;

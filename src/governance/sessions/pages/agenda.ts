@@ -1,4 +1,4 @@
-// A session's agenda as one reader finds it.
+// Loads a session's agenda as the reader may see it.
 import { admissionsOf } from '#community';
 import {
   awaitsBallot,
@@ -19,29 +19,34 @@ import type { Visit } from '#web/visit.ts';
 import { handsCouldDecide, handsSeen, isInTime, type HandsSeen } from '../../show-of-hands/pages/hands.ts';
 
 export interface ItemSeen {
-  /** From 1. */
+  /** Starts at 1. */
   readonly number: number;
-  /** Of what is only talked about. */
+  /** The text of an item that is for discussion only. */
   readonly words?: string;
-  /** Absent also where the reader may not see it yet. */
+  /** undefined for a discussion item, or if the reader may not see the proposal yet. */
   readonly proposal?: ProposalRow;
-  /** How the proposal stands. */
+  /** The proposal's status, in one line. */
   readonly line?: string;
-  /** What came of it. */
+  /** The note in the minutes on this item's outcome. */
   readonly note: string | undefined;
-  /** The reader's ballot is missing. */
+  /** True if the vote is open and still waits for the reader's ballot. */
   readonly isAwaited?: boolean;
-  /** An emergency session decides the text that its call named, and no other. */
+  /**
+   * True if the proposal was revised after the emergency session was called. The session can decide only the text that
+   * it was called for.
+   */
   readonly hasChanged?: boolean;
-  /** The emergency session has not voted on it yet. */
+  /** True if the emergency session has not voted on the proposal yet. */
   readonly isUnput?: boolean;
-  /** The emergency session voted on it, and it did not pass. */
+  /** True if the emergency session voted on the proposal and it failed. */
   readonly wasRejected?: boolean;
-  /** It passed at the emergency session, and no ordinary vote has ratified it yet. */
+  /** True if the proposal passed at the emergency session and no ordinary vote has ratified it yet. */
   readonly isUnratified?: boolean;
-  /** Present while it waits for this session's show of hands. */
+  /** Set while the proposal waits for this session's show of hands. */
   readonly hands?: HandsSeen;
-  /** Whether there is still time to call a show of hands, if one could decide it. */
+  /**
+   * Whether there is still time to call a show of hands. undefined if a show of hands could not decide the proposal.
+   */
   readonly handsCallable?: boolean;
 }
 

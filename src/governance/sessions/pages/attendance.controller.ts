@@ -1,4 +1,4 @@
-// A steward ticks off who is present.
+// Serves the page on which a steward records who is present.
 import { Controller } from '@nestjs/common';
 import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
 import { MarkAbsent, MarkPresent } from '../../commands/index.ts';
@@ -39,7 +39,10 @@ class FilledAttendance {
   @KeyedByPerson()
   readonly present?: Ticked;
 
-  /** Who was ticked when the page was shown. Only changes are sent on, so nobody who has checked in since is removed. */
+  /**
+   * The people who were ticked when the page was shown. Only changes are applied, so anybody who has checked in since
+   * then stays present.
+   */
   @Optional()
   @IsObject()
   @KeyedByPerson()

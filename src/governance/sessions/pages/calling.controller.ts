@@ -1,4 +1,4 @@
-// Pages on which sessions are called and their agendas changed.
+// Serves the pages for calling a session and changing its agenda.
 import { Controller } from '@nestjs/common';
 import { maySee } from '#kernel';
 import {
@@ -24,7 +24,7 @@ import type { Visit } from '#web/visit.ts';
 import { agendaOf, FilledAgenda, FilledSession, sessionOf } from './calling.form.ts';
 import { CallingPage, RevisingPage } from './calling.page.tsx';
 
-/** What a council may want to talk about: what is not decided yet. */
+/** The states of proposals that can go on an agenda, because they are still undecided. */
 const UNDECIDED: readonly ProposalState[] = [
   'deliberation',
   'needs-rebase',

@@ -1,4 +1,4 @@
-// A session and its agenda, as their pages send them: a time of the community, ticked proposals, and items by lines.
+// The fields of the session and agenda forms, and their conversion to commands.
 import { IsIn, IsISO8601, IsObject, IsUUID, Matches, ValidateBy, ValidateIf } from 'class-validator';
 import { SESSION_KINDS, type SessionKind } from '#governance';
 import { ConveneSession, ReviseAgenda } from '../../commands/index.ts';
@@ -19,12 +19,12 @@ const areItems = (text: unknown): boolean =>
   typeof text === 'string' && linesOf(text).length <= MOST && linesOf(text).every((line) => line.length <= LONGEST);
 
 class FilledItems {
-  /** By ProposalId. */
+  /** The ticked proposals, keyed by ProposalId. */
   @Optional()
   @IsObject()
   readonly proposals?: Readonly<Record<string, boolean>>;
 
-  /** One on each line. */
+  /** Discussion items, one per line. */
   @Optional()
   @ValidateBy({
     name: 'agendaItems',
@@ -48,7 +48,7 @@ export class FilledSession extends FilledItems {
   @IsText(200)
   readonly title!: string;
 
-  /** `2147-09-24T13:00`, in the community's time. An emergency session without one begins as soon as it may. */
+  /** Local time, such as `2147-09-24T13:00`. If an emergency session has none, it begins as soon as the rules allow. */
   @ValidateIf(({ kind }: FilledSession, value) => kind !== 'emergency' || value !== undefined)
   @IsISO8601({ strict: true })
   @Matches(/^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/)
@@ -67,10 +67,10 @@ const agendaIn = ({ proposals = {}, items = '' }: FilledItems) => ({
   items: linesOf(items).map((words) => ({ words })),
 });
 
-/** Whoever calls a session for right now needs some time to fill in the form. */
+/** A start time up to an hour ago means "now", because filling in the form takes time. */
 const JUST_NOW = 3_600_000;
 
-/** `now`, ms: a time that has only just passed means at once. */
+/** A start time that has only just passed means at once. `now` is in ms. */
 export function sessionOf(filled: FilledSession, timeZone: string, now: number): ConveneSession {
   const { kind, title, place, reasons, beginsAt } = filled;
   const at = beginsAt === undefined ? undefined : instantOfLocal(beginsAt, timeZone);

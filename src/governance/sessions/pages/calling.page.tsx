@@ -1,4 +1,4 @@
-// Calling a session, and changing its agenda. What the rules allow stands on the page before anything is sent.
+// The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { EmergencyRule } from '#community';
 import type { AgendaItem, KeptAway, ProposalRow, SessionKind, SessionRow } from '#governance';
 import { lasting } from '#web/kit/clause.ts';
@@ -9,11 +9,11 @@ import type { Visit } from '#web/visit.ts';
 
 export interface Calling {
   readonly kind: SessionKind;
-  /** Kinds that the reader may call. */
+  /** The kinds of session that the reader may call. */
   readonly kinds: readonly SessionKind[];
-  /** That can be on its agenda. */
+  /** The proposals that can go on the agenda. */
   readonly proposals: readonly ProposalRow[];
-  /** Where the charter has emergency sessions. */
+  /** undefined if the charter does not allow emergency sessions. */
   readonly limits: EmergencyRule | undefined;
   readonly away: KeptAway;
 }
@@ -104,12 +104,12 @@ function When({ visit, calling: { kind, limits, away } }: { readonly visit: Visi
   } = visit;
   const place = placeOf(say.timeZone);
   const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
-  // No earliest time: whoever calls a session for right now may be a few minutes late.
+  // No minimum time, because somebody who calls a session for right now may submit the form a few minutes later.
   if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint(place)} required />;
   const { until } = away;
   if (until === undefined || until <= visit.now)
     return <Field {...common} hint={words.soonest(place, lasting(visit, limits.notice))} min={say.local(say.now)} />;
-  // Fields know no seconds.
+  // The field has no seconds, so round up to the next minute.
   const earliest = say.local(Math.ceil(Date.parse(until) / MINUTE) * MINUTE);
   return (
     <Field
@@ -143,7 +143,7 @@ function CallForm({ visit, calling }: { readonly visit: Visit; readonly calling:
   );
 }
 
-/** Why there is no form; undefined where there is one. */
+/** Explains why the reader cannot call this session, or returns undefined if they can. */
 function whyNot(
   {
     words: {
@@ -220,7 +220,7 @@ export function CallingPage({ visit, calling }: { readonly visit: Visit; readonl
   );
 }
 
-/** `proposals`: those of the agenda first. */
+/** In `proposals`, those already on the agenda come first. */
 export function RevisingPage({
   visit,
   row,

@@ -1,4 +1,4 @@
-// Closing a session asks first, and says what would be left undone.
+// The form that confirms closing a session, and lists what would be left undone.
 import { CloseSession } from '../../commands/index.ts';
 import { protocolStatus, sessionsView } from '#governance';
 import { notFound } from '#http';

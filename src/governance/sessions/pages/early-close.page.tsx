@@ -1,4 +1,4 @@
-// Closing a vote early: the button or the reason to wait, the form behind it, and the stewards' task.
+// Closing a vote early: the button (or the reason to wait), its form, and the task for stewards.
 import { CloseEarly } from '../../commands/index.ts';
 import { closableVotes, earlyCloseOf, protocolStatus, type ProposalRow } from '#governance';
 import type { Task } from '#personal/my-page';

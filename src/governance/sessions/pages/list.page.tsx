@@ -5,15 +5,15 @@ import type { Visit } from '#web/visit.ts';
 import { runningSince } from './session.page.tsx';
 
 export interface SessionsListed {
-  /** Under way and to come, the soonest first. */
+  /** Open and upcoming sessions, soonest first. */
   readonly ahead: readonly SessionRow[];
   readonly over: Page<SessionRow>;
-  /** Who can call one, by name; '' for who may not know. */
+  /** The names of stewards who can call a session. Empty if the reader may not see names. */
   readonly callers: string;
   readonly canCall: boolean;
 }
 
-/** What matters of it now, in a line. */
+/** Summarises a session's status in one line. */
 function lineOf(visit: Visit, row: SessionRow): string {
   const {
     words: { sessions },

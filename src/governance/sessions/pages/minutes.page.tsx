@@ -5,7 +5,7 @@ import { PrintedSeal, type Seal } from '#history/proofs/pages/seal.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
 
-/** Something that was on the agenda, or was decided besides. */
+/** An item in the minutes: either from the agenda, or decided outside it. */
 export interface Dealt {
   readonly title: string;
   readonly proposal?: string;
@@ -15,7 +15,7 @@ export interface Dealt {
 
 export interface MinutesSeen {
   readonly row: SessionRow;
-  /** undefined where nobody has opened the session. */
+  /** undefined if the session was never opened. */
   readonly minutes: Minutes | undefined;
   readonly agenda: readonly Dealt[];
   readonly besides: readonly Dealt[];
@@ -28,7 +28,7 @@ interface Props {
   readonly seen: MinutesSeen;
 }
 
-/** What came of each. */
+/** Lists the items with their outcomes. */
 function Items({
   visit,
   dealt,
@@ -122,7 +122,7 @@ function Present({ visit, present }: { readonly visit: Visit } & Pick<Minutes, '
   );
 }
 
-/** Lines to sign on. */
+/** Signature lines for the printed minutes. */
 const Signatures = ({
   visit: {
     words: {

@@ -1,4 +1,4 @@
-// Pages of sessions: a part of the decisions.
+// Registers the session pages, which belong to the decisions section.
 import { after } from '#kernel';
 import type { Task, Waiting } from '#personal/my-page';
 import type { FeaturePages } from '#web/feature-pages.ts';

@@ -1,4 +1,4 @@
-// What the papers of a session have on paper alone: whose they are, and where to look them up.
+// The header, footer and print button for a session's printed documents. They name the community and the online source.
 import type { Visit } from '#web/visit.ts';
 
 export const PaperHead = ({ visit, what }: { readonly visit: Visit; readonly what: string }) => (
@@ -8,12 +8,12 @@ export const PaperHead = ({ visit, what }: { readonly visit: Visit; readonly wha
   </p>
 );
 
-/** `address`: of the page, as others reach it. */
+/** `address` is the page's public URL. */
 export const PaperFoot = ({ visit, address }: { readonly visit: Visit; readonly address: string }) => (
   <p class="on-paper source">{visit.words.sessions.source(address, visit.say.number(visit.position))}</p>
 );
 
-/** Shown by its script alone: without one the browser's own menu prints. */
+/** Hidden until a script enables it. Without JavaScript, readers print from the browser's menu. */
 export const PrintButton = ({ visit }: { readonly visit: Visit }) => (
   <button class="btn line" type="button" data-print hidden>
     {visit.words.sessions.print}

@@ -12,7 +12,7 @@ export interface SessionSeen {
   readonly present: number;
   readonly items: readonly ItemSeen[];
   readonly possible: PossibleWithSession;
-  /** Of this page, as others reach it. */
+  /** This page's public URL. */
   readonly address: string;
 }
 
@@ -21,13 +21,13 @@ interface Props {
   readonly seen: SessionSeen;
 }
 
-/** `Under way since 18:04`. */
+/** For example: `Under way since 18:04`. */
 export function runningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
   const since = openedAt ?? beginsAt;
   return sessions.state.open(say.daysFromNow(since) === 0 ? say.time(since) : say.dayAndTime(since));
 }
 
-/** Whether it runs, and who is there. */
+/** Says whether the session is under way, and how many people are present. */
 function statusOf(visit: Visit, { row, present }: SessionSeen): string | undefined {
   const {
     words: { sessions },
@@ -84,7 +84,7 @@ function Title({ visit, seen }: Props) {
   );
 }
 
-/** Who leads the session writes it down while the session is open. */
+/** The form on which the session's chair notes an item's outcome while the session is open. */
 function NoteForm({
   visit,
   at,
@@ -97,7 +97,7 @@ function NoteForm({
   const { note: words } = visit.words.sessions;
   const typed =
     visit.refused?.typed.get('item:number') === String(number) ? visit.refused.typed.get('note') : undefined;
-  // The list of things to correct links to the field by its name.
+  // The error summary links to the field by its name, so a refused form uses that as the id.
   const id = typed === undefined ? `note-${number}` : 'note';
   return (
     <details class="reply no-print" open={typed !== undefined}>
@@ -118,7 +118,7 @@ function NoteForm({
   );
 }
 
-/** Says beforehand whether enough people have checked in, since the vote would not open otherwise. */
+/** Warns in advance if too few people have checked in, because the vote would then not open. */
 function PutToVote({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
   const {
     community,
@@ -137,7 +137,7 @@ function PutToVote({ visit, seen: { row, present }, proposal }: Props & { readon
   );
 }
 
-/** Whether this session will decide a proposal by a show of hands, or only discuss it. */
+/** Says whether this session will decide the proposal by a show of hands or only discuss it. */
 function HandsOnItem({
   visit,
   seen: { row, possible },
@@ -202,7 +202,7 @@ function Item({ visit, seen, item }: Props & { readonly item: ItemSeen }) {
   );
 }
 
-/** What the reader can do now. */
+/** The actions open to the reader now. */
 function Deeds({ visit, seen: { row, possible } }: Props) {
   const { sessions } = visit.words;
   const at = `/sessions/${row.key}`;

@@ -1,4 +1,4 @@
-// Pages of sessions: all of them, one with its agenda, its minutes; and what people do there.
+// Serves the list of sessions, each session's agenda and minutes, and their forms.
 import { Controller } from '@nestjs/common';
 import { admissionsOf, rolesShown } from '#community';
 import {
@@ -45,7 +45,7 @@ import { SessionsPage } from './list.page.tsx';
 import { MinutesPage, type Dealt } from './minutes.page.tsx';
 import { SessionPage } from './session.page.tsx';
 
-/** Stewards that an empty list names. */
+/** How many stewards to name as people who can call a session, when none is planned. */
 const FEW = 5;
 
 @Controller('sessions')
@@ -102,7 +102,7 @@ export class SessionPages {
     });
   }
 
-  /** Where letters lead. */
+  /** Emails link to this URL. */
   @Page(':session/agenda')
   agenda(@Visiting() visit: Visit): Promise<Html> {
     return this.session(visit);
@@ -197,7 +197,7 @@ export class SessionPages {
   }
 }
 
-/** What was done, by the agenda; and what was decided besides. */
+/** Splits the minutes into the agenda's items and the decisions made outside the agenda. */
 function dealtWith(
   { viewer, words: { sessions } }: Visit,
   { agenda, notes, handled }: Minutes,

@@ -47,7 +47,7 @@ const tellersForm = commandForm(NameTellers, {
   sample: () => ({ tellers: [] }),
 });
 
-/** Tellers come from the session's page, and go back there. */
+/** Tellers arrive from the session's page, so the form returns them there. */
 async function withVoters(visit: Visit) {
   const subject = await theProposal(visit);
   const { row } = subject;

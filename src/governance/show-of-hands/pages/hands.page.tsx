@@ -1,4 +1,4 @@
-// A show of hands, on the pages of its proposal and of its session: how to call one, and what it is waiting for.
+// The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
 import { quorumOf, type DecisionRule } from '#community';
 import { earliestMeeting, sessionsAhead, sessionsView, type ProposalRow, type SessionRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
@@ -71,7 +71,7 @@ function Counts({ visit, seen: { row, session, tellers, entered, mayCount } }: P
   );
 }
 
-/** What the vote needs and whom it is waiting for. Only members learn the names. */
+/** Shows the quorum, and who the vote is waiting for. Only members see the names. */
 export function HandsProgress({ visit, seen }: Props) {
   const { rule, rollSize } = seen.row;
   const { say, viewer, words } = visit;
@@ -109,7 +109,7 @@ export async function handsAwaited(visit: Visit, row: ProposalRow) {
 export const callPath = (proposal: string, { key }: SessionRow): string =>
   `/proposals/${proposal}/show-of-hands?session=${key}`;
 
-/** For a steward: the next step towards deciding a proposal at a session. */
+/** Offers a steward the next step towards deciding a proposal at a session. */
 export async function handsOffered(visit: Visit, { key: proposal }: ProposalRow) {
   const { community, now, words } = visit;
   const { hands } = words.sessions;

@@ -1,4 +1,4 @@
-// A show of hands as one reader finds it, and the tasks that it gives them.
+// Loads the state of a show of hands for the reader, and the tasks that it gives them.
 import { admissionsOf } from '#community';
 import {
   earliestMeeting,
@@ -32,7 +32,7 @@ export const isInTime = ({ community, now }: Visit, { kind, state, beginsAt }: S
   state === 'convened' &&
   beginsAt >= earliestMeeting(community.rules, now);
 
-/** Those whom a steward cannot name as tellers. */
+/** The people whom this steward cannot name as tellers. */
 export const barredFor = (
   { people }: Visit,
   { proposer, measure }: ProposalRow,
@@ -45,7 +45,10 @@ export const barredFor = (
     ...[...people.role.scan({ role: 'arbiter' })].map(({ person }) => person),
   ]);
 
-/** The stewards who have two members to choose from. Among three founders, that is only the proposer. */
+/**
+ * The stewards who have at least two eligible members to name as tellers. In a community of three, only the proposer
+ * does.
+ */
 function namersOf(visit: Visit, row: ProposalRow): string[] {
   const { member, role } = visit.people;
   const members = member.count({ status: 'member' });
@@ -69,7 +72,7 @@ export interface HandsSeen extends Tellers {
   readonly mayCount: boolean;
 }
 
-/** For a proposal that awaits its show of hands. */
+/** Call this only for a proposal that is waiting for its show of hands. */
 export async function handsSeen(visit: Visit, row: ProposalRow): Promise<HandsSeen> {
   const session = (await visit.read(sessionsView)).session.get(row.meeting as string) as SessionRow;
   const named = tellersOf(await visit.read(pollingView), row);

@@ -1,4 +1,4 @@
-// A guardian suspends a faulty clause.
+// The form on which a guardian suspends a faulty clause.
 import type { Clause } from '#community';
 import { SuspendClause } from '../../commands/index.ts';
 import { notFound } from '#http';

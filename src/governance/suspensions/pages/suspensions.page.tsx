@@ -1,4 +1,4 @@
-// On a protocol's page: its suspended clauses, and a guardian's links to suspend one.
+// The section of a protocol's page that lists its suspended clauses and lets a guardian suspend another.
 import type { Clause } from '#community';
 import type { SuspendedClause } from '#governance';
 import { clauseInWords } from '#web/kit/clause.ts';

@@ -1,4 +1,4 @@
-// A ballot as its page sends it.
+// The fields that the ballot form submits, and their conversion to a CastBallot command.
 import { ArrayMaxSize, IsArray, IsIn, IsObject, IsUUID, Matches, MaxLength, ValidateIf } from 'class-validator';
 import { CastBallot } from '../../commands/index.ts';
 import { Optional } from '#validation';
@@ -22,7 +22,7 @@ export class FilledBallot {
   @Matches(/^[a-z0-9-]+$/, { each: true })
   readonly approved?: readonly string[];
 
-  /** Who ranks nothing has not filled it in. */
+  /** Required in a ranked vote: a ballot that ranks no option is incomplete. */
   @ValidateIf(({ method }: FilledBallot) => method === 'ranked')
   @IsObject()
   readonly rank?: Readonly<Record<string, string>>;

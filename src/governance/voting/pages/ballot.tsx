@@ -1,4 +1,5 @@
-// The ballot: one screen, nothing chosen beforehand, one button, and no "are you sure", since a ballot can be changed.
+// The ballot form. It fits one screen, preselects nothing and has one button. It asks for no confirmation, because
+// voters can change their ballot.
 import {
   isBetweenOptions,
   isOpen,
@@ -17,7 +18,7 @@ const LOOK = {
   no: { fill: 'url(#p-no)' },
   abstain: { fill: 'url(#p-abstain)' },
 } as const;
-/** For whom nothing should change. */
+/** The option to choose if nothing should change. */
 const STATUS_QUO = 'status-quo';
 
 interface Props {
@@ -43,7 +44,7 @@ function YesOrNo({ visit, chosen }: { readonly visit: Visit; readonly chosen: st
   );
 }
 
-/** As many as one likes; none of them is an answer, too. */
+/** Voters tick as many options as they like. Ticking none is a valid answer. */
 function Approval({
   visit,
   options,
@@ -68,7 +69,7 @@ function Approval({
   );
 }
 
-/** Places from 1 on. Two options may share one. */
+/** Voters rank the options, starting at 1. Options may share a rank. */
 function Ranked({
   visit,
   options,
@@ -126,7 +127,7 @@ export function BallotFields({
   );
 }
 
-/** What the browser needs to encrypt the ballot, so that nobody can read it before the close. */
+/** The JSON that the browser needs to encrypt a sealed ballot, so that nobody can read it before the vote closes. */
 function sealingOf({ viewer }: Visit, row: ProposalRow): string | undefined {
   if (row.privacy !== 'sealed' || row.sealing === null) return undefined;
   const { length, threshold, trustees } = row.sealing as Sealing;

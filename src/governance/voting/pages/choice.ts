@@ -1,13 +1,13 @@
-// From what is filled in on a ballot to what the ballot says. The browser does it where ballots are sealed there, the service everywhere else.
+// Converts a ballot's form fields into the choice that is stored. This runs in the browser for ballots sealed there,
+// and on the server for all others.
 
-/** A ballot's fields, by name. */
 export interface BallotFields {
-  /** Of a vote of yes and no. */
+  /** The answer in a yes/no vote. */
   readonly choice?: string | undefined;
   readonly method?: string | undefined;
-  /** Options that were ticked. */
+  /** The options that the voter ticked. */
   readonly approved?: readonly string[] | undefined;
-  /** Places that were given to options, 1 for the best; what has none comes last. */
+  /** The rank given to each option, where 1 is best. Unranked options come last. */
   readonly rank?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -25,7 +25,7 @@ function ranking(places: Readonly<Record<string, string>>): string {
   );
 }
 
-/** '' where nothing was chosen. */
+/** Returns '' if nothing was chosen. */
 export function choiceIn({ choice, method, approved = [], rank = {} }: BallotFields): string {
   if (choice !== undefined && choice !== '') return choice;
   if (method === 'approval') return approved.join(',') || 'none';

@@ -1,4 +1,5 @@
-// Checking the count of a closed vote: members have it counted once more from the log, everybody reads how it was counted.
+// The page for checking a closed vote. Everybody can read how it was counted, and members also get a recount from the
+// log.
 import { Controller } from '@nestjs/common';
 import { BALLOTS_KEY, proposalFor, protocolStatus, recount, type Certificate } from '#governance';
 import { Inquiries, notFound, Secrets, type Html } from '#http';

@@ -1,4 +1,4 @@
-// The count of a closed vote, made once more before the reader's eyes: step by step, and held against what was announced.
+// Shows step by step how a closed vote was counted, and compares a recount with the announced result.
 import type { Certificate, ProposalRow, Recount } from '#governance';
 import { Roll } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -8,9 +8,9 @@ import type { Standing } from '../../proposals/pages/proposal.ts';
 export interface CountSeen {
   readonly visit: Visit;
   readonly row: ProposalRow;
-  /** undefined before the close. */
+  /** undefined until the vote closes. */
   readonly certificate: Certificate | undefined;
-  /** undefined for who is no member: they read what was announced. */
+  /** undefined for non-members, who see only the announced result. */
   readonly recount: Recount | undefined;
   readonly standing: Standing | undefined;
 }
@@ -69,7 +69,7 @@ export function Figures({
   );
 }
 
-/** Of a ranking: how many put one option above another, two by two. */
+/** For a ranked vote, shows for each pair of options how many voters preferred each one. */
 function Pairs({
   visit,
   row,

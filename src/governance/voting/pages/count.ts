@@ -1,4 +1,5 @@
-// How a closed vote was counted, step by step: who could vote, what is in the log, what it says, what it takes. Pure.
+// Explains the count of a closed vote in steps: who could vote, the votes cast, what the rule requires, and the result.
+// Pure.
 import { quorumOf, type DecisionRule, type Fraction } from '#community';
 import type { Certificate, ChooseOne, Election, ProposalRow, RecountedVote } from '#governance';
 import type { Visit } from '#web/visit.ts';
@@ -8,11 +9,14 @@ export interface CountStep {
   readonly sentences: readonly string[];
 }
 
-/** Votes of yes and no, or ballots that mark options: what a quorum is asked of; and of all of them, those that speak for what is decided. */
+/**
+ * The totals that the decision rule is checked against. `decisive` counts towards the quorum and excludes abstentions;
+ * `all` includes them.
+ */
 interface Weighed {
   readonly decisive: number;
   readonly all: number;
-  /** undefined between options, each of which is weighed for itself. */
+  /** undefined in a vote between options, where each option is checked separately. */
   readonly yes: number | undefined;
 }
 
@@ -22,7 +26,7 @@ function weighed(vote: RecountedVote | Certificate): Weighed | undefined {
   return { decisive: vote.yes + vote.no, all: vote.yes + vote.no + vote.abstain, yes: vote.yes };
 }
 
-/** Where the votes came from. */
+/** Says how many votes were cast, and how many were delegated, on paper, provisional or spoiled. */
 function cast(
   {
     words: {
@@ -53,7 +57,7 @@ function byHands(visit: Visit, { hands }: Certificate): string[] {
   return [visit.words.decisions.count.hands(visit.say.number(hands.present), tellers)];
 }
 
-/** What the rule asks for, and what there was. */
+/** Compares each requirement of the decision rule with the actual figures. */
 function asked(
   {
     words: {
@@ -112,13 +116,13 @@ export function countSteps(
   ];
 }
 
-/** Options by their codes; that everything stays as it is, is one of them. */
+/** Returns a function that gives an option's title for its code. Unknown codes get the title of the status quo. */
 export function titlesOf({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
   const titles = new Map((measure as ChooseOne).options.map(({ option, title }) => [option, title]));
   return (code) => titles.get(code) ?? decisions.statusQuo;
 }
 
-/** What was counted, line by line: of options how many approve of each. */
+/** The rows of the table of results. An approval vote has a row for each option. */
 export function figures(
   visit: Visit,
   row: ProposalRow,
@@ -140,7 +144,7 @@ export function figures(
   return [...approvals, [words.marked, ballots], [roll.abstain, abstain], all];
 }
 
-/** Two options, the one that more people put above the other first. */
+/** A head-to-head comparison of two options. `ahead` is the one that more voters preferred. */
 export interface Pair {
   readonly ahead: string;
   readonly behind: string;
@@ -148,10 +152,10 @@ export interface Pair {
   readonly against: number;
 }
 
-/** So many options are held against each other on a page: the first ones. */
+/** Only this many top-ranked options are compared head to head on the page. */
 export const MOST_COMPARED = 8;
 
-/** In the order of the result: the chosen one against all others first. */
+/** Lists the head-to-head comparisons in order of the result, starting with the winner against each other option. */
 export function pairsOf(election: Extract<Election, { readonly method: 'ranked' }>): readonly Pair[] {
   const { order, options, pairwise } = election;
   const placed = order.flat().slice(0, MOST_COMPARED);
@@ -164,7 +168,10 @@ export function pairsOf(election: Extract<Election, { readonly method: 'ranked' 
   );
 }
 
-/** Whether more people prefer another one to what came first: then preferences go round in a circle, and the strongest of them decide. */
+/**
+ * True if the winner lost a head-to-head comparison. The preferences then form a cycle, and the strongest ones decide
+ * the result.
+ */
 export const isCircle = (
   { order: [first = []] }: Pick<Extract<Election, { readonly method: 'ranked' }>, 'order'>,
   pairs: readonly Pair[],

@@ -1,4 +1,5 @@
-// After a vote: that it counts, a receipt that does not say how one voted, and what comes next.
+// The page shown after voting. It confirms the ballot, offers a receipt that does not reveal the choice, and lists the
+// next steps.
 import type { ComponentChildren } from 'preact';
 import { isBetweenOptions, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
 import type { Statement } from '#history/proofs';
@@ -11,11 +12,11 @@ interface Props {
   readonly ballot: OwnBallot | undefined;
   readonly statement: Statement | undefined;
   readonly steps: readonly Step[];
-  /** For the last voter: the vote may be ready to close. */
+  /** Tells the last person to vote that the vote may be ready to close early. */
   readonly earlyClose: ComponentChildren;
 }
 
-/** `4f2a 91c0 7be3 d518`: enough to compare two by eye. */
+/** Shortens a hash to `4f2a 91c0 7be3 d518`, which is enough to compare two by eye. */
 const proofOf = (hash: string): string => (hash.slice(0, 16).match(/.{4}/g) ?? []).join(' ');
 
 const Layers = () => (
@@ -65,7 +66,7 @@ function Slip({
   );
 }
 
-/** What one said, where others can read it, too; else that they cannot. */
+/** Repeats the voter's choice if ballots are open. Otherwise says that the ballot is secret. */
 function said({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }: OwnBallot): string {
   const { receipt } = decisions;
   if (choice === null || row.privacy !== 'open') return receipt.secret;

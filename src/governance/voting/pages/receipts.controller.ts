@@ -1,4 +1,4 @@
-// The page that checks a receipt, for whoever has one.
+// The page where anybody can check a receipt.
 import { Controller } from '@nestjs/common';
 import { Command, LogReader, Public, type Html } from '#http';
 import { checkedReceipt, type CheckedReceipt } from '#personal/my-page';
@@ -10,7 +10,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CheckingPage } from './receipts.page.tsx';
 
-/** As it was pasted, or as the browser has read it from the file. */
+/** The receipt's text, either pasted or read from a file by the browser. */
 class ShownReceipt {
   @IsText(10_000)
   readonly receipt!: string;
@@ -29,7 +29,7 @@ export class ReceiptPages {
     return Promise.resolve(this.shown(visit));
   }
 
-  /** Changes nothing: the same receipt can be checked again and again. */
+  /** Changes nothing, so a receipt can be checked any number of times. */
   @Form('', 'ask')
   @Public()
   check(@Command(ShownReceipt) { receipt: text }: ShownReceipt, @Visiting() visit: Visit): Html {

@@ -1,16 +1,16 @@
-// Whether a receipt is genuine: who signed it, and whether the log is still as it was.
+// Shows whether a receipt is genuine: who signed it, and whether the log still matches it.
 import type { CheckedReceipt } from '#personal/my-page';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** undefined before anything was asked. */
+  /** undefined until a receipt has been submitted. */
   readonly checked: CheckedReceipt | 'unreadable' | undefined;
   readonly text: string;
 }
 
-/** What it comes to, in a few words. */
+/** Chooses the headline that sums up the checks. */
 function verdict({ signature, isFromHere, isInLog }: CheckedReceipt): 'holds' | 'isChanged' | 'notOurs' | 'unsure' {
   if (signature === 'not-valid' || !isFromHere) return 'notOurs';
   if (signature === 'ours') return isInLog ? 'holds' : 'isChanged';
@@ -32,7 +32,7 @@ function Checks({ visit, checked }: { readonly visit: Visit; readonly checked: C
     isFromHere,
     isInLog,
   } = checked;
-  // What somebody else has signed says nothing about our log.
+  // A receipt that somebody else signed proves nothing about our log.
   const isForeign = signature === 'not-valid' || (signature === 'with-another-key' && !isInLog);
   return (
     <section class="lead">

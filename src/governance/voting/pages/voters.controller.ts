@@ -1,4 +1,4 @@
-// Pages of a vote's roll and ballots, for members.
+// Serves the pages where members see a vote's roll and ballots.
 import { Controller } from '@nestjs/common';
 import { communityView } from '#community';
 import { membersOnly, protocolStatus, type ProposalRow } from '#governance';

@@ -1,4 +1,4 @@
-// The roll of a vote, or its ballots.
+// Lists either a vote's roll or its ballots.
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { Find } from '#web/kit/find.tsx';
@@ -12,7 +12,7 @@ interface Props {
   readonly row: ProposalRow;
 }
 
-/** Links to the lists that the vote has, and that the reader may see. */
+/** Links to the vote's roll and list of ballots, where they exist and the reader may see them. */
 export function VoterLinks({ visit, row, but }: Props & { readonly but?: VoterList }) {
   if (row.frozenAt === null || !maySee(visit.viewer, ['community'])) return null;
   const lists: VoterList[] = hasOpenBallots(row) ? ['roll', 'ballots'] : ['roll'];

@@ -1,4 +1,4 @@
-// A vote's roll and its ballots, by name and a page at a time.
+// Loads a page of a vote's roll or ballots, sorted by name.
 import { admissionsOf, type CommunityTables } from '#community';
 import {
   ballotOf,
@@ -19,7 +19,7 @@ import type { Visit } from '#web/visit.ts';
 export interface Voter {
   readonly person: string;
   readonly name: string;
-  /** Whether, or how, they voted. */
+  /** On the roll, whether the person voted. In the list of ballots, how they voted. */
   readonly note: string | undefined;
 }
 
@@ -30,10 +30,10 @@ export interface Voters {
 }
 
 const VOTERS_A_PAGE = 100;
-/** Up to this many ballots, reading them all is quicker than asking of everybody whether they voted. */
+/** Up to this many ballots, scanning them all is faster than looking up each person's ballot. */
 const FEW_BALLOTS = 10_000;
 
-/** Sealed ballots can be read once they are counted, secret ones never. */
+/** Whether members can see how each person voted. Sealed ballots become readable once counted; secret ones never do. */
 export const hasOpenBallots = ({ privacy, state, frozenAt, certificate, meeting }: ProposalRow): boolean =>
   frozenAt !== null &&
   meeting === null &&
@@ -51,7 +51,7 @@ async function pageOf(
   return { rows: rows.map((person) => ({ person, name: visit.nameFirst(person), note: noteOn(person) })), next };
 }
 
-/** @param then the community as of the freeze, since whoever has left since was on the roll all the same */
+/** @param then the community when the vote was called. People who have left since then are still on the roll. */
 export function rollOf(
   visit: Visit,
   tables: GovernanceTables,

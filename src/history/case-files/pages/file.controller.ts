@@ -1,4 +1,4 @@
-// Makes a case file for whoever asks, from what they may read today.
+// Generates a case file on request, containing only what the requester may currently read.
 import { Controller } from '@nestjs/common';
 import { renderToString } from 'preact-render-to-string';
 import type { CaseEvent } from '../../cases/index.ts';
@@ -79,7 +79,7 @@ export class CaseFilePages {
     private readonly proofs: Proofs,
   ) {}
 
-  /** A download, because a browser that saves a page rewrites it, which would break the signature. */
+  /** Served as a download, because a browser rewrites a page when saving it, which would break the signature. */
   @Page('case-files/:kind/:id')
   async download(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, position, say } = visit;

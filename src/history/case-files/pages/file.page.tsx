@@ -1,4 +1,5 @@
-// What a mediator reads. It stands alone: no script, no links, and nothing that is loaded from anywhere.
+// The readable page of a case file, meant for a mediator. It is self-contained: no scripts, links or external
+// resources.
 import type { Selection } from '../index.ts';
 import type { Timing } from '#custody/ledger';
 import type { Instant, Recorded } from '#kernel';
@@ -30,7 +31,7 @@ code { overflow-wrap: anywhere }
 @media print { body { max-width: none; padding: 0; font-size: 11pt } details:not([open]) { display: none } }
 `;
 
-/** Reasons that are on record as plain text, by event and property. Everything personal is encrypted, and stays so. */
+/** For each event type, the property with a plain-text reason to quote. Personal statements stay encrypted. */
 const QUOTED: Readonly<Record<string, string>> = {
   OpinionGiven: 'reasons',
   CaseOpinionGiven: 'reasons',
@@ -119,11 +120,14 @@ interface Props extends Telling {
   readonly report: Report;
   /** The text of a proposal. */
   readonly question: string | undefined;
-  /** What the proposal would do, a sentence each. */
+  /** What the proposal would do, one sentence per effect. */
   readonly effect: readonly string[];
 }
 
-/** The end tags of `body` and `html` are optional, and are left out: the file's data and signature follow. */
+/**
+ * Removes the optional end tags of `body` and `html`, because the file's data and signature are appended after the
+ * page.
+ */
 export const withoutEndTags = (html: string): string => html.replace(/<\/body><\/html>$/, '');
 
 export function CaseFile({ selection, report, question, effect, ...telling }: Props) {

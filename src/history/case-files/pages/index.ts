@@ -1,2 +1,2 @@
-// What the command line shares with the pages.
+// The case file report, exported for the command line.
 export * from './report.ts';

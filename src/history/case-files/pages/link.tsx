@@ -3,11 +3,11 @@ import type { Visit } from '#web/visit.ts';
 interface Props {
   readonly visit: Visit;
   readonly kind: 'vote' | 'lot' | 'handover' | 'refusal' | 'case';
-  /** Of the proposal, lot, transfer, attempt or case. A vote's file covers all its rounds and disputes. */
+  /** The id of the proposal, lot, transfer, attempt or case. A vote's file covers all its rounds and disputes. */
   readonly id: string;
 }
 
-/** Offers the case file of what a page is about, and warns before it is taken away. */
+/** A download link for the case file of the page's subject, with a warning about passing the file on. */
 export function CaseFileLink({ visit, kind, id }: Props) {
   const words = visit.words.caseFiles.link;
   return (

@@ -1,4 +1,4 @@
-// Case files, and checking them.
+// The pages for downloading and verifying case files.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { CaseFilePages } from './file.controller.ts';
 import { VerifyPages } from './verify.controller.ts';

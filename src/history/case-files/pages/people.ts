@@ -1,10 +1,10 @@
-// Who is who in a case file: the part that each person had, as far as its entries show.
+// Works out the part that each person played, as far as a case file's entries show.
 import { isUuid, type Recorded } from '#kernel';
 import type { Words } from '#web/words';
 
 type Part = keyof Words['caseFiles']['file']['parts'];
 
-/** By event: the part, and the property that names who had it. Voters are left out. */
+/** For each event type: the part played, and the property that holds the person's id. Voters are left out. */
 const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> = {
   ProposalDrafted: ['proposer', 'actor'],
   ProposalFrozen: ['called', 'actor'],
@@ -40,7 +40,7 @@ function partsIn({ type, actor, data }: Recorded): (readonly [person: string, pa
     .map((person) => [person, part]);
 }
 
-/** In the order in which they first appear. */
+/** Each person with their parts, in order of first appearance. */
 export const peopleIn = (entries: readonly Recorded[]): (readonly [person: string, parts: readonly Part[]])[] =>
   [...Map.groupBy(entries.flatMap(partsIn), ([person]) => person)].map(([person, had]) => [
     person,

@@ -17,7 +17,10 @@ export function Outcome({ visit, report }: Props) {
   );
 }
 
-/** The three lists. `checked` is the heading of the first, since a file cannot say that it has been checked. */
+/**
+ * Lists what is proven, what the service only asserts, and what the file does not show. The first heading is a prop,
+ * since a file cannot claim to have been checked.
+ */
 export function Proven({ visit, report, checked }: Props & { readonly checked: string }) {
   const { word, notShown } = visit.words.caseFiles.headings;
   const lists = [

@@ -1,4 +1,5 @@
-// A case file's outcome, and how much of it is proven, in plain words. The file, /verify and the command line all say the same.
+// Describes a case file's outcome and how much of it is proven. The file, the verify page and the command line all use
+// this report.
 import type { HandoverFound, LotFound, RefusalFound, RulingFound, Summary, VoteFound } from '../index.ts';
 import type { NoticeLanguage } from '#community';
 import type { Quantity } from '#kernel';
@@ -10,12 +11,12 @@ export interface Report {
   readonly asOf: string;
   readonly outcome: readonly string[];
   readonly checked: readonly string[];
-  /** What only the service's signature vouches for. */
+  /** Claims that only the service's signature vouches for. */
   readonly word: readonly string[];
   readonly notShown: readonly string[];
 }
 
-/** A false line is one that does not apply. */
+/** Lines that do not apply are `false` or undefined, and are dropped. */
 type Lines = { readonly [K in 'outcome' | 'checked' | 'word' | 'notShown']?: readonly (string | false | undefined)[] };
 
 const ALL_DIGITS = 15;
@@ -37,7 +38,7 @@ class Reporter {
     const { words, say } = this;
     const { title, at, position, shown, hidden, findings } = this.summary;
     const { votes = [], lot, handover, refusal, rulings = [] } = findings;
-    // A dispute follows the round that it is about.
+    // Sort by position, so that each dispute follows the round it is about.
     const inOrder = [...votes, ...rulings].toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
     const parts: Lines[] = [
       { checked: [words.checked.signed, words.checked.entries(shown, say.number(shown))] },
@@ -146,7 +147,7 @@ class Reporter {
     };
   }
 
-  /** Somebody without a name in the file is a person. */
+  /** People are never named in the file, so they are shown by a shortened id. */
   private name(id: string): string {
     return this.summary.names[id] ?? id.slice(0, 8);
   }

@@ -1,4 +1,4 @@
-// Anybody can have a case file checked here, also one from another community. Nothing of it is kept.
+// The page where anybody can verify a case file, even one from another community. The upload is not stored.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { caseFileCheck, caseFileRejections, LARGEST_FILE, refusingNonsense } from '../index.ts';

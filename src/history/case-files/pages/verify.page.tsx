@@ -1,4 +1,4 @@
-// Checking a case file without a terminal.
+// The form and the result page for verifying a case file in the browser.
 import { LARGEST_FILE } from '../index.ts';
 import { FileField } from '#web/kit/file.tsx';
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { Outcome, Proven } from './proven.tsx';
 import type { Report } from './report.ts';
 
-/** `ownKey` is absent until the community is founded. */
+/** `ownKey` is undefined until the community is founded. */
 export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly ownKey: string | undefined }) {
   const words = visit.words.caseFiles.verify;
   const community = visit.community?.name ?? '';
@@ -58,7 +58,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
 interface VerifiedProps {
   readonly visit: Visit;
   readonly report: Report;
-  /** The key that it was checked with, if that is not this community's. */
+  /** The key that the file was verified with, if it is not this community's. */
   readonly otherKey: string | undefined;
 }
 

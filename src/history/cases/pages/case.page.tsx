@@ -1,4 +1,4 @@
-// One case: the outcome, what each side says, and beside it what the record says.
+// The page of one case: the outcome and each side's statements, with the subject's history alongside.
 import { answerDue, awaitedIn, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
 import { FINDINGS } from '#governance';
 import { msOf } from '#kernel';
@@ -98,7 +98,10 @@ function Statements({ visit, tables, row, statements }: Props) {
   );
 }
 
-/** A form that comes back too late is still shown, so that nothing typed is lost. */
+/**
+ * Whether the form was submitted and rejected. It is then shown even if the case has closed, so that the typed text is
+ * not lost.
+ */
 const cameBack = ({ refused }: Visit, field: string): boolean => refused?.typed.has(field) ?? false;
 
 function StatementForm({ visit, row, statements, maySpeak }: Props) {

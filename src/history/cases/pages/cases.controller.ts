@@ -19,10 +19,10 @@ import { OpeningPage } from './opening.page.tsx';
 import { remedyOf } from './remedy.ts';
 import { readSubjects, subjectShown } from './subject.ts';
 
-/** How many of a lot's earlier entries are shown. */
+/** How many of the lot's entries from before the handover are shown. */
 const BEFORE_A_HANDOVER = 10;
 
-/** For dry runs, which find out what the reader may do. */
+/** Placeholder input for the dry runs that find out what the reader may do. */
 const SAMPLE = { statement: '?', reasons: '?', finding: 'upheld' } as const;
 
 async function theCase(visit: Visit): Promise<CaseRow> {
@@ -117,7 +117,7 @@ export class CasePages {
     return this.forms.choose(command, acting, `/cases/${command.case}`);
   }
 
-  /** A handover comes with what led up to it, such as how its lot was weighed. */
+  /** The subject's history. For a handover it includes the lot's earlier entries, such as how it was weighed. */
   private async historyOf(visit: Visit, { about, subject, lot }: CaseRow): Promise<Told> {
     const own = await this.histories.of(visit, { about: subject });
     const first = own.lines.at(-1);

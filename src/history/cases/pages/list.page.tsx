@@ -1,4 +1,4 @@
-// All cases and disputed votes, and the reader's latest handovers, from which a case can be opened.
+// Lists cases and disputed votes, plus the reader's latest handovers, from which a case can be opened.
 import type { CaseRow } from '../index.ts';
 import type { TransferRow } from '#custody';
 import type { Instant } from '#kernel';

@@ -1,4 +1,4 @@
-// What the list of cases shows besides cases.
+// Loads the disputed votes and recent handovers for the list of cases.
 import { paging } from '#community';
 import { transfers, type CustodyTables, type TransferRow } from '#custody';
 import { disputesView, protocolStatus } from '#governance';
@@ -10,7 +10,7 @@ import type { DisputedVote } from './list.page.tsx';
 export const ROWS = 25;
 const HANDOVERS = 10;
 
-/** Newest first, for members. */
+/** A page of disputed votes, newest first. Empty for non-members. */
 export async function disputedVotes(visit: Visit): Promise<Page<DisputedVote>> {
   if (!visit.viewer.member) return { rows: [] };
   const [{ opening, dispute }, governance] = [await visit.read(disputesView), await visit.read(protocolStatus)];

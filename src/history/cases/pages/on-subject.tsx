@@ -1,4 +1,4 @@
-// Cases on the page of their subject: those that there are, and the way to open one.
+// The section on a lot's, handover's or refusal's page that lists its cases and links to opening one.
 import type { VNode } from 'preact';
 import { casesView, casesWhere, oursInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
 import { transfers, type TransferRow } from '#custody';
@@ -10,7 +10,7 @@ import { openingPath, readSubjects } from './subject.ts';
 
 const MOST = 10;
 
-/** Something that could be disputed, and the parties that may do so. */
+/** Something that can be disputed, and the parties entitled to dispute it. */
 interface Disputable {
   readonly named: NamedSubject;
   readonly entitled: readonly string[];
@@ -34,7 +34,7 @@ async function section(
   const { viewer, people, isPast } = visit;
   const { cases: words } = visit.words;
   if (isPast && rows.length === 0) return undefined;
-  // A lot can be disputed again if something has happened to it since the ruling. The form finds that out.
+  // A ruling does not block a new case about a lot, which may have changed since. The form checks that.
   const bars = ({ state, about }: CaseRow): boolean =>
     state === 'open' || (about !== 'lot' && (state === 'upheld' || state === 'rejected'));
   const isFree = ({ named }: Disputable): boolean =>
@@ -72,7 +72,7 @@ export const casesOnRefusal = async (visit: Visit, { key, party }: RefusedReques
     { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal },
   ]);
 
-/** A lot's page is where a sale ends up, so it offers the latest handover too. */
+/** Adds cases to a lot's page. People land there after a sale, so it also offers to dispute the latest handover. */
 export const casesOnLots: CustodyPages = {
   routes: [],
 

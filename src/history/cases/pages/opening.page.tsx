@@ -1,4 +1,4 @@
-// The form that opens a case. It says beforehand who would judge, or that nobody can.
+// The form that opens a case. It says in advance who would judge, or that nobody can.
 import type { NamedSubject } from '../index.ts';
 import type { CaseOutlook } from '../services/index.ts';
 import { defined, type Rejection } from '#kernel';

@@ -1,4 +1,4 @@
-// Cases about a handover, a lot or a refusal.
+// The pages for cases about a handover, a lot or a refusal.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { CasePages, withdrawalForm } from './cases.controller.ts';
 import { caseTasks } from './tasks.ts';

@@ -42,8 +42,8 @@ export function CaseItems({ visit, tables, rows }: ListProps) {
 }
 
 /**
- * Outside parties that nobody represents cannot be heard until a steward invites them. The invitation leaves out the
- * right to answer offers, because keepers could then no longer record a sale to them in one step.
+ * Lists outside parties with no representative, who cannot be heard until a steward invites them. The invitation omits
+ * the right to answer offers, which would stop keepers from recording a sale to them in one step.
  */
 export function Uninvited({ visit, parties }: { readonly visit: Visit; readonly parties: readonly string[] }) {
   const { viewer, people, now, isPast } = visit;

@@ -1,4 +1,5 @@
-// A ruling moves nothing. These are the corrections and proposals that would carry out an upheld complaint.
+// Suggests the corrections or proposals that would carry out an upheld complaint, since a ruling changes nothing by
+// itself.
 import type { CaseRow } from '../index.ts';
 import { correctionsView, correctionsWhere, entriesOn } from '#custody/corrections';
 import type { DecidingBarrier, DecidingClause } from '#custody';
@@ -10,7 +11,7 @@ import type { Visit } from '#web/visit.ts';
 import { refusalIn, type SubjectTables } from './subject.ts';
 
 export interface Remedy {
-  /** Who can do what. */
+  /** Explains who can take which step. */
   readonly text: string;
   readonly links: readonly Link[];
 }

@@ -1,4 +1,4 @@
-// What a case is about, in words and as a link, as far as the reader may see it.
+// The title and link of a case's subject, as far as the reader may see it.
 import type { CaseRow, NamedSubject } from '../index.ts';
 import { lotById, materialCustody, transferById, type CustodyTables } from '#custody';
 import { defenceLog, deniedOffer, refusedRequest, type DefenceTables } from '#defence/defence-log';
@@ -25,7 +25,7 @@ export const readSubjects = async (visit: Visit): Promise<SubjectTables> => ({
 export const openingPath = (named: NamedSubject): string =>
   `/cases/new?${new URLSearchParams(defined(named)).toString()}`;
 
-/** The refusal of a request, or of an offer. */
+/** Finds a refused request or a denied offer by id. */
 export const refusalIn = ({ viewer }: Visit, { defence }: SubjectTables, id: string) =>
   refusedRequest(defence, viewer, id) ?? deniedOffer(defence, viewer, id);
 

@@ -1,4 +1,4 @@
-// What cases ask of the reader: to judge, to give their side, or to read the outcome.
+// Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
 import { casesView, casesWhere, judgesOf, oursInView, sideOf, type CaseRow, type CaseTables } from '../index.ts';
 import { transfers } from '#custody';
 import { after } from '#kernel';
@@ -9,7 +9,9 @@ import { readSubjects, subjectShown, type SubjectTables } from './subject.ts';
 const MOST = 50;
 /** How long an outcome stays on Today. */
 export const NEWS = { days: 7 };
-/** How long a recorded sale does. A buyer is often invited weeks later, when the invoice is questioned. */
+/**
+ * How long a recorded sale stays on Today. A buyer is often invited only weeks later, when the invoice is questioned.
+ */
 const SALES = { days: 30 };
 
 function taskIn(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
@@ -46,7 +48,7 @@ function taskIn(visit: Visit, tables: SubjectTables, cases: CaseTables, row: Cas
   };
 }
 
-/** A buyer who has just been invited finds the latest sale that a keeper recorded for them. */
+/** Shows a newly invited buyer the latest sale that a keeper recorded for them. */
 function salesToCheck(visit: Visit, tables: SubjectTables, cases: readonly CaseRow[]): Task[] {
   const { viewer, now } = visit;
   const { tasks } = visit.words.cases;

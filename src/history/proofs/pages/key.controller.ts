@@ -1,4 +1,4 @@
-// The community's public key and checkpoint, for people.
+// The page that shows the community's public key and checkpoint.
 import { Controller } from '@nestjs/common';
 import { notFound, PublicUrl, type Html } from '#http';
 import { Proofs } from '../services/index.ts';

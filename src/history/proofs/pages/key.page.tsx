@@ -1,4 +1,4 @@
-// What the community's key and checkpoint are for, and how to catch a rewritten history with them.
+// Explains the community's key and checkpoint, and how to use them to detect a rewritten history.
 import type { Visit } from '#web/visit.ts';
 import { Verbatim, type Seal } from './seal.tsx';
 

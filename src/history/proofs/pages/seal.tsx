@@ -1,4 +1,4 @@
-// The community's public key and its checkpoint, as pages show them and the minutes print them.
+// Shows the community's public key and checkpoint, on pages and in printed minutes.
 import { keyText } from '../index.ts';
 import type { Proofs } from '../services/index.ts';
 import type { Visit } from '#web/visit.ts';
@@ -7,7 +7,7 @@ export interface Seal {
   readonly key: string;
   /** As of the visit's position. */
   readonly checkpoint: string;
-  /** Where others reach the service. */
+  /** The service's public URL. */
   readonly site: string;
 }
 
@@ -17,14 +17,14 @@ export const sealOf = async (proofs: Proofs, { position }: Visit, site: string):
   site,
 });
 
-/** Text that a program reads. One tap selects all of it. */
+/** Machine-readable text. One tap selects all of it. */
 export const Verbatim = ({ children }: { readonly children: string }) => (
   <pre class="verbatim" translate={false}>
     {children}
   </pre>
 );
 
-/** On paper, the key and the checkpoint are out of reach of whoever runs the service. */
+/** Printed so that whoever runs the service cannot later alter the key or the checkpoint. */
 export function PrintedSeal({ visit, seal }: { readonly visit: Visit; readonly seal: Seal }) {
   const { proofs: words } = visit.words;
   return (

@@ -1,4 +1,4 @@
-// Two moments of one thing side by side: what changed, and the entries that changed it.
+// Compares a proposal, protocol or lot at two points in time, and lists the entries in between.
 import { Difference } from '#web/kit/difference.tsx';
 import { Select } from '#web/kit/form.tsx';
 import { plain } from '#web/kit/phrase.tsx';
@@ -10,7 +10,7 @@ import type { Subject } from './subjects.ts';
 
 export interface Moment {
   readonly position: number;
-  /** ms */
+  /** Milliseconds since the epoch. */
   readonly time: number;
   readonly facts: Facts | undefined;
 }
@@ -18,7 +18,7 @@ export interface Moment {
 export interface Comparison {
   readonly about: string;
   readonly subject: Subject;
-  /** The entries that can be picked, newest first. */
+  /** The entries that can be picked for comparison, newest first. */
   readonly lines: readonly Line[];
   readonly earlier: Moment;
   readonly later: Moment;
@@ -30,7 +30,7 @@ interface Props {
   readonly seen: Comparison;
 }
 
-/** Facts that are long enough for their changes to be marked word by word. */
+/** Facts that are long enough to be shown as a word-by-word diff. */
 const TEXTS: ReadonlySet<Fact> = new Set(['text', 'says']);
 
 function Moments({ visit, seen: { about, lines, earlier, later } }: Props) {
@@ -55,7 +55,7 @@ function Moments({ visit, seen: { about, lines, earlier, later } }: Props) {
   );
 }
 
-/** The lists are too narrow for a whole sentence, so the chosen entries are told again. */
+/** Repeats the selected entries in full, because the drop-downs are too narrow for a whole sentence. */
 function Chosen({ visit, seen }: Props) {
   const { compare } = visit.words.record;
   return (

@@ -1,4 +1,4 @@
-// What a proposal, a protocol or a lot was like at one moment, as texts that can be compared.
+// Describes a proposal, protocol or lot at one point in time, as texts that can be compared.
 import type { Clause } from '#community';
 import { lotById, materialCustody } from '#custody';
 import {
@@ -23,7 +23,7 @@ import type { Subject } from './subjects.ts';
 export type Fact = keyof Words['record']['compare']['facts'];
 export type Facts = Partial<Record<Fact, string | undefined>>;
 
-/** undefined if the thing was not there yet, or the reader may not see it as it was. */
+/** Returns undefined if the subject did not exist yet, or the reader may not see it at that position. */
 type FactsOf = (visit: Visit, about: string) => Promise<Facts | undefined>;
 
 const momentOr = ({ say }: Visit, at: string | null): string | undefined =>

@@ -1,4 +1,4 @@
-// What the address of a record page asks for.
+// Parses the record page's filter from the query string.
 import { boundsOfDay, isUuid } from '#kernel';
 import { THING } from '../index.ts';
 import { instantOfLocal } from '#web/speech.ts';
@@ -23,7 +23,7 @@ const CHECKS: Readonly<Record<keyof Filter, (text: string) => boolean>> = {
   ballots: (text) => text === 'each',
 };
 
-/** `fault`: why it cannot be answered. Values that cannot be read are left out. */
+/** Invalid values are left out of the filter, and `fault` then holds the error message. */
 export function filterIn({ query, words }: Visit): { readonly filter: Filter; readonly fault: string | undefined } {
   const given = Object.entries(CHECKS).flatMap(([name, isValid]) => {
     const text = query[name];
@@ -39,7 +39,7 @@ export function filterIn({ query, words }: Visit): { readonly filter: Filter; re
   return { filter, fault: from !== undefined && to !== undefined && from > to ? faults.order : undefined };
 }
 
-/** The positions that a filter spans. Days are the community's. */
+/** The range of log positions that a filter covers. Days are in the community's time zone. */
 export function spanOf({ say, position }: Visit, filter: Filter, positionAt: (ms: number) => number) {
   const { from, to, after = 0, before = Infinity } = filter;
   const start = from === undefined ? 0 : positionAt(boundsOfDay(from, say.timeZone).start - 1);

@@ -12,15 +12,15 @@ import { repeatedIn } from './repeats.ts';
 import { tellerFor } from './sentences.ts';
 import { Things } from './things.ts';
 
-/** An entry, or a run of ballots. */
+/** One entry, or several consecutive ballots collapsed into one line. */
 export interface Line {
   readonly position: number;
-  /** ms */
+  /** Milliseconds since the epoch. */
   readonly time: number;
   readonly sentence: Sentence;
-  /** Absent for a run of ballots. */
+  /** Undefined for collapsed ballots. */
   readonly event?: Recorded;
-  /** Of a late entry or a correction. */
+  /** When it happened and when it was recorded. Set only for a late entry or a correction. */
   readonly timing?: Timing | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface Told {
   readonly about: string | undefined;
   /** Newest first. */
   readonly lines: readonly Line[];
-  /** The position of the last entry, if there are older ones. */
+  /** The cursor for older entries: the position of the last entry on this page. Undefined if there are no more. */
   readonly before?: number | undefined;
 }
 
@@ -47,7 +47,10 @@ function toldRun(visit: Visit, things: Things, about: string | undefined, run: B
   return ballots.cast({ text: ballots.count(count, isCut), to }, count, visit.say.list(titles));
 }
 
-/** A correction takes the position of its last booking, because only then has the amount changed. */
+/**
+ * Hides bookings that repeat a correction. The correction takes the position of its last booking, where the amount
+ * actually changed.
+ */
 function withoutRepeats(lines: readonly Line[]): Line[] {
   const repeated = repeatedIn(lines.flatMap(({ event }) => event ?? []).toReversed());
   const bookedAt = new Map([...repeated].map(([booking, correction]) => [correction, booking]));
@@ -63,7 +66,7 @@ export class Histories {
     private readonly log: LogReader,
   ) {}
 
-  /** The latest entries that the reader may see, by default up to the moment that is read. */
+  /** The latest entries that the reader may see, by default up to the visit's position. */
   async of(visit: Visit, given: Partial<RecordAsked>): Promise<Told> {
     const told = await this.eachEntry(visit, given);
     return { ...told, lines: withoutRepeats(told.lines) };
@@ -91,7 +94,10 @@ export class Histories {
     return { about: asked.about, lines: lines.toSorted((a, b) => b.position - a.position), before };
   }
 
-  /** For a thing's own page. `since`: the first position at which that page exists. */
+  /**
+   * The previous and next entries about a subject, for stepping through its history on its own page.
+   * @param since the first position at which that page exists
+   */
   async replay(visit: Visit, about: string, since = 0): Promise<Replay> {
     const path = recordPath({ about });
     if (!visit.isPast) return { path };

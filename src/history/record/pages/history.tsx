@@ -1,4 +1,4 @@
-// Entries of the record, day by day, and a subject's history for other pages to show.
+// Renders the record's entries grouped by day, and the history section that other pages embed.
 import type { ComponentChildren } from 'preact';
 import { instantOf } from '#kernel';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -9,7 +9,7 @@ import { recordPath, type Line, type Told } from './histories.ts';
 interface EntriesProps {
   readonly visit: Visit;
   readonly lines: readonly Line[];
-  /** What the reader can do with an entry. */
+  /** Renders the actions for an entry. */
   readonly actions?: (line: Line) => ComponentChildren;
 }
 
@@ -40,7 +40,7 @@ export function Entries({ visit, lines, actions }: EntriesProps) {
   );
 }
 
-/** A section with a subject's latest entries, in the order in which they were made. `Histories.of` loads them. */
+/** A section with a subject's latest entries, oldest first. Load them with `Histories.load`. */
 export function History({ visit, history }: { readonly visit: Visit; readonly history: Told }) {
   const { record } = visit.words;
   const { about, lines, before } = history;

@@ -1,4 +1,4 @@
-// The record, told as sentences.
+// The pages that show the record as sentences.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { Histories } from './histories.ts';
 import { RecordPages } from './record.controller.ts';

@@ -58,7 +58,7 @@ export class RecordPages {
     });
   }
 
-  /** By default, the oldest entry on offer is compared with the present. */
+  /** By default, compares the oldest selectable entry with the present. */
   @Page('compare')
   async compare(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const about = filterIn(visit).filter.about ?? '';

@@ -1,4 +1,4 @@
-// The record: its filters, its entries, and the ways into the past.
+// The record page: its filters, its entries, and links to past states.
 import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
@@ -7,7 +7,7 @@ import { recordPath, type Line, type Told } from './histories.ts';
 import { Entries } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
-/** A name that was typed into a filter, and what it could mean. */
+/** A name typed into a filter, and the things or people that match it. */
 export interface Choice {
   readonly search: string;
   readonly options: readonly Named[];
@@ -18,7 +18,7 @@ export interface RecordSeen {
   readonly fault: string | undefined;
   readonly subject: Subject | undefined;
   readonly choices: Partial<Record<'about' | 'by', Choice>>;
-  /** Absent until the filter is clear. */
+  /** Undefined while the filter is invalid or a typed name is still ambiguous. */
   readonly told: Told | undefined;
 }
 
@@ -27,10 +27,10 @@ interface Props {
   readonly seen: RecordSeen;
 }
 
-/** The fields in which names are typed. */
+/** The query parameter that holds the typed name for each filter. */
 export const SEARCHES = { about: 'thing', by: 'person' } as const;
 
-/** The same page with other filters, from its newest entry. */
+/** The URL of this page with some filters changed, starting again from the newest entry. */
 function pathWith({ visit, seen: { filter } }: Props, changes: Readonly<Record<string, string | undefined>>): string {
   const { about, by, from, to } = filter;
   const typed = { thing: visit.query['thing'] || undefined, person: visit.query['person'] || undefined };

@@ -1,4 +1,4 @@
-// A correction is recorded together with the bookings that carry it out. To a reader they are one thing.
+// Finds bookings that duplicate a correction. The log records both, but readers should see only one line.
 import type { Recorded } from '#kernel';
 
 interface Correcting {
@@ -7,7 +7,7 @@ interface Correcting {
   readonly partOf?: { readonly id: string };
 }
 
-/** The positions of bookings that only repeat a correction among these entries, each with that correction's position. */
+/** Maps the position of each booking that merely repeats a correction to that correction's position. */
 export function repeatedIn(entries: readonly Recorded[]): ReadonlyMap<number, number> {
   const ofType = (wanted: string) =>
     entries.filter(({ type }) => type === wanted).map(({ position, data }) => ({ ...(data as Correcting), position }));
@@ -15,7 +15,7 @@ export function repeatedIn(entries: readonly Recorded[]): ReadonlyMap<number, nu
   return new Map(
     ofType('QuantityBooked').flatMap(({ position, partOf, lot }) => {
       const made = corrections.get(partOf?.id);
-      // A booking on the heap that the lot has gone into says something new.
+      // Keep a booking on another lot, such as the heap that this one was merged into, because it adds information.
       return made && made.lot === lot ? [[position, made.position]] : [];
     }),
   );

@@ -1,11 +1,13 @@
-// Turns an event into a sentence. Any part of the words can have `recordSentences`: templates by the event's type.
+// Turns an event into a sentence. Any section of the texts can define `recordSentences`, with a template per event
+// type:
 //
 //   SabotageReported: '{actor} reported [sabotage](/sabotage/{sabotage}) at {facility}.'
 //
-// `{name}` is a property of the event's data, or `actor`. Ids become names, and quantities and times are written out.
-// `{what}` is the amount and the material. `[text](path)` is a link. Personal text is never opened, so do not name it.
-// The keys `Type property=value` and `Type property` go before `Type` if the data has that value, or any value.
-// Of several such keys, the one written first wins.
+// `{name}` is a property of the event's data, or `actor`. Ids become names, and quantities and times are formatted.
+// `{what}` is the amount and the material. `[text](path)` is a link. Personal text is never decrypted, so do not use
+// it.
+// The key `Type property=value` overrides `Type` if the data has that value; `Type property` does so for any value.
+// If several of these keys match, the first one wins.
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { exactAmount } from '#web/kit/amount.tsx';
 import type { Part, Sentence } from '#web/kit/phrase.tsx';
@@ -22,7 +24,7 @@ type Templates = Readonly<Record<string, string>>;
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{[\w.]+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
 const SLOT = /\{([\w.]+)\}/g;
-/** What a label names after it, if the event has it: the first of these. */
+/** A fallback label mentions the first of these properties that the event has. */
 const CONCERNED = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
 const LOTS = ['lot', 'part', 'into'];
 
@@ -33,7 +35,7 @@ export const templatesIn = (words: Words): Templates =>
     ),
   );
 
-/** The templates that fit an event, best first. */
+/** The templates that match an event, most specific first. */
 function templatesFor(templates: Templates, type: string, data: Data): string[] {
   const variants = Object.keys(templates).filter((key) => {
     if (!key.startsWith(`${type} `)) return false;
@@ -75,7 +77,7 @@ class Telling {
     ];
   }
 
-  /** The first template for which the event has every property. */
+  /** Fills in the first template whose placeholders the event can all supply. */
   private filled(templates: Templates): Sentence | undefined {
     for (const template of templatesFor(templates, this.event.type, this.data)) {
       const parts = template.split(LINK_OR_SLOT).map((piece) => this.part(piece));
@@ -85,7 +87,7 @@ class Telling {
     return undefined;
   }
 
-  /** For an event without a sentence: who acted, what it is called, and what it concerns. */
+  /** The fallback for an event without a template: the actor, the event's name, and its subject. */
   private label(): Sentence {
     const { words } = this.visit;
     const { type, actor } = this.event;
@@ -103,7 +105,7 @@ class Telling {
     return { ...lot, text: this.visit.words.materials.number(lot.text) };
   }
 
-  /** undefined if the event lacks a property that the piece needs. */
+  /** Renders a piece of a template. Returns undefined if the event lacks a property that it needs. */
   private part(piece: string): Part | undefined {
     const [, text, path] = LINK.exec(piece) ?? [];
     if (text === undefined || path === undefined) return piece.startsWith('{') ? this.slot(piece.slice(1, -1)) : piece;
@@ -132,7 +134,7 @@ class Telling {
     return this.things.name(id);
   }
 
-  /** The events of a handover do not repeat its amount, so that comes from the transfer. */
+  /** Formats the amount and material. Handover events do not carry the amount, so it is taken from the transfer. */
   private what(): string | undefined {
     const { material, quantity, change, transfer } = this.data;
     if (typeof material !== 'string') return undefined;
@@ -146,8 +148,9 @@ class Telling {
 }
 
 /**
- * Tells events to the visit's reader, who must be allowed to see them. Links lead to the moment that is read.
- * `anonymous` is for what leaves the service: persons are short ids, and there are no links.
+ * Returns a function that turns events into sentences. The caller must check that the reader may see them. Links keep
+ * the visit's position.
+ * Use `anonymous` for text that leaves the service: people appear as short ids, and links are dropped.
  */
 export async function tellerFor(visit: Visit, { anonymous = false } = {}): Promise<Teller> {
   const things = await Things.of(visit, anonymous);

@@ -1,4 +1,4 @@
-// The things whose history can be read: what each is called, where its page is, and how to find one by name.
+// The subjects that have a history in the record: their names, their pages, and searching for them by name.
 import { anyLot, emptiedByNumber, lotsFound } from '#custody';
 import { defenceLog, refusedRequest, sabotageReport } from '#defence/defence-log';
 import { proposalsFor, protocolHistory, textsView } from '#governance';
@@ -14,11 +14,11 @@ import { Things } from './things.ts';
 
 export interface Subject {
   readonly name: string;
-  /** Its own page, if that can show the past. */
+  /** The subject's own page, if that page can show past states. */
   readonly path?: string;
-  /** The first position at which that page exists, if the thing is mentioned earlier. */
+  /** The first position at which the page exists. Set if the log mentions the subject earlier than that. */
   readonly since?: number;
-  /** Set if two of its moments can be compared. */
+  /** Set if the subject can be compared between two points in time. */
   readonly kind?: 'proposal' | 'protocol' | 'lot';
 }
 
@@ -40,7 +40,7 @@ async function defenceSubject(visit: Visit, id: string): Promise<Subject | undef
   return refusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` };
 }
 
-/** undefined for anything else, and for what the reader may not know. */
+/** Returns undefined if the id is not a known subject, or the reader may not see it. */
 export async function subjectOf(visit: Visit, about: string): Promise<Subject | undefined> {
   const things = await Things.of(visit);
   const protocol = codeIn(about, 'protocol');
@@ -60,13 +60,13 @@ export async function subjectOf(visit: Visit, about: string): Promise<Subject | 
   return name === undefined ? defenceSubject(visit, about) : { name };
 }
 
-/** Of each kind. */
+/** The maximum number of search results of each kind. */
 const MOST_FOUND = 8;
 
 export const peopleLike = (visit: Visit, search: string): Promise<Named[]> =>
   findPeople(visit, search, undefined, MOST_FOUND * 3);
 
-/** Things that the reader may see, with their kind after the name. */
+/** Searches the subjects that the reader may see. Each result has its kind appended to its name. */
 export async function thingsLike(visit: Visit, search: string): Promise<Named[]> {
   const { viewer, people, words } = visit;
   const things = await Things.of(visit);

@@ -1,4 +1,4 @@
-// What the things in the record are called, and where their pages are, as far as the reader may know them.
+// Looks up names and links for the ids in the record, as far as the reader may see them.
 import { lotById, materialCustody, transferById, type CustodyTables } from '#custody';
 import { proposalFor, protocolStatus, retitled, type GovernanceTables } from '#governance';
 import type { Marked } from '#web/kit/phrase.tsx';
@@ -13,7 +13,7 @@ export class Things {
     private readonly visit: Visit,
     readonly governance: GovernanceTables,
     readonly custody: CustodyTables,
-    /** Persons are short ids. */
+    /** If true, people appear as short ids instead of names. */
     private readonly anonymous: boolean,
   ) {}
 
@@ -21,7 +21,7 @@ export class Things {
     return new Things(visit, await visit.read(protocolStatus), await visit.read(materialCustody), anonymous);
   }
 
-  /** A person, a party or the community. */
+  /** The name of a person, a party or the community. */
   name(id: string): string {
     const { visit } = this;
     const isPerson = visit.people.party.get(id) === undefined && id !== visit.community?.community;
@@ -36,16 +36,16 @@ export class Things {
     return { text: words.people.said(title), to: `/proposals/${id}` };
   }
 
-  /** Also a barrier, by its id. */
+  /** Also accepts the id of a barrier. */
   protocol(code: string): Marked | undefined {
     const rule = ruleNamed(this.governance, code);
     return rule && { text: this.visit.words.people.said(rule.title), to: rule.to };
   }
 
-  /** Its number alone, as on its label. */
+  /** The lot's bare number, as printed on its label. */
   lot = (id: string): Marked => ({ text: lotNumber(id), to: `/lots/${id}` });
 
-  /** As it is written within a sentence. */
+  /** The material's name, in the form used in the middle of a sentence. */
   material = (code: string): string => this.visit.words.materials.stuff(this.custody.material.get(code)?.name ?? code);
 
   lotRow = (id: string) => lotById(this.custody, this.visit.viewer, id);

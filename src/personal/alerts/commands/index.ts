@@ -1,2 +1,2 @@
-// Command classes that pages take forms for. Worker threads load index.ts, and could not load these.
+// Command classes for the pages' forms. They are kept out of the main index, which worker threads must be able to load.
 export { SwitchPushOff, SwitchPushOn } from '../subscription.commands.ts';

@@ -1,5 +1,5 @@
-// Sends alerts. It stands in for the command executor of a runner of obligations, and returns as soon as it has taken
-// a round: the sending goes on beside the runner, so a slow receiver holds up neither the others nor the next alarm.
+// Sends alerts. An obligation runner uses it in place of the command executor. It returns as soon as it has claimed a
+// round and sends in the background, so a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { communityShown, communityView, languageOf } from '#community';
 import { protocolStatus } from '#governance';
@@ -26,14 +26,14 @@ export interface DispatcherParts {
   readonly webhooks: readonly WebhookTarget[];
   /** Id of this run of the service. */
   readonly run: string;
-  /** Something went wrong here, not at a receiver. The next round makes up for it. */
+  /** Reports an error in the service itself, not at a receiver. The next round retries. */
   readonly failed: (error: unknown) => void;
 }
 
-/** So many are sent at once, and the next ones so many ms later, whether or not these have answered. */
+/** Send `BATCH` alerts at once, and the next batch `PACE` ms later, without waiting for responses. */
 const BATCH = 50;
 const PACE = 100;
-/** Nothing is begun this close to the end of a round, so that its answer is on record before the next. In ms. */
+/** No send starts in the last `MARGIN` ms of a round, so that every result is recorded before the next round. */
 const MARGIN = PATIENCE + 2_000;
 
 interface Errand {
@@ -61,14 +61,15 @@ export class Dispatcher {
   readonly commandNamed = (_name: string, body: object): object => body;
 
   /**
-   * @returns where the round is on record; 0 if nobody is waiting, and then it stays owed until it is pointless
+   * @returns the log position of the claimed round. It is 0 if nobody is waiting, and the obligation then stays open
+   * until the alert is obsolete.
    * @throws Rejection AlertTakenElsewhere
    */
   async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
     const { owed } = command as TakeAlertRound;
     const errands = await this.errandsOf(owed);
     if (owed.round === 1 && errands.length === 0) return { position: 0 };
-    // With the obligation's own id, every replica would be told that it had taken the round.
+    // Use an id unique to this run. With the obligation's own id, every replica would believe it had claimed the round.
     const id = derivedId(commandId, this.parts.run);
     const taken = await this.give('TakeAlertRound', { owed }, id);
     const sending = this.sendAll(owed, errands, id)
@@ -78,7 +79,7 @@ export class Dispatcher {
     return taken;
   }
 
-  /** Settles when the rounds that are under way are on record. */
+  /** Resolves once all rounds in progress have been recorded. */
   async idle(): Promise<void> {
     await Promise.all(this.rounds);
   }
@@ -118,7 +119,7 @@ export class Dispatcher {
       const [endpoint, p256dh, auth] = [device.endpoint, device.p256dh, device.auth].map((sealed) =>
         this.parts.secrets.open(sealed),
       );
-      // The person's key was destroyed.
+      // Decryption fails once the person's key has been destroyed.
       if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
       const chosen = notices.contact.get(person)?.language ?? null;
       const language = languageOf(chosen, device.language ?? null, here.language);
@@ -128,7 +129,7 @@ export class Dispatcher {
     return receivers.map((to) => ({ to, send: () => send(to) }));
   }
 
-  /** Answers go on record as they come in, so that a page can show them while a slow receiver is awaited. */
+  /** Records results as they arrive, so that a page can show them while a slow receiver is still pending. */
   private async sendAll(owed: AlertOwed, errands: readonly Errand[], id: string): Promise<void> {
     const { clock } = this.parts;
     const lastStart = clock.monotonic() + lengthOfRound(owed.round) - MARGIN;
@@ -157,7 +158,7 @@ export class Dispatcher {
     } while (mayBegin() || underWay.size > 0 || answers.length > 0);
   }
 
-  /** Never fails: one person's missing key must not keep the alarm from the others. */
+  /** Never throws: one person's missing key must not stop the alarm from reaching the others. */
   private async attempt(owed: AlertOwed, { to, send }: Errand): Promise<Outcome> {
     if (this.parts.clock.now() >= staleAt(owed)) return { cause: 'Expired' };
     try {

@@ -1,3 +1,3 @@
-// The sending of alerts. It is apart from the module's index.ts, which every worker thread loads.
+// Exports the code that sends alerts. It is kept out of the main index, which every worker thread loads.
 export { Dispatcher } from './dispatcher.ts';
 export { publicPushKey, PUSH_KEY } from './web-push.ts';

@@ -1,4 +1,5 @@
-// What an alert says, in the words of its letter. It names nobody: lock screens and chat rooms have other readers.
+// Builds an alert's text from the wording of its email. It names nobody, because other people can read lock screens and
+// chat rooms.
 import type { NoticeLanguage } from '#community';
 import { defined, msOf } from '#kernel';
 import { said, type Facts, type Place } from '../../notices/index.ts';
@@ -9,7 +10,10 @@ const isUrgent = ({ kind, facts }: AlertOwed): boolean => kind === 'alarm' || fa
 
 const DAY = 86_400_000;
 
-/** How long a message waits for a phone that is off. Help and ballots are of use until their deadline. */
+/**
+ * Until when the push service keeps a message for an offline phone. Calls for help and vote reminders stay useful until
+ * their deadline.
+ */
 const keptUntil = (owed: AlertOwed, { at }: Facts, now: number): number =>
   owed.kind === 'alarm' || at === undefined ? staleAt(owed) : Math.min(msOf(at), now + DAY);
 
@@ -30,7 +34,7 @@ export function pushMessage(
 
 export function webhookPayload(owed: AlertOwed, facts: Facts, language: NoticeLanguage, place: Place): object {
   const { kind, subject, since } = owed;
-  // "You have not voted yet" is not true of a whole chat room.
+  // Use the neutral wording: "You have not voted yet" would be wrong in a shared chat room.
   const [title, body] = said(kind === 'vote-closes' ? 'vote-opens' : kind, facts, language, place.timeZone);
   const url = place.url + facts.path;
   const details =

@@ -12,7 +12,7 @@ export interface Posting {
   readonly agent?: Agent;
 }
 
-/** @returns the HTTP status, or the error that took its place */
+/** @returns the HTTP status, or the error if there was no response */
 export function post({ url, headers, body, agent }: Posting, patience = PATIENCE): Promise<number | Error> {
   const options = { method: 'POST', headers, agent, signal: AbortSignal.timeout(patience) };
   return new Promise((resolve) => {

@@ -1,4 +1,5 @@
-// Who is still waiting for an alert. It is asked anew for each round, so that nobody gets one twice or for nothing.
+// Finds who is still waiting for an alert. It runs again for each round, so that nobody gets a duplicate or needless
+// alert.
 import { hash } from 'node:crypto';
 import { msOf } from '#kernel';
 import type { Addressed } from '../../notices/index.ts';
@@ -8,18 +9,18 @@ import type { AlertTables, Device } from '../alerts.view.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 
 export type Receiver = Pick<Delivery, 'receiver'> & {
-  /** An earlier round has recorded it as unavailable. */
+  /** True if an earlier round recorded this receiver as unavailable. */
   readonly wasTried: boolean;
 } & (
     | { readonly webhook: WebhookTarget }
-    /** `device` is absent for somebody whom an alarm should reach, but cannot. */
+    /** `device` is absent for a person who should get the alarm but has no device. */
     | { readonly person: string; readonly device?: Device }
   );
 
-/** Rows read between two turns of the event loop. */
+/** How many rows to read before yielding to the event loop. */
 const STEP = 200;
 
-/** Webhooks come first. For `inTurns`. */
+/** Lists webhooks first, then people. Run this generator with `inTurns`. */
 export function* waitingFor(
   { alert, kind, since, round }: AlertOwed,
   { persons, concerns = () => true }: Addressed,

@@ -6,10 +6,10 @@ import { isPublicHttps, isRefusedAddress, publicAgent } from '#outbound';
 import type { Outcome } from '../alert.ts';
 import { isSuccess, post } from './posting.ts';
 
-/** Purpose of the service-wide key that serves as the private VAPID key. */
+/** Names the service-wide key that is used as the private VAPID key. */
 export const PUSH_KEY = 'push';
 
-/** A subscription, unsealed. */
+/** A decrypted subscription. */
 export interface PushTarget {
   readonly endpoint: string;
   readonly p256dh: string;
@@ -17,14 +17,14 @@ export interface PushTarget {
 }
 
 export interface PushMessage {
-  /** What the browser's worker gets. */
+  /** The data that the browser's service worker receives. */
   readonly payload: object;
   readonly isUrgent: boolean;
-  /** How long the push service keeps it for a phone that is out of reach. */
+  /** How long the push service keeps the message for an offline phone. */
   readonly seconds: number;
 }
 
-/** Without a private key, a new pair. */
+/** Generates a new pair if no private key is given. */
 export function keyPair(privateKey?: Uint8Array): ECDH {
   const pair = createECDH('prime256v1');
   if (privateKey) pair.setPrivateKey(privateKey);
@@ -32,10 +32,10 @@ export function keyPair(privateKey?: Uint8Array): ECDH {
   return pair;
 }
 
-/** What browsers subscribe with, in base64url. */
+/** The public key that browsers subscribe with, in base64url. */
 export const publicPushKey = (key: Uint8Array): string => keyPair(key).getPublicKey('base64url');
 
-/** Every message gets a new key pair and salt. They are given only to compare with the RFC's example. */
+/** Every message gets a new key pair and salt. Only tests pass them in, to reproduce the RFC's example. */
 export async function encrypted(
   text: string,
   { p256dh, auth }: Omit<PushTarget, 'endpoint'>,
@@ -53,7 +53,7 @@ function outcomeOf(answer: number | Error): Outcome {
   return { cause: answer === 408 || answer === 429 || answer >= 500 ? 'Unavailable' : 'Refused', status: answer };
 }
 
-/** A token is used for up to this long, and is valid for twice as long. RFC 8292 allows a day. In seconds. */
+/** How long a token is reused, in seconds. It is valid for twice as long. RFC 8292 allows a day. */
 const TOKEN_USE = 6 * 3_600;
 
 export class WebPush {
@@ -90,7 +90,7 @@ export class WebPush {
     (await this.agent)?.destroy();
   }
 
-  /** By the real time, even if the service's clock is simulated: the push service checks it. */
+  /** Uses the real time even if the service's clock is simulated, because the push service checks the expiry. */
   private authorization(origin: string): Promise<string> {
     const now = Math.floor(systemClock.now() / 1000);
     if (this.tokens.expiry - now < TOKEN_USE) this.tokens = { expiry: now + 2 * TOKEN_USE, byOrigin: new Map() };

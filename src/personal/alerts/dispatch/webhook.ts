@@ -1,14 +1,14 @@
-// Standard Webhooks. The operator chooses their addresses, so they may be on the local network, as a siren is.
+// Sends Standard Webhooks. The operator chooses the addresses, so local ones, such as a siren's, are allowed.
 import { systemClock } from '#kernel';
 import type { Outcome } from '../alert.ts';
 import { isSuccess, post } from './posting.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 
-/** Every failure is worth another try, except 410, by which a receiver asks for no more. */
+/** Every failure can be retried except 410, which means that the receiver wants no more. */
 export async function sendWebhook({ url, secret }: WebhookTarget, id: string, payload: object): Promise<Outcome> {
   const { Webhook } = await import('standardwebhooks');
   const body = JSON.stringify(payload);
-  // The real time, even if the service's clock is simulated: the receiver checks it.
+  // Use the real time even if the service's clock is simulated, because the receiver checks the timestamp.
   const now = systemClock.now();
   const headers = {
     'content-type': 'application/json',

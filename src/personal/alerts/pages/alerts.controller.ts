@@ -45,7 +45,7 @@ export class AlertPages {
     return this.forms.carryOut(command, acting, SECTION);
   }
 
-  /** Where the forms stand. */
+  /** The page that holds these forms, shown again if one is refused. */
   mine(visit: Visit): Promise<Html | SeeOther> {
     return this.modules.get(MyPages, { strict: false }).mine(visit);
   }

@@ -1,4 +1,4 @@
-// Push messages and webhooks.
+// The pages for alerts.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AlertPages } from './alerts.controller.ts';
 

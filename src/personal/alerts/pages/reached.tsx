@@ -1,4 +1,5 @@
-// How far the alerts about an incident or a call have got. It claims only what a receiver has confirmed.
+// Shows how many people and webhooks the alerts about an incident or a call have reached. It counts only confirmed
+// deliveries.
 import { reachOf, undelivered, type AlertTables } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 

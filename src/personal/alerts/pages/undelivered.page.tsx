@@ -1,4 +1,4 @@
-// Alerts that were not delivered, under the incident, call or vote that each was about.
+// The page of undelivered alerts, grouped by incident, call for help or vote.
 import type { Undelivered } from '../index.ts';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';

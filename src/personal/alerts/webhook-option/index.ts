@@ -4,7 +4,7 @@ export const ALERT_KINDS = ['alarm', 'call-for-help', 'vote-closes'] as const;
 export type AlertKind = (typeof ALERT_KINDS)[number];
 
 export interface WebhookTarget {
-  /** Its place in the list, from 1. Pages and the service's output name it by this, since the URL may be a secret. */
+  /** Position in the list, from 1. Pages and logs show this number, because the URL may be secret. */
   readonly number: number;
   readonly url: string;
   readonly secret: string;
@@ -33,7 +33,7 @@ function parseWebhook(text: string, number: number): WebhookTarget {
   return { number, url: url.href, secret, kinds };
 }
 
-/** @throws Error that says what is wrong, and quotes nothing */
+/** @throws Error that says what is wrong, without quoting any URL or secret */
 export function parseWebhooks(text: string): readonly WebhookTarget[] {
   const webhooks = (text.match(/\S+/g) ?? []).map((one, index) => parseWebhook(one, index + 1));
   if (new Set(webhooks.map(({ url }) => url)).size < webhooks.length) throw new Error('lists the same URL twice');

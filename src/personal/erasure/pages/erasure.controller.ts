@@ -1,4 +1,4 @@
-// The page on which an erasure is asked for, and then carried out or dropped.
+// The page for requesting an erasure, and for carrying it out or dropping it.
 import { Controller } from '@nestjs/common';
 import { communityRejections } from '#community';
 import { DropErasureRequest, ErasePerson, RequestErasure } from '../commands/index.ts';

@@ -1,4 +1,4 @@
-// What an erasure removes and what it leaves, where it stands, and the reader's next step.
+// The erasure page: what is removed, what is kept, the current status and the reader's next step.
 import { isUuid, type Instant, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { Mend, PostForm } from '#web/kit/form.tsx';
@@ -35,7 +35,7 @@ function Points({ title, points }: { readonly title: string; readonly points: re
   );
 }
 
-/** A step that cannot be taken back needs a tick first, so that a stray tap does nothing. */
+/** An irreversible step needs a ticked box first, so that a stray tap does nothing. */
 function Step({
   action,
   tick,
@@ -141,7 +141,7 @@ export function ErasurePage(props: Props) {
   );
 }
 
-/** For a former member's page. */
+/** The link to erasure on a former member's page. */
 export function ErasureLink({ visit, person }: Pick<Props, 'visit' | 'person'>) {
   const { erasure: words } = visit.words;
   const hasGone = ['left', 'expelled', 'refused'].includes(visit.people.member.get(person)?.status ?? '');

@@ -1,4 +1,4 @@
-// What was done in the reader's name, and to what.
+// Lists the actions taken in the reader's name, and what each was about.
 import type { ActShown } from '#community';
 import { proposalFor, type GovernanceTables } from '#governance';
 import type { Visit } from '#web/visit.ts';
@@ -12,7 +12,10 @@ interface Props {
 
 const FIRST_ID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 
-/** The proposal, party or other member that an act was about. A stream's name begins with its subject's id. */
+/**
+ * Links to the proposal, party or other member that an action was about. The first id in a stream's name is its
+ * subject's.
+ */
 function Subject({ visit, status, stream }: Omit<Props, 'acts'> & { readonly stream: string }) {
   const { viewer, people } = visit;
   const id = FIRST_ID.exec(stream)?.[0];
@@ -42,7 +45,7 @@ function ActList({ visit, acts, status }: Props) {
   );
 }
 
-/** Everything that was done in the reader's name, the newest first. */
+/** Every action taken in the reader's name, newest first. */
 export function ActsPage({ next, ...list }: Props & { readonly next: string | undefined }) {
   const { visit } = list;
   const { joining, frame, readable } = visit.words;

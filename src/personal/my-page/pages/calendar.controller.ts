@@ -1,4 +1,4 @@
-// Secret addresses by which a calendar app follows the reader's deadlines.
+// Manages the secret URLs that let a calendar app subscribe to the reader's deadlines.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { GiveCalendarAddress, RevokeCalendarAddress } from '../commands/index.ts';

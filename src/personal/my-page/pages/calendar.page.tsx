@@ -1,11 +1,11 @@
-// The reader's calendar links, and the form for another.
+// Lists the reader's calendar links, with a form to create another.
 import { Field, Mend, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Address {
   readonly address: string;
   readonly label: string | undefined;
-  /** undefined if it stopped working when the reader was let back in on a new device. */
+  /** undefined if the link stopped working when the reader recovered their access on a new device. */
   readonly url: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-// Letters: where they go, in which language, and of what.
+// The reader's email settings: address, language, and which notices to receive.
 import { NOTICE_LANGUAGES } from '#community';
 import type { ContactShown, MyNotices } from '../../notices/index.ts';
 import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
@@ -23,13 +23,13 @@ export function AddressForm({ visit }: { readonly visit: Visit }) {
 interface CodeProps {
   readonly visit: Visit;
   readonly awaiting: NonNullable<ContactShown['awaiting']>;
-  /** Whether letters leave the service at all. */
+  /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
-  /** Whether the one that was sent is of no use. */
+  /** True if the last confirmation code is unusable. */
   readonly needsNewCode: boolean;
 }
 
-/** Mail did not work when the address was given, or the code has expired: one tap sends another. */
+/** Offers to send a new code, for when the last one has expired or email was not working at the time. */
 function NewCode({ visit, address }: { readonly visit: Visit; readonly address: string }) {
   const {
     joining: { letters },
@@ -88,7 +88,7 @@ interface LettersProps {
   readonly notices: MyNotices;
 }
 
-/** For stewards: whether letters arrive, with what the mail server has just said. */
+/** Lets a steward send a test email and see the mail server's response. */
 function Test({ visit, notices: { address, awaiting }, isPosted }: LettersProps & { readonly isPosted: boolean }) {
   const { post } = visit.words.joining;
   const to = address ?? awaiting?.address;
@@ -121,7 +121,7 @@ function Test({ visit, notices: { address, awaiting }, isPosted }: LettersProps 
   );
 }
 
-/** Each kind that one can do without, in groups that belong together. */
+/** The form for the language and for the optional kinds of notice, in related groups. */
 function Choices({ visit, notices: { off, optional, language } }: LettersProps) {
   const { letters } = visit.words.joining;
   return (

@@ -1,4 +1,4 @@
-// My page in the browser, as plain data: who I am here, how I am reached, what I am signed in with, who acts for me, and what I did last.
+// Loads the data for My page: the reader's membership, parties, delegations, devices and recent actions.
 import {
   actsOf,
   memberShown,
@@ -17,7 +17,7 @@ import {
 import { delegationsOf, type DelegationShown, type DelegationTables } from '#governance';
 import { myParties, type MyParty } from '../index.ts';
 
-/** Acts on the page; the list behind it has the rest. */
+/** How many recent actions My page shows. The rest are on a separate page. */
 const LAST = 8;
 
 export interface Mine {
@@ -35,7 +35,10 @@ export interface MineTables {
   readonly delegations: DelegationTables;
 }
 
-/** `hasWords`: of an act: what follows from others by itself has none. */
+/**
+ * `hasWords` says whether an event type has a label. Events that follow automatically from others have none, and are
+ * left out.
+ */
 export function mineIn(tables: MineTables, viewer: Somebody, open: Open, hasWords: (what: string) => boolean): Mine {
   const { person } = viewer;
   return {
@@ -51,11 +54,11 @@ export function mineIn(tables: MineTables, viewer: Somebody, open: Open, hasWord
 }
 
 export interface DeviceSeen extends Device {
-  /** The browser that asks. */
+  /** True for the browser that made this request. */
   readonly isThis: boolean;
 }
 
-/** The one that asks first, then the newest. */
+/** Sorts the current device first, then the others from newest to oldest. */
 export const devicesSeen = (devices: readonly Device[], here: string | undefined): DeviceSeen[] =>
   devices
     .map((one) => ({ ...one, isThis: one.signIn === here }))

@@ -1,9 +1,11 @@
-// What forms of my page bring that is said the other way round in commands.
+// Forms on My page whose fields do not map directly to a command.
 import { ArrayUnique, IsArray, IsIn } from 'class-validator';
 import { NOTICE_LANGUAGES, OPTIONAL_NOTICES, type NoticeLanguage, type OptionalNotice } from '#community';
 import { Optional } from '#validation';
 
-/** Ticked boxes: a box without a tick sends nothing. */
+/**
+ * The notices that the reader ticked. Browsers omit unticked boxes, so the controller works out which notices are off.
+ */
 export class WantNotices {
   @Optional()
   @IsArray()

@@ -1,4 +1,4 @@
-// My page: standing, letters, devices, parties, delegations, and the last acts.
+// Serves My page: the reader's membership, email settings, devices, parties, delegations and recent actions.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { publicPushKey, PUSH_KEY } from '../../alerts/dispatch/index.ts';
@@ -184,7 +184,7 @@ export class MyPages {
     );
   }
 
-  /** Every browser but the one that asks. */
+  /** Signs out every browser except the current one. */
   @Form('my-page/devices/end', 'mine')
   @ForIdentified()
   async endOthers(

@@ -1,4 +1,4 @@
-// My page: who I am here, how I am reached, which browsers act for me, and what was done in my name.
+// My page: the reader's membership, contact details and signed-in browsers, and the actions taken in their name.
 import type { MemberShown } from '#community';
 import { proposalFor, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
@@ -23,23 +23,26 @@ interface MineProps {
   readonly contact: ContactShown;
   readonly devices: readonly DeviceSeen[];
   readonly push: PushFacts;
-  /** Whether letters leave the service at all. */
+  /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
-  /** Whether the code for a new address is of no use. */
+  /** True if the confirmation code for a new address is unusable. */
   readonly needsNewCode: boolean;
-  /** Whether a steward is to know that they do not. */
+  /** Whether to warn a steward that the service cannot send email. */
   readonly noLetters: boolean;
-  /** For applicants: who lets them in, and from when on they vote. */
+  /** For applicants: who will admit them, and when they can first vote. */
   readonly steps: readonly Step[];
-  /** For the titles of proposals. */
+  /** Used to look up the titles of proposals. */
   readonly status: GovernanceTables;
-  /** Whether signing out here would lock the reader out: no other device, no account elsewhere, no link by mail. */
+  /**
+   * True if signing out would lock the reader out, because they have no other device, external account or way to get a
+   * link by email.
+   */
   readonly isOnlyWayIn: boolean;
   /** For outsiders, who arrive here from their invitation: the sale or case that they were invited for. */
   readonly tasks: readonly Task[];
 }
 
-/** `You are a member and a steward.` */
+/** For example: `You are a member and a steward.` */
 function Who({
   visit,
   member,
@@ -64,7 +67,7 @@ function Who({
   );
 }
 
-/** What others have decided about me, and how I can answer. */
+/** Shows what others have decided about the reader, and how the reader can respond. */
 function AboutMe({ visit, mine: { member, suspension, relinking } }: { readonly visit: Visit; readonly mine: Mine }) {
   const { mine } = visit.words.joining;
   const person = visit.viewer.person ?? '';
@@ -339,7 +342,7 @@ export function MyPage({
   );
 }
 
-/** A code for the device beside this one: whoever scans it is signed in as me. */
+/** Shows a QR code for signing in on another device. Whoever scans it is signed in as the reader. */
 export function NextDevice({
   visit,
   url,

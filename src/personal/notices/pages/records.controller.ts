@@ -1,4 +1,4 @@
-// Two records about people: whom a notice failed to reach, and who has read something restricted.
+// Serves two lists: notices that were not delivered, and who has read restricted information.
 import { Controller } from '@nestjs/common';
 import { COMMON_MATTERS, disclosuresShown, disclosuresView } from '#community';
 import { Disclosures } from '#community/services';
@@ -26,7 +26,7 @@ export class RecordPages {
     const { viewer, words } = visit;
     const roles = ['steward', 'auditor'] as const;
     if (!roles.some((role) => viewer.roles.includes(role))) throw edgeRejections.RoleRequired({ roles });
-    // Without mail, a notice that counts as served has only been written to a file.
+    // Without email, a notice counts as served when it has only been written to a file, so list those too.
     const state = this.post.means === 'file' ? {} : { state: 'failed' };
     const { rows: all, next } = noticesOnRecord(await visit.read(noticesView), { ...pageOf(visit), ...state });
     const rows = all.filter((row) => row.state === 'failed' || row.by === 'file');

@@ -1,4 +1,4 @@
-// Whom a notice failed to reach, and who has read something restricted.
+// The pages that list undelivered notices, and who has read restricted information.
 import { COMMON_MATTERS, type DisclosedMatter, type disclosuresShown } from '#community';
 import type { NoticeKind, ServiceRow } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
@@ -53,7 +53,7 @@ export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
   );
 }
 
-/** `matter`: one that concerns everybody, if the reader has asked for it. */
+/** `matter` narrows the list to one kind of information that concerns all members. */
 export function DisclosuresPage({
   visit,
   rows,

@@ -1,4 +1,5 @@
-// A steward's letter to themselves, to see whether letters arrive: sent at once, so that what the mail server says is told at once.
+// Lets a steward email themselves to test delivery. The email is sent at once, so that the page can show the mail
+// server's response.
 import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { randomUUID } from 'node:crypto';
@@ -46,7 +47,7 @@ export class TestLetters {
     return new SeeOther('/my-page/notices?tested#test');
   }
 
-  /** Where the form stands. */
+  /** The page that contains the form, shown again if the test is refused. */
   letters(visit: Visit): Promise<Html | SeeOther> {
     return this.modules.get(MyPages, { strict: false }).letters(visit);
   }

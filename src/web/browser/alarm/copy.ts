@@ -1,4 +1,4 @@
-// The copy of the alarm's page. It has every place with its plan, so one copy serves all labels.
+// Caches the alarm page for offline use. The page holds every site's plan, so one copy serves all labels.
 import { forgetCopiesExcept, keepCopy } from '../copy.ts';
 import { workerAddress } from '../worker-address.ts';
 

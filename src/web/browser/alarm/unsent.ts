@@ -1,5 +1,5 @@
-// Alarms on their way. Like the yard's entries, each is stored before it is sent, and is sent unchanged under the same
-// key until an answer comes.
+// Stores and delivers unsent alarms. Each alarm is stored first, then retried unchanged with the same idempotency key
+// until the server answers.
 
 export interface Unsent {
   readonly key: string;
@@ -13,10 +13,9 @@ export type Delivery =
 
 const PREFIX = 'alarm:';
 
-/** ms */
 const PATIENCE = 15_000;
 
-/** Statuses that sending the same request again would not change. */
+/** HTTP statuses for which a retry would not help. */
 const FINAL = [400, 403, 404, 409, 422];
 
 /** A browser that refuses to store anything must still send the alarm. */
@@ -47,7 +46,7 @@ async function post({ key, body }: Unsent): Promise<Delivery> {
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(PATIENCE),
   });
-  // A hotspot's sign-in page is no answer from the service: it is not JSON, so this throws.
+  // This throws on a Wi-Fi hotspot's sign-in page, which is not JSON, so the alarm is retried.
   const { events } = (await answer.json()) as { readonly events: readonly [{ data: { incident: string } }] };
   if (answer.ok) return { state: 'sent', page: `/incidents/${events[0].data.incident}` };
   if (answer.status === 401) return { state: 'signed-out' };

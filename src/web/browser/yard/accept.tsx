@@ -1,4 +1,4 @@
-// Accepting what has arrived: less or more than was offered, and perhaps not all of it.
+// The form for accepting a delivery. More or less than was offered may arrive, and part of it may be refused.
 import { useState } from 'preact/hooks';
 import type { Quantity } from '#kernel';
 import { patternOf } from '../../kit/material.tsx';

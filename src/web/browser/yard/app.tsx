@@ -1,4 +1,4 @@
-// Which screen an address shows, and what becomes of a filled form.
+// The yard app's root: picks the screen for a URL and saves submitted forms to the outbox.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { MaterialPatterns } from '../../kit/material.tsx';
 import {
@@ -29,7 +29,7 @@ interface Props {
 
 const hrefOf = (lot: string): string => `/yard/hand-over?lot=${lot}`;
 
-/** A new entry, or a change to one. The form keeps the yard that it opened with: nothing moves under a finger. */
+/** Creates or edits an entry. Uses a snapshot of the yard, so that the form does not shift while it is filled in. */
 function EntryForm({
   outbox,
   say,
@@ -103,7 +103,7 @@ const SignedOut = ({
   </>
 );
 
-/** A facility's page links here with its place and itself as the holder. */
+/** Reads the place and custodian that a facility's page passes in its link. */
 const atFacility = ({ searchParams }: URL): Fields =>
   Object.fromEntries([...searchParams].filter(([name]) => name === 'place' || name === 'custodian'));
 
@@ -113,7 +113,7 @@ function Shown({ url, go, typed, ...props }: Props & { url: URL; go: (href: stri
     (name) => url.searchParams.get(name) ?? undefined,
   );
   const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
-  // A form can be finished after the sign-in has ended: its entry waits like any other.
+  // Forms stay usable after the session has expired: their entries wait in the outbox like any other.
   if (entry) return <Change {...props} entry={entry} />;
   if (lot || url.pathname === '/yard/take-in')
     return <EntryForm {...props} lot={lot} typed={{ material, into, ...atFacility(url), ...typed }} />;
@@ -135,7 +135,7 @@ function Shown({ url, go, typed, ...props }: Props & { url: URL; go: (href: stri
   );
 }
 
-/** `typed`: what the first screen held when the script took over. */
+/** `typed` holds whatever the user entered in the server-rendered form before the script loaded. */
 export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed: Fields }) {
   const [url, go] = useRoute();
   const [first] = useState(url);
@@ -152,7 +152,7 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
   }, [address]);
 
   async function commit(change: () => Promise<boolean | void>): Promise<void> {
-    // A double tap makes one entry.
+    // Ignore a double tap, which would create the entry twice.
     if (isSaving.current) return;
     isSaving.current = true;
     try {

@@ -1,7 +1,7 @@
-// The copy of the yard that opens without a network.
+// Caches the yard page for offline use.
 import { keepCopy } from '../copy.ts';
 
-/** The one script that the page does not name: the camera loads it. */
+/** The only script that the page's HTML does not list. The camera loads it on demand. */
 export const QR_READER = 'qr-reader.island.js';
 
 export const keepYard = (reader: string, html: string, headers: Headers): Promise<void> =>

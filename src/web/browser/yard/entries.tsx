@@ -1,4 +1,4 @@
-// The entries in this phone, each with its state.
+// Lists the entries stored on this phone, each with its status.
 import { Swatch } from '../../kit/material.tsx';
 import {
   isChangeable,
@@ -42,7 +42,7 @@ function remark({
   return offer && (offer.needsSecond ? words.needsSecond : words.notAccepted);
 }
 
-/** The page of what an entry put on record. */
+/** The URL of the lot or open matter that an entry created. Undefined while offline. */
 function pageOf({ outbox, entry: { status, draft } }: OfEntry): string | undefined {
   if (outbox.connection !== 'online') return undefined;
   if (status.state !== 'recorded') return status.state === 'open-matter' ? '/open-matters' : undefined;
@@ -50,7 +50,7 @@ function pageOf({ outbox, entry: { status, draft } }: OfEntry): string | undefin
   return `/lots/${status.went?.lot ?? currentId(draft.lot ?? '', outbox.entries)}`;
 }
 
-/** A load that was corrected since shows what the books say now. */
+/** Summarises an entry. If the load was corrected later, shows the corrected amount. */
 function Summary(props: OfEntry) {
   const {
     yard,
@@ -104,7 +104,7 @@ export function Drop({ say, outbox, commit, entry }: Omit<OfEntry, 'yard'>) {
   );
 }
 
-/** The entry stays in the phone until the keeper answers. */
+/** Asks whether a stock count already included the entry's load. The entry waits until the keeper answers. */
 function Question({ question, why, ...props }: OfEntry & { readonly question: CountQuestion; readonly why: string }) {
   const { say, outbox, commit, entry } = props;
   const { draft, fields } = entry;

@@ -1,4 +1,4 @@
-// The yard as it will be once the phone's entries are on record, so that one entry can build on another without a network.
+// Predicts the yard's state after this phone's entries are recorded, so that entries can build on each other offline.
 import {
   BEGUN_BY,
   isPending,
@@ -10,7 +10,7 @@ import {
   type YardLot,
 } from '#custody/intake/pages/screens';
 
-/** A heap that was begun in this phone goes by its real id as soon as that is known. */
+/** Replaces the temporary id of a lot created on this phone with its real id, once the server has assigned one. */
 export function currentId(lot: string, entries: readonly Entry[]): string {
   const status = entries.find(({ key }) => BEGUN_BY + key === lot)?.status;
   return status?.state === 'recorded' ? status.id : lot;
@@ -19,7 +19,7 @@ export function currentId(lot: string, entries: readonly Entry[]): string {
 const lotOf = ({ draft, key }: Entry, entries: readonly Entry[]): string =>
   currentId(draft.lot ?? BEGUN_BY + key, entries);
 
-/** An entry that counts on material whose own entry is stuck would only be refused as well. Other entries pass it. */
+/** Whether an entry must wait because an earlier entry that supplies its lot is stuck. Other entries can go ahead. */
 export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
   const isStuck = ({ order, draft, status }: Entry) =>
     order < entry.order && draft.kind !== 'offer' && (status.state === 'refused' || status.state === 'needs-second');

@@ -1,4 +1,4 @@
-// Handing over a lot, or a part of it.
+// The form for handing over all or part of a lot.
 import {
   BEGUN_BY,
   checked,
@@ -24,7 +24,7 @@ import {
 } from '#custody/intake/pages/screens';
 import { OpenRequest, requestTerms } from './request.tsx';
 
-/** What has gone to an outside party is hard to put right, so the keeper has to say who will own it. */
+/** A handover to an outside party is hard to correct, so the keeper must say who will own the material. */
 const mustChooseOwner = ({ yard }: Screen, lot: YardLot, { to = '' }: Fields): boolean =>
   yard.actsFor.includes(lot.owner) && (to === NAMED_NOW || yard.outsiders.includes(to));
 
@@ -33,7 +33,7 @@ function checkOffer(screen: Screen, lot: YardLot, fields: Fields): Checked {
   const { id, material, quantity: held } = lot;
   const quantity = say.read(fields['amount'], held.unit);
   const [to, hasMoved, when] = [fields['to'], Boolean(fields['hasMoved']), fields['when'] || undefined];
-  // What has left is entered even if the books have less: they may be behind, or wrong.
+  // Material that has already left may exceed the recorded stock, because the records may be late or wrong.
   const tooMuch =
     quantity && exceeds(quantity, held) && !hasMoved && !when ? say.words.faults.atMost(say.amount(held)) : undefined;
   const newParty = to === NAMED_NOW ? (fields['newParty'] ?? '').trim() : undefined;

@@ -1,4 +1,5 @@
-// The keeper's entries on their way. Each is stored before it is sent, and is sent unchanged under the same key until an answer comes.
+// The yard app's outbox. Each entry is stored first, then retried unchanged with the same idempotency key until the
+// server answers.
 import {
   isChangeable,
   isPending,
@@ -14,14 +15,14 @@ import { isHeldUp } from './expected.ts';
 import { fetchYard, send } from './service.ts';
 import type { EntryStore } from './store.ts';
 
-/** How long the phone shows what is on record, ms. */
+/** How long the phone keeps showing entries that the server has recorded. */
 const SHOWN_FOR = 86_400_000;
-/** Where the phone remembers how far its clock is behind the service's. */
+/** The localStorage key that holds how far the phone's clock is behind the server's. */
 const CLOCK = 'yard-clock';
 
 const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' || status.state === 'open-matter';
 
-/** `navigator.storage` is missing over plain HTTP and in some builds of WebKit. That counts as a no. */
+/** Returns false where `navigator.storage` is missing: over plain HTTP and in some builds of WebKit. */
 async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
   const { storage } = navigator as { readonly storage?: Partial<StorageManager> };
   return (await storage?.[question]?.().catch(() => false)) ?? false;
@@ -29,13 +30,13 @@ async function askStorage(question: 'persist' | 'persisted'): Promise<boolean> {
 
 export class Outbox {
   entries: readonly Entry[] = [];
-  /** How many entries wait for somebody else to sign in on this phone. */
+  /** The number of unrecorded entries that belong to other users of this phone. */
   ofOthers = 0;
   connection: 'online' | 'offline' | 'signed-out' = 'online';
   opensOffline = true;
-  /** Otherwise the browser may clear the entries, as Safari does after seven days without a visit. */
+  /** If false, the browser may delete the entries, as Safari does after seven days without a visit. */
   isPersistent = true;
-  /** The entry that is being changed. It holds up those behind it. */
+  /** The `order` of the entry being edited. Neither it nor any later entry is sent meanwhile. */
   held: number | undefined;
   onChange: () => void = () => {};
   private isSyncing = false;
@@ -66,14 +67,18 @@ export class Outbox {
   async add(filled: Filled): Promise<void> {
     const at = Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK)));
     await this.store.add({ ...filled, key: newKey(), keeper: this.yard.keeper.id, at, status: { state: 'waiting' } });
-    // Firefox asks the keeper, so the entry does not wait for the answer.
+    // Not awaited, because Firefox prompts the user for permission.
     if (this.connection !== 'online') void askStorage('persist');
     await this.load();
   }
 
-  /** With null it is dropped. @returns false if it has left the phone in the meantime */
+  /**
+   * Replaces an entry, or discards it if `filled` is null.
+   * @returns false if the entry was sent in the meantime
+   */
   async change({ order }: Entry, filled: Filled | null): Promise<boolean> {
-    // A handover that was tried may have used up its key, since attempts and photos go on record. Later entries name an intake by its key.
+    // A handover that was already sent needs a new key: its attempt or photo may have been recorded under the old one.
+    // An intake keeps its key, because later entries refer to it.
     const keyOf = ({ key, draft, status }: Entry) =>
       draft.kind === 'intake' || status.state === 'waiting' ? key : newKey();
     return this.requeue(
@@ -82,7 +87,7 @@ export class Outbox {
     );
   }
 
-  /** Sends a refused entry again, to be kept as an open matter if it is still refused. */
+  /** Resends a refused entry, flagged so that a second refusal is recorded as an open matter. */
   insist({ order }: Entry): Promise<boolean> {
     return this.requeue(order, (stored) => ({
       ...stored,
@@ -91,7 +96,7 @@ export class Outbox {
     }));
   }
 
-  /** One round at a time. A call during a round makes another one follow. */
+  /** Runs one sync at a time. A call made during a sync schedules one more. */
   async sync(): Promise<void> {
     this.isDue = true;
     if (this.isSyncing) return;
@@ -113,7 +118,7 @@ export class Outbox {
     return replacement !== undefined;
   }
 
-  /** It asks for the yard first: without a network no entry is sent, so they all stay changeable. */
+  /** Fetches the yard first to test the connection. Offline, no entry is marked as sent, so all stay editable. */
   private async round(): Promise<void> {
     await this.load();
     await this.refresh();

@@ -1,4 +1,4 @@
-// The recipient's open request, and whether a load counts towards it.
+// Shows the recipient's open request, and asks whether a load counts towards it.
 import {
   areAlike,
   Choice,
@@ -12,11 +12,11 @@ import {
   type YardRequest,
 } from '#custody/intake/pages/screens';
 
-/** undefined if the request names a lot, or a load was measured in another way. */
+/** Returns undefined if the request names a lot instead of a quantity, or if the units are incompatible. */
 const stillToSend = ({ quantity, sent }: YardRequest) =>
   quantity && sent.every(({ unit }) => areAlike(unit, quantity.unit)) ? sent.reduce(minus, quantity) : undefined;
 
-/** The oldest request that the lot can serve. Unless the keeper says otherwise, it stays open until a load covers the rest. */
+/** Finds the oldest request that the lot can fill. By default it stays open until a load covers the remainder. */
 function served({ yard, say }: Screen, lot: YardLot, fields: Fields) {
   const request = yard.requests.find(
     (one) => one.party === fields['to'] && one.material === lot.material && (one.lot ?? lot.id) === lot.id,

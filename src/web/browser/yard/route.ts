@@ -1,4 +1,4 @@
-// Moving between the yard's screens without asking the service.
+// Client-side routing between the yard's screens.
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 export function useRoute(): readonly [url: URL, go: (href: string, how?: 'pushState' | 'replaceState') => void] {

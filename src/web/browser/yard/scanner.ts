@@ -2,7 +2,6 @@
 import type * as QrReader from '../qr-reader.island.ts';
 import { QR_READER } from './copy.ts';
 
-/** Between two looks, ms. */
 const PAUSE = 150;
 
 /** Browsers default to 640 × 480, which is too coarse for a label at arm's length. */
@@ -13,7 +12,7 @@ export type Failure = 'denied' | 'noCamera' | 'notLoaded';
 export const failureOf = (error: unknown): Failure =>
   error instanceof DOMException && error.name === 'NotAllowedError' ? 'denied' : 'noCamera';
 
-/** Reports every code it sees until the video is taken off the page. */
+/** Calls `onCode` for every QR code in view, until the video element is removed from the page. */
 export async function watch(video: HTMLVideoElement, saw: (code: string) => void): Promise<Failure | undefined> {
   const reader: typeof QrReader | undefined = await import(new URL(QR_READER, import.meta.url).href).catch(
     () => undefined,

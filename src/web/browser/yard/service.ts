@@ -1,11 +1,10 @@
-// The phone's requests. Each throws unless it has a definite answer.
+// The yard app's HTTP requests. Each throws unless the server gives a definite answer.
 import { YARD_DATA, type Entry, type Outcome, type Yard, type YardWords } from '#custody/intake/pages/screens';
 
-/** ms */
 const PATIENCE = 20_000;
 const PATIENCE_FOR_PHOTOS = 180_000;
 
-/** Statuses that sending the same request again would not change. The first are about what was sent. */
+/** HTTP statuses for which a retry would not help. `BAD_CONTENT` holds those that blame the request's body. */
 const BAD_CONTENT = [400, 413, 415, 422];
 const FINAL = [...BAD_CONTENT, 403, 404, 409];
 
@@ -17,13 +16,13 @@ export async function fetchYard(): Promise<{
 }> {
   const answer = await fetch('/yard', { headers: { accept: 'text/html' }, signal: AbortSignal.timeout(PATIENCE) });
   const html = await answer.text();
-  // A hotspot's sign-in page is no answer from the service.
+  // Check that the page is ours, and not a Wi-Fi hotspot's sign-in page.
   if (!answer.ok || !html.includes('data-position=')) throw new Error(`the yard did not answer: ${answer.status}`);
   const json = new RegExp(`id="${YARD_DATA}">([^<]+)`).exec(html)?.[1];
   return { yard: json === undefined ? undefined : (JSON.parse(json) as Yard), html, headers: answer.headers };
 }
 
-/** Gives the status if the request is refused for good. */
+/** Returns the JSON response, or the HTTP status if the request is permanently refused. */
 async function post<T>(
   path: string,
   headers: Record<string, string>,
@@ -51,7 +50,7 @@ export async function send({ key, keeper, at, draft, photo }: Entry, words: Yard
     occurredAt: new Date(at).toISOString(),
     body: { ...draft.body, evidence: filed && [filed.hash] },
   };
-  // The route belongs to the pages, not to the API, and is found by the type that browsers ask for.
+  // This is a page route, not an API route, so the router only finds it if `accept` includes HTML.
   const headers = { accept: 'application/json, text/html', 'content-type': 'application/json', 'idempotency-key': key };
   const outcome = await post<Outcome>('/yard/entries', headers, JSON.stringify(entry), PATIENCE);
   return typeof outcome === 'number' ? refused(outcome, words.entries.unreadable) : outcome;

@@ -1,4 +1,4 @@
-// Takes over the yard, so that it goes on without a network. In a browser that cannot store entries, the page stays as it was sent.
+// Starts the offline yard app. If the browser cannot store entries, the server-rendered page stays in use.
 import { render } from 'preact';
 import { YARD_DATA, type Fields, type Yard, type YardWords } from '#custody/intake/pages/screens';
 import { workerAddress } from '../worker-address.ts';
@@ -6,10 +6,10 @@ import { App } from './app.tsx';
 import { Outbox } from './outbox.ts';
 import { EntryStore } from './store.ts';
 
-/** How often the outbox looks for the network and for news, ms. */
+/** How often the outbox retries and refreshes the yard's data. */
 const RETRY = 30_000;
 
-/** On a slow network the keeper may have begun before the script arrived. */
+/** On a slow network, the keeper may have started typing before the script loaded. */
 function typedSoFar(root: Element): Fields {
   const form = root.querySelector<HTMLFormElement>('form[method=post]');
   const typed: Record<string, string> = {};

@@ -1,4 +1,5 @@
-// Entries in the phone, in the order in which they were made. Tabs share them, so each change reads and writes in one transaction.
+// Stores entries in IndexedDB, in order of creation. Tabs share them, so each change reads and writes in one
+// transaction.
 import type { Entry } from '#custody/intake/pages/screens';
 
 const ENTRIES = 'entries';
@@ -24,7 +25,10 @@ export class EntryStore {
     await this.transact('readwrite', (store) => store.add(entry));
   }
 
-  /** If the stored entry meets the condition, replaces it, or with null removes it. @returns the replacement; undefined if nothing changed */
+  /**
+   * Replaces the stored entry if it satisfies `when`. A null replacement deletes it.
+   * @returns the replacement, or undefined if nothing changed
+   */
   async replace(
     order: number,
     when: (stored: Entry) => boolean,
@@ -44,7 +48,7 @@ export class EntryStore {
     return replacement;
   }
 
-  /** Settles when the change is on the disk. */
+  /** Resolves once the change has been written to disk. */
   private transact<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const transaction = this.database.transaction(ENTRIES, mode, { durability: 'strict' });

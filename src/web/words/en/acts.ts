@@ -1,4 +1,4 @@
-// What each event is called on My page. What follows from other events by itself is left out.
+// The name of each event on My page. Events that follow automatically from others are left out.
 export const acts = {
   AdmissionSupported: 'Agreed to an admission',
   AffiliateDeclared: 'Added an affiliate',

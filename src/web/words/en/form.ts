@@ -1,4 +1,4 @@
-// What any form may say.
+// Texts that all forms share.
 export const form = {
   choose: 'Choose …',
   none: 'None',

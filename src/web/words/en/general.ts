@@ -1,4 +1,4 @@
-// The frame of pages, and what every page may say.
+// Texts for the page frame, and texts that all pages share.
 import type { Left } from '../../speech.ts';
 import { count } from './grammar.ts';
 
@@ -32,7 +32,7 @@ export const time = {
   today: (clock: string) => `today, ${clock}`,
   tomorrow: (clock: string) => `tomorrow, ${clock}`,
   yesterday: (clock: string) => `yesterday, ${clock}`,
-  /** A large number with its unit, and what is left beside it. */
+  /** Splits a countdown into its leading number and the text after it, such as `6` and `days, 3 h`. */
   clock: ({ days, hours, minutes }: Left): readonly [number: string, unit: string] => {
     if (days > 0) return [String(days), `${count(days, 'day', 'days')}${hours > 0 ? `, ${hours} h` : ''}`];
     if (hours > 0) return [String(hours), `${count(hours, 'hour', 'hours')}${minutes > 0 ? `, ${minutes} min` : ''}`];
@@ -59,7 +59,7 @@ export const units = {
 };
 
 export const people = {
-  /** What somebody has said or written. */
+  /** Puts quotation marks around somebody's words. */
   said: (text: string) => `“${text}”`,
   somebody: 'somebody',
   member: 'a member',
@@ -85,7 +85,7 @@ export const refused = {
   onRecord: 'This refusal is on record.',
 };
 
-/** Faults of fields, by their code. */
+/** Validation messages for form fields, by error code. */
 export const faults: Readonly<Record<string, string>> = {
   amount: 'Enter a number, such as 12.5.',
   missing: 'Fill this in.',
@@ -144,7 +144,7 @@ export const readable = {
   spreadsheet: 'Download as a spreadsheet',
 };
 
-/** The bar of the example. */
+/** Texts for the bar above the example community's pages. */
 export const example = {
   title: 'This is an example.',
   be: 'Everybody here is made up. Choose a person and try things out:',

@@ -17,7 +17,7 @@ const NUMBERS = [
   'twelve',
 ];
 
-/** Small numbers in words, as in running text. */
+/** Spells out small numbers, for use in sentences. */
 export const spelled = (n: number): string => NUMBERS[n] ?? String(n);
 
 export const first = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;

@@ -1,4 +1,5 @@
-// English. Short sentences that a native speaker would say to a colleague; names, dates and numbers come in as they are to be read.
+// The English texts: short sentences that a native speaker would say. Names, dates and numbers are passed in already
+// formatted.
 import { clauses, decisions, roll, turning } from '#governance/proposals/texts.ts';
 import { custody } from './custody/index.ts';
 import { defence } from '#defence/defence-log/texts.ts';

@@ -1,4 +1,4 @@
-// What the record calls events that have no sentence, and no name among a person's acts.
+// Fallback labels for events in the record that have neither a sentence nor a name in `acts`.
 export const labels = {
   ArbiterReplaced: 'An arbiter was replaced',
   BallotsUnsealed: 'The sealed ballots were opened',

@@ -1,4 +1,4 @@
-// How the record tells the common events. pages/record/sentences.ts explains the templates.
+// Sentence templates for the most common events in the record.
 export const recordSentences = {
   CommunityFounded: '{actor} founded {name}.',
   CharterAccepted: '{person} agreed to the charter.',

@@ -1,7 +1,7 @@
-// English refusals are written once, where they are declared, so pages and the API say the same thing.
+// English rejection messages are written once, where they are declared, so pages and the API say the same thing.
 import { declaredRejections } from '#kernel';
 
-/** The exceptions: the API explains these in terms of headers, which nobody sees on a page. */
+/** Overrides for rejections whose API message mentions HTTP headers, which users of the pages never see. */
 const ON_PAGES: Readonly<Record<string, string>> = {
   IdempotencyKeyReused:
     'You have already sent this form with other details. Is this another one? Then send the form again. The first one stays as it is.',

@@ -1,4 +1,5 @@
-// Founding a community: the first founder begins it, and invites the others; with the last one who agrees it is in force.
+// The founding pages. The first founder starts the community and invites the others. It comes into force when the last
+// one accepts.
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { changed, foundingShown, INVITATION_KEY, joinPath } from '#community';
@@ -93,7 +94,7 @@ export class FoundingPages {
     const chosen = form && changed(form.rules, readSettings(form, new Map(typedIn(request)), visit.say.language));
     const rules = { ...chosen, ...defined({ publicity }) };
     await this.commands.run(await validation.transform({ ...fields, rules }, { type: 'custom' }), acting);
-    // Who writes the words agrees to them.
+    // The author of the charter accepts it automatically.
     return this.agreed({ ...acting, commandId: derivedId(acting.commandId, 'acceptance') });
   }
 
@@ -114,7 +115,7 @@ export class FoundingPages {
 
   private async agreed(acting: Acting): Promise<SeeOther> {
     const { position } = await this.commands.run(new AcceptCharter(), acting);
-    // The last acceptance makes members of the founders.
+    // Wait for the follow-up work: the last acceptance turns the founders into members.
     await this.obligations.settled(position);
     await this.visits.shown(this.log.head());
     return new SeeOther(PATH);

@@ -1,4 +1,4 @@
-// From nothing to a community in force: the form that begins it, and the founders who are still missing.
+// The founding pages: the form that starts a community, and its progress while founders are still missing.
 import type { FoundingShown } from '#community';
 import { labelsOf } from '../settings.tsx';
 import { Checkbox, Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
@@ -13,7 +13,7 @@ import { PublicityChoice } from './publicity.tsx';
 
 const FOUNDERS = 3;
 
-/** @param isByAccount people sign in with accounts that they have elsewhere */
+/** @param isByAccount whether people sign in through an external identity provider */
 export function NothingYet({ visit, isByAccount }: { readonly visit: Visit; readonly isByAccount: boolean }) {
   const { founding } = visit.words;
   return (
@@ -119,7 +119,7 @@ export interface Seat {
   readonly url: string;
 }
 
-/** The first founder's: each invitation with its code, the first one open. */
+/** The first founder's list of invitations with their links. Only the first is expanded. */
 function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
   const { founding } = visit.words;
   const { link } = visit.words.joining;
@@ -162,7 +162,7 @@ function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readon
   );
 }
 
-/** All have agreed: what its founders do next. */
+/** Shown once every founder has accepted, with the next steps. */
 export function Begun({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
   const { founding } = visit.words;
   const [all, begun] = founding.begun(founding.few(founders), visit.community?.name ?? '');

@@ -1,4 +1,4 @@
-// On the founding form: how the community will decide.
+// The part of the founding form where founders choose a preset of voting rules.
 import { SettingFields } from '../settings.tsx';
 import { lasting } from '#web/kit/clause.ts';
 import { FieldGroup } from '#web/kit/form.tsx';

@@ -1,9 +1,9 @@
-// The two sets of rules that founders choose between. The API's defaults are neither: they allow no emergency sessions.
+// The two presets that founders choose between. Both differ from the API's defaults, which allow no emergency sessions.
 import { FOUNDING_RULES } from '#community';
 import type { RulesForm, Setting } from '../settings.tsx';
 import { USUAL_EMERGENCY } from '../usual.ts';
 
-/** What founders can adjust at once. Everything else is changed by vote. */
+/** The settings that founders can adjust on the form. Changing any other takes a vote. */
 const settings: readonly Setting[] = [
   'reading',
   'voting',

@@ -1,4 +1,4 @@
-// Controls large enough for wet fingers.
+// The yard's form controls, large enough for wet fingers.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Screen, Voice } from './voice.ts';
@@ -6,9 +6,9 @@ import type { Checked, Draft, Fields, Filled, Named } from './yard.ts';
 
 export interface FormScreen extends Screen {
   readonly typed: Fields;
-  /** Absent without script, when the form is posted. */
+  /** Undefined when scripts are off. The form is then posted to the server. */
   readonly save?: ((filled: Filled) => void) | undefined;
-  /** The form was posted before, so its faults show at once. */
+  /** True if the server rejected this form, so its errors are shown immediately. */
   readonly cameBack?: boolean;
 }
 
@@ -24,16 +24,16 @@ export const checked = (faults: Fields, draft: Draft | undefined): Checked => ({
   draft: Object.values(faults).some(Boolean) ? undefined : draft,
 });
 
-/** Of the names and reasons that a keeper types. */
+/** The maximum length of the names and reasons that a keeper types. */
 const LONGEST_TEXT = 200;
 
-/** What is wrong with a text that has to be filled in. undefined stands for one that is not asked for. */
+/** Validates a required text. Pass undefined if the form does not currently ask for it. */
 export function textFault({ words: { faults } }: Voice, text: string | undefined): string | undefined {
   if (text === '') return faults.missing;
   return text !== undefined && text.length > LONGEST_TEXT ? faults.tooLong(LONGEST_TEXT) : undefined;
 }
 
-/** Faults show after the first attempt to save. */
+/** Holds a yard form's state. Errors appear only after the first attempt to save. */
 export function useForm(
   { typed, save, cameBack }: FormScreen,
   withDefaults: (typed: Fields) => Fields,
@@ -113,7 +113,7 @@ export const Choice = ({ children, ...control }: Control) => (
   </Labelled>
 );
 
-/** A list whose last option reveals a text field, by style alone. With nothing to list, there is only the field. */
+/** A select whose last option reveals a text field, using only CSS. With no options, only the field is shown. */
 export function ChoiceOrNew({
   known,
   textName,
@@ -150,7 +150,7 @@ export function Tick({ form, name, label, value = 'yes' }: Control & { readonly 
   );
 }
 
-/** It starts folded unless it is filled in, and then stays as the keeper leaves it. */
+/** The field for backdating an entry. It starts collapsed unless filled in, and re-rendering does not reset that. */
 export function When({ form, summary, label, children }: Omit<Control, 'name'> & { readonly summary: string }) {
   const [startsOpen] = useState(Boolean(form.fields['when']));
   return (
@@ -164,7 +164,7 @@ export function When({ form, summary, label, children }: Omit<Control, 'name'> &
   );
 }
 
-/** `children`: the unit. */
+/** The large amount field. `children` shows the unit. */
 export const Scale = ({ form, label, children }: Omit<Control, 'name'>) => (
   <div class="yard-scale">
     <Labelled form={form} name="amount" label={label}>

@@ -1,9 +1,9 @@
-// The yard's first screen: three things to do, and what waits.
+// The yard's home screen: three main actions, and whatever needs the keeper's attention.
 import type { ComponentChildren } from 'preact';
 import { WaitingList } from '#custody/lots/pages/waiting.tsx';
 import { LotList, type Listing } from './lots.tsx';
 
-/** More would push the phone's own entries out of sight. The rest are under Hand over. */
+/** More would push the phone's own entries off the screen. The rest are listed under Hand over. */
 const LATEST_ARRIVALS = 3;
 
 const GROUND = 'M2 30h36M2 38h36';
@@ -22,7 +22,7 @@ const Act = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'text', str
   </a>
 );
 
-/** `children`: the entries in this phone. */
+/** `children` is the list of entries stored on this phone. */
 export function Home({
   offlineSince,
   children,

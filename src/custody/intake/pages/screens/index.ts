@@ -1,4 +1,4 @@
-// The screens that the service renders and the phone takes over.
+// The yard's screens. The server renders them first, and the script on the phone then takes over.
 export * from './controls.tsx';
 export * from './home.tsx';
 export * from './lots.tsx';

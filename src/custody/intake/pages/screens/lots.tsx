@@ -9,7 +9,7 @@ import type { Screen } from './voice.ts';
 import type { YardLot, YardOffer } from './yard.ts';
 
 export interface Listing extends Screen {
-  /** Where a lot is handed over or accepted. */
+  /** The URL of the screen for handing over or accepting a lot. */
   readonly hrefOf: (lot: string) => string;
 }
 
@@ -40,7 +40,7 @@ export function LotList({
   );
 }
 
-/** `children`: the camera. */
+/** `children` is the camera view, if any. */
 export function FindLot({
   title,
   sought = '',

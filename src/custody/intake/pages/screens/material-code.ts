@@ -1,4 +1,4 @@
-// The code of a material that somebody has only named. The phone and the service must arrive at the same one.
+// Derives a new material's code from its name. The phone and the server must derive the same code.
 import { codeOf } from '#web/kit/code.ts';
 import type { Named } from './yard.ts';
 
@@ -11,7 +11,7 @@ const checksum = (name: string): string =>
     .reduce((sum, byte) => (Math.imul(sum, 31) + byte) >>> 0, 0)
     .toString(36);
 
-/** The material with that name, or else a code that the catalogue does not have yet. */
+/** Returns the code of the material with this name, or else a code that is not in the catalogue yet. */
 export function materialCodeOf(name: string, catalogue: readonly Named[]): string {
   const known = catalogue.find((one) => isSameName(one.name, name));
   if (known) return known.id;

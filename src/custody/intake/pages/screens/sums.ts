@@ -1,4 +1,4 @@
-// Sums for the screen, without the weight of a decimal library. The service does its own, exactly.
+// Approximate arithmetic for display, which avoids loading a decimal library. The server calculates exactly.
 import type { Quantity, Unit } from '#kernel';
 
 const IN_BASE: Readonly<Record<Unit, readonly [factor: number, base: Unit]>> = {

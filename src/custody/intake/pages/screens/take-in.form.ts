@@ -1,4 +1,4 @@
-// What the form for taking in proposes, and what it amounts to.
+// Defaults and validation for the intake form.
 import { checked, textFault } from './controls.tsx';
 import { materialCodeOf } from './material-code.ts';
 import { areAlike, exceeds, isSome, minus } from './sums.ts';
@@ -7,12 +7,14 @@ import { NAMED_NOW, type Checked, type Draft, type Fields, type Yard, type YardL
 
 export const INTAKE_UNITS = ['KGM', 'TNE', 'LTR', 'MTQ', 'H87'] as const;
 
-/** The first option in the list of sources. The empty value stands for a new source. */
+/** The placeholder option in the list of sources. It cannot be empty, because the empty value means a new source. */
 export const UNCHOSEN = ':unchosen';
 
 const unitIn = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fields['unit']) ?? 'KGM';
 
-/** Without script the list cannot follow the choice of material, so it starts with a few of every kind. */
+/**
+ * Without scripts the list cannot react to the choice of material, so it starts with this many heaps of any material.
+ */
 const FIRST_HEAPS = 30;
 
 /** Nothing can be added to a heap that is on hold. */
@@ -24,7 +26,9 @@ export function heapsFor(yard: Yard, fields: Fields): readonly YardLot[] {
   );
 }
 
-/** Keepers act for the community and all its facilities, so by default a load is held by whoever runs its place. */
+/**
+ * Whether a load's custodian defaults to the party that runs its place. True for keepers, who act for every facility.
+ */
 export const followsPlace = ({ custodians, owners }: Yard): boolean => custodians[0]?.id === owners[0]?.id;
 
 function holderAt({ places, custodians, keeper }: Yard, place: string | undefined): string | undefined {
@@ -32,7 +36,7 @@ function holderAt({ places, custodians, keeper }: Yard, place: string | undefine
   return (custodians.find(({ id }) => id === host && id !== keeper.id) ?? custodians[0])?.id;
 }
 
-/** The material that was chosen or named. One that the catalogue lacks comes with what is needed to add it. */
+/** The chosen or newly named material. If the catalogue lacks it, the result includes the details for adding it. */
 function materialIn({ materials }: Yard, fields: Fields): Pick<Draft, 'material' | 'newMaterial'> {
   if (fields['material'] !== NAMED_NOW) return { material: fields['material'] ?? '' };
   const name = fields['newMaterial']?.trim();
@@ -42,7 +46,7 @@ function materialIn({ materials }: Yard, fields: Fields): Pick<Draft, 'material'
   return materials.some(({ id }) => id === material) ? { material } : { material, newMaterial: { name, wasteCode } };
 }
 
-/** What the keeper has not chosen is as it was last time, except for the source, which changes from load to load. */
+/** Fills empty fields with the values used last time, except for the source, which changes from load to load. */
 export function asLastTime(yard: Yard, typed: Fields): Fields {
   const isNew = typed['material'] === NAMED_NOW || yard.materials.length === 0;
   const chosen =
@@ -70,7 +74,7 @@ export function weighing({ yard, say }: Screen, fields: Fields) {
   const tare = isWeighed ? (fields['tare'] === 'other' ? say.read(fields['otherTare'], unit) : listed) : undefined;
   const net = gross && tare ? minus(gross, tare) : gross;
   const limit = yard.materials.find(({ id }) => id === fields['material'])?.limits[unit];
-  // The tick holds the amount that it vouches for, so it does not outlive a change.
+  // The checkbox's value is the amount being confirmed, so changing the amount clears the confirmation.
   const question =
     net && limit && exceeds(net, limit.limit) ? { ...limit, answer: `${net.amount} ${unit}` } : undefined;
   return { unit, isWeighed, gross, tare, net: net && isSome(net) ? net : undefined, question };

@@ -1,4 +1,4 @@
-// Taking in: the scale first, then the material and its source. The rest is as it was last time.
+// The intake form: first the weight, then the material and its source. Other fields default to their last values.
 import type { ComponentChildren } from 'preact';
 import { patternOf } from '#web/kit/material.tsx';
 import {
@@ -152,7 +152,7 @@ function Destination({ yard, say, form }: Part) {
   );
 }
 
-/** `children`: what a posted form needs besides. */
+/** `children` holds the extra elements that the form needs when it is posted to the server. */
 export function TakeIn({ children, ...screen }: FormScreen & { readonly children?: ComponentChildren }) {
   const { yard, say, cameBack } = screen;
   const { takeIn: words } = say.words;

@@ -1,4 +1,4 @@
-// The yard's words and figures, in the keeper's language.
+// Formats the yard's texts and numbers in the keeper's language.
 import type { Quantity, Unit } from '#kernel';
 import { plainAmount } from '#web/kit/typed-amount.ts';
 import type { intake } from '../../texts.ts';
@@ -31,10 +31,10 @@ export function voiceOf({ timeZone, units, materials, recipients }: Yard, words:
     name: (party: string | undefined, otherwise = words.somebody): string =>
       recipients.flatMap((group) => group.recipients).find(({ id }) => id === party)?.name ?? otherwise,
     time: (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' }),
-    /** A typed date and time, which is local already. */
+    /** Formats a typed date and time. It is already local, so no time zone is applied. */
     moment: (when: string): string =>
       new Date(`${when}Z`).toLocaleString(locale, { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' }),
-    /** What was typed, if it is more than nothing, and whole where pieces are counted. */
+    /** Parses a typed amount. Returns undefined unless it is positive, and a whole number when counting pieces. */
     read(typed: string | undefined, as: Unit): Quantity | undefined {
       const plain = plainAmount(typed ?? '', locale);
       const fits = Number(plain) > 0 && (as !== 'H87' || Number.isInteger(Number(plain)));

@@ -1,4 +1,4 @@
-// What the service and the keeper's phone tell each other. Everything in this folder runs in both.
+// The data exchanged between the server and the keeper's phone. The yard's screens run on both.
 import type { EntryKind, LoadLimit } from '../../index.ts';
 import type { Quantity, Unit } from '#kernel';
 
@@ -8,7 +8,7 @@ export interface Named {
 }
 
 export interface YardMaterial extends Named {
-  /** Its name within a sentence. */
+  /** The material's name in the form used in the middle of a sentence. */
   readonly stuff: string;
   readonly wasteCode?: string | null;
   readonly unit: Unit;
@@ -16,18 +16,21 @@ export interface YardMaterial extends Named {
 }
 
 export interface YardLot {
-  /** For a heap that is not on record yet: `BEGUN_BY` and the key of its entry. */
+  /** A heap that is not recorded yet has a temporary id: `TEMPORARY_LOT_PREFIX` followed by its entry's key. */
   readonly id: string;
   readonly material: string;
   readonly quantity: Quantity;
   readonly location: string;
   readonly owner: string;
   readonly custodian: string;
-  /** If it is on hold: why, in the keeper's language. It stays listed, since the hold may end while the phone is offline. */
+  /**
+   * Why the lot is on hold, in the keeper's language. It stays listed, since the hold may end while the phone is
+   * offline.
+   */
   readonly hold?: string | undefined;
 }
 
-/** In place of a material's code or a party's id: the keeper names a new one. */
+/** Used instead of a material's code or a party's id when the keeper types a new name. */
 export const NAMED_NOW = ':new';
 
 export const BEGUN_BY = 'entry:';
@@ -56,13 +59,13 @@ export interface YardRequest {
 export interface Yard {
   readonly keeper: Named;
   readonly position: number;
-  /** The service's time, ms. */
+  /** The server's time, in epoch ms. */
   readonly now: number;
   readonly timeZone: string;
   readonly units: Partial<Record<Unit, readonly [one: string, many: string]>>;
-  /** The most used first. */
+  /** Sorted with the most used first. */
   readonly materials: readonly YardMaterial[];
-  /** Whom a load can be taken in for, and who can own it. */
+  /** The parties that a new load's custodian and owner can be chosen from. */
   readonly custodians: readonly Named[];
   readonly owners: readonly Named[];
   readonly actsFor: readonly string[];
@@ -73,9 +76,12 @@ export interface Yard {
   readonly withoutAccount?: readonly string[];
   /** Whether the keeper can add materials and buyers. */
   readonly mayAdd?: boolean;
-  /** Tells them which materials protocols protect. */
+  /** A hint that tells the keeper which materials are protected by protocols. */
   readonly protectedHint?: string | undefined;
-  /** These three begin with what the keeper chose last. A facility without a place is listed under its own id. */
+  /**
+   * `places`, `sources` and `heaps` list the keeper's last choice first. A facility with no place is listed under its
+   * own id.
+   */
   readonly places: readonly (Named & { readonly party: string })[];
   readonly sources: readonly string[];
   readonly heaps: readonly string[];
@@ -83,21 +89,21 @@ export interface Yard {
   readonly lots: readonly YardLot[];
   readonly offers: readonly YardOffer[];
   readonly requests: readonly YardRequest[];
-  /** By lot: the amounts of recently corrected loads, zero if struck out. */
+  /** The amounts of recently corrected loads, by lot id. Zero if the load was struck out. */
   readonly corrected: Readonly<Record<string, Quantity>>;
   readonly openMatters: number;
-  /** The largest photo in bytes, and what the keeper is told about photos. */
+  /** The size limit for photos in bytes, and the messages shown with the photo field. */
   readonly photos?: { readonly limit: number; readonly tooLarge: string; readonly whoSees: string };
 }
 
-/** A form, as it was typed. */
+/** A form's raw input, by field name. */
 export type Fields = Readonly<Record<string, string | undefined>>;
 
 /** An entry, ready to be sent. */
 export interface Draft {
   readonly kind: EntryKind;
   readonly material: string;
-  /** What changes hands: without the tare, and without a part that is refused. */
+  /** The net quantity, excluding the tare and any refused part. */
   readonly quantity: Quantity;
   readonly lot?: string | undefined;
   readonly party?: string | undefined;
@@ -106,15 +112,15 @@ export interface Draft {
   readonly newMaterial?: { readonly name: string; readonly wasteCode?: string | undefined } | undefined;
   /** The name of a buyer that has no id yet. */
   readonly newParty?: string | undefined;
-  /** The local date and time, if it happened before the entry was made. */
+  /** The local date and time of the movement, if the entry is backdated. */
   readonly when?: string | undefined;
-  /** The material has moved, so a refusal has to stay on record. */
+  /** True if the material has already moved. A refusal is then recorded as an open matter. */
   readonly hasMoved?: boolean | undefined;
   /** The command's other properties. */
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-/** What a form amounts to: a draft, unless a field has a fault. */
+/** The result of validating a form: its errors, and a draft if there are none. */
 export interface Checked {
   readonly faults: Fields;
   readonly draft: Draft | undefined;
@@ -127,7 +133,7 @@ export interface RefusingRule {
   readonly link: { readonly href: string; readonly text: string };
 }
 
-/** Whether a load was in its heap at the last count, in the keeper's language. */
+/** Asks, in the keeper's language, whether a load was already in its heap at the last stock count. */
 export interface CountQuestion {
   readonly text: string;
   readonly yes: string;
@@ -136,10 +142,10 @@ export interface CountQuestion {
 
 interface Recorded {
   readonly state: 'recorded';
-  /** Of the new lot or offer. */
+  /** The id of the new lot or offer. */
   readonly id: string;
   readonly position: number;
-  /** For a handover: the lot or part that went, and its recipient. */
+  /** For a handover: the lot or part that was handed over, and its recipient. */
   readonly went?: { readonly lot: string; readonly to: string };
 }
 
@@ -147,7 +153,7 @@ interface Refused {
   readonly state: 'refused' | 'open-matter';
   readonly why: string;
   readonly rules?: readonly RefusingRule[];
-  /** The entry can be recorded once this is answered. */
+  /** A question that the keeper must answer before the entry can be recorded. */
   readonly question?: CountQuestion;
 }
 
@@ -160,22 +166,22 @@ export interface Filled {
 }
 
 export interface Entry extends Filled {
-  /** Its place in the phone's queue. */
+  /** The entry's position in the phone's queue. */
   readonly order: number;
-  /** Its idempotency key. */
+  /** The entry's idempotency key. */
   readonly key: string;
   readonly keeper: string;
-  /** When it was made, by the service's clock, ms. */
+  /** When the entry was made, in epoch ms by the server's clock. */
   readonly at: number;
-  /** `sent`: no answer has come, so it may or may not be on record. */
+  /** `sent` means that no response has arrived, so the entry may or may not have been recorded. */
   readonly status: Outcome | { readonly state: 'waiting' | 'sent' };
 }
 
 export const isPending = ({ status }: Entry): boolean => ['waiting', 'sent', 'needs-second'].includes(status.state);
 
-/** Only what is certainly not on record can be changed or dropped. */
+/** An entry can be edited or discarded only if it has definitely not been recorded. */
 export const isChangeable = ({ status }: Entry): boolean =>
   ['waiting', 'refused', 'needs-second'].includes(status.state);
 
-/** Id of the element that carries the yard as JSON. */
+/** The id of the element that holds the yard's data as JSON. */
 export const YARD_DATA = 'yard-data';

@@ -1,4 +1,4 @@
-// Pages of facilities: what each one is, holds and makes.
+// Routes for facilities: their descriptions, stock and production runs.
 import { Controller } from '@nestjs/common';
 import { materialCustody } from '#custody';
 import { facilitiesShown, facilityById, production, RetireRecipe, runsShown } from '../../index.ts';

@@ -1,4 +1,4 @@
-// A facility's description, as its page sends it.
+// The fields of a facility's description form, and the command that they become.
 import { Transform } from 'class-transformer';
 import { ArrayMaxSize, IsIn, Matches } from 'class-validator';
 import {
@@ -22,7 +22,7 @@ export class FilledFacility extends OnFacility {
   @IsIn(FACILITY_STATES)
   readonly state!: FacilityState;
 
-  /** The facility’s own id stands for a place with its name. */
+  /** The facility's own id means a new place named after the facility. */
   @Optional()
   @IsIdOrNew()
   readonly place?: string;
@@ -31,7 +31,7 @@ export class FilledFacility extends OnFacility {
   @IsText(200)
   readonly newPlace?: string;
 
-  /** One tick box for each material: `takes.glass`. */
+  /** One checkbox per material, named like `takes.glass`. */
   @Optional()
   @Transform(({ value }: { readonly value: object }) => Object.keys(value))
   @ArrayMaxSize(200)
@@ -43,7 +43,7 @@ export class FilledFacility extends OnFacility {
   readonly capacity?: string;
 }
 
-/** Without its place, which may have to be added first. */
+/** Omits the place, which may have to be registered first. */
 export function descriptionOf(
   visit: Visit,
   { facility, type, state, takes, capacity }: FilledFacility,

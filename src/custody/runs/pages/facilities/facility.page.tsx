@@ -95,7 +95,10 @@ export function FacilitiesPage({ facilities, ...seen }: Seen & { readonly facili
   );
 }
 
-/** The yard is for members. A facility without a place stands for the place that it will get. */
+/**
+ * Shown only to members, who alone can use the yard. A facility without a place passes its own id, and gets a place on
+ * its first intake.
+ */
 export function TakeInHere({ visit, custody, facility: { facility } }: FacilitySeen) {
   const [place] = custody.place.scan({ party: facility });
   const query = new URLSearchParams({ place: place?.key ?? facility, custodian: facility, into: '' });

@@ -1,4 +1,4 @@
-// Bringing the community's stock to a facility, as its page sends it.
+// The fields of the form that moves community stock to a facility.
 import { IsUUID } from 'class-validator';
 import { IsText, Optional } from '#validation';
 
@@ -9,12 +9,12 @@ export class FilledSupply {
   @IsUUID()
   readonly lot!: string;
 
-  /** Of the run that the keeper was about to record. */
+  /** The recipe of the run that the keeper was about to record. */
   @Optional()
   @IsUUID()
   readonly recipe?: string;
 
-  /** The whole lot if it is left empty. */
+  /** Leave it empty to move the whole lot. */
   @Optional()
   @IsText(40)
   readonly amount?: string;

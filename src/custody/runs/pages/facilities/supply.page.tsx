@@ -1,4 +1,4 @@
-// How material gets to a facility: the loads that wait to be accepted, and the form that brings the community's stock there.
+// Supplying a facility: the loads that await acceptance, and the form that moves community stock there.
 import { offersTo, type LotRow } from '#custody';
 import { turnedAway, type FacilityShown, type Recipe } from '../../index.ts';
 import { massOf, quantityOf, type Quantity } from '#kernel';
@@ -10,7 +10,7 @@ import type { Seen } from '../shared.tsx';
 
 type AtFacility = Seen & { readonly facility: FacilityShown };
 
-/** At each end of the stock: a heap keeps its id, so it is often among the oldest lots. */
+/** Taken from both the oldest and the newest lots: a heap keeps its id, so it is often among the oldest. */
 const LOTS_LISTED = 100;
 const MOST_WAITING = 20;
 

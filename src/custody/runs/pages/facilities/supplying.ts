@@ -1,4 +1,4 @@
-// A keeper acts for the community and for its facility, so one form both offers a lot and accepts it.
+// Moves community stock to a facility. A keeper acts for both sides, so one form offers the lot and accepts it.
 import { Injectable } from '@nestjs/common';
 import { AcceptOffer, OfferCustody } from '#custody/commands';
 import { anyLot, custodyRejections, materialCustody } from '#custody';
@@ -22,7 +22,7 @@ export class Supplying {
     private readonly adding: Adding,
   ) {}
 
-  /** If a protocol wants a second person or another role for the acceptance, the load waits on the facility's pages. */
+  /** If a protocol requires a second person or another role to accept, the offer stays open on the facility's pages. */
   async bring(seen: FacilitySeen, { lot, amount }: FilledSupply, acting: Acting): Promise<void> {
     const { visit, custody } = seen;
     const { facility, name, description } = seen.facility;

@@ -1,4 +1,4 @@
-// The forms for a new run and for its correction. A recipe's figures are hints: only what the scale shows is typed in.
+// The forms for recording and correcting a run. A recipe's amounts are only hints: the user types the weighed amounts.
 import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
 import { MOST_LINES, MOST_LOTS, runRejections, totalMass, type Line, type LotLine, type Recipe } from '../../index.ts';
@@ -20,7 +20,7 @@ type NewRun = FacilitySeen & Pick<RunSeen, 'refusal'> & { readonly protectedHint
 const SPARE_LINES = 7;
 const LOTS_SHOWN = 3;
 
-/** A line that came back filled in must not be folded away. */
+/** In a rejected form, a line that was filled in must stay expanded. */
 const isTyped = ({ refused }: Visit, at: string): boolean =>
   ['amount', 'mass', 'all:boolean'].some((field) => refused?.typed.get(`${at}.${field}`));
 
@@ -31,7 +31,7 @@ interface LinesProps {
   readonly line: (at: string, n: number) => VNode;
 }
 
-/** The known lines, and spare ones that unfold one at a time. */
+/** Shows the known lines, followed by spare ones that expand one at a time. */
 function Lines({ visit, list, known, line }: LinesProps) {
   const { form, run } = visit.words.custody.runs;
   const shown = Math.max(1, known);
@@ -137,7 +137,7 @@ function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe
   return <Lines visit={visit} list="outputs" known={recipe?.outputs.length ?? 0} line={line} />;
 }
 
-/** An amount in a known unit, and its weight unless that unit is one of mass. */
+/** An amount field in a fixed unit, plus a weight field if that unit is not a mass. */
 function Amounts({
   visit,
   at,
@@ -189,7 +189,7 @@ function Input({ lot, ...seen }: Seen & { readonly lot: LotRow }) {
   );
 }
 
-/** The oldest lot of each material is at hand. The others are folded away, by material. */
+/** Shows the oldest lot of each material. The others are collapsed and grouped by material. */
 function Inputs({
   lots,
   recipe,
@@ -226,7 +226,7 @@ function Inputs({
   );
 }
 
-/** The oldest lots that could go in. */
+/** The oldest lots at the facility that can be used as inputs. */
 function usableLots({ custody, facility }: FacilitySeen, recipe: Recipe | undefined): LotRow[] {
   const lots: LotRow[] = [];
   for (const lot of custody.lot.scan({ custodian: facility.facility }))
@@ -234,7 +234,7 @@ function usableLots({ custody, facility }: FacilitySeen, recipe: Recipe | undefi
   return lots;
 }
 
-/** The ways to get material here. They are folded away once there is something to run. */
+/** The ways to get material to this facility. They are collapsed if it already has usable lots. */
 function Supply({
   recipe,
   isEmpty,

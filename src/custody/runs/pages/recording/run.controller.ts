@@ -1,4 +1,4 @@
-// Pages of runs: recording one, reading its balance, and taking a second look.
+// Routes for production runs: recording, viewing, reviewing and correcting them.
 import { Controller } from '@nestjs/common';
 import { materialCustody } from '#custody';
 import {

@@ -1,4 +1,5 @@
-// Runs and their corrections, as pages send them. A line's fields are named by its lot or its number: `inputs.<lot>.amount`.
+// The fields of the run and correction forms. A line's fields are named by lot or by index, such as
+// `inputs.<lot>.amount`.
 import { applyDecorators } from '@nestjs/common';
 import { plainToInstance, Transform } from 'class-transformer';
 import { ArrayMaxSize, IsBoolean, IsIn, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
@@ -76,7 +77,7 @@ export class FilledRunCorrection extends RunMistake {
   readonly strike?: boolean;
 }
 
-/** A run that is kept as a recipe. */
+/** The form that saves a run as a recipe. */
 export class FilledRecipe extends NamedRecipe {
   @IsUUID()
   readonly run!: string;
@@ -88,7 +89,7 @@ function missing(property: string): never {
   });
 }
 
-/** An amount that was typed counts, even if "all of it" is ticked too. */
+/** A typed amount takes precedence over the "all of it" checkbox. */
 function amounts(visit: Visit, list: string, { key, amount, unit, mass, all }: FilledLine) {
   const quantity =
     all && amount === undefined ? undefined : typedQuantity(visit, `${list}.${key}.amount`, amount ?? '', unit);

@@ -29,7 +29,7 @@ export interface RunSeen extends Seen {
 const figureOf = (visit: Visit, { quantity, mass }: Line): string =>
   massOf(quantity) ? exactAmount(visit, mass) : `${exactAmount(visit, quantity)}, ${exactAmount(visit, mass)}`;
 
-/** On a product's own page. */
+/** Links from a product's lot page to the run that made it. */
 export function MadeIn({ visit, run }: Pick<RunSeen, 'visit' | 'run'>) {
   return (
     <p>

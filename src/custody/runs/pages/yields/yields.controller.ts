@@ -1,4 +1,4 @@
-// Pages of yields: everybody's shares, and the account of each district or purpose.
+// Routes for yields: all the shares, and the account of each district or purpose.
 import { Controller } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import { OfferCustody } from '#custody/commands';

@@ -19,7 +19,7 @@ interface SharesSeen extends Seen {
 interface AccountSeen extends SharesSeen {
   readonly account: string;
   readonly deliveries: Page<Delivery>;
-  /** Who can receive material for a purpose. */
+  /** The parties that can receive material allocated to a purpose. */
   readonly recipients: readonly (readonly [id: string, name: string])[];
   readonly refusal: VNode | null;
 }
@@ -54,7 +54,7 @@ function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldS
   );
 }
 
-/** What a clause shares out. */
+/** Shows the materials and total amount that an allocation clause shares out. */
 function Pool({
   share: { materials, yielded, days, protocol, title },
   ...seen
@@ -111,7 +111,7 @@ export function YieldsPage(seen: SharesSeen) {
   );
 }
 
-/** The community's lots from which a share could still be served. */
+/** The community's lots that could be used to deliver the rest of a share. */
 function availableLots({ visit, custody, shares }: AccountSeen): LotRow[] {
   if (!visit.viewer.member || !visit.community) return [];
   const owner = visit.community.community;

@@ -17,7 +17,7 @@ export interface BatchSeen {
   };
   /** The scan of the agreed count, if it is on file and the reader may see it. */
   readonly scanFile?: EvidenceRow | undefined;
-  /** Officers whose counts wait for a matching one. Their figures are never shown. */
+  /** Officers who have entered a count that no other officer has matched yet. Their figures are never shown. */
   readonly enteredBy: readonly string[];
   readonly scan?: string;
 }
@@ -50,6 +50,9 @@ export function nextBatch(batches: readonly BatchSeen[]): string {
   return String(number);
 }
 
-/** Two counts match only if they name the same scan, so the second officer takes over the first one's. */
+/**
+ * Whether another officer has already provided the scan. Two counts match only if they name the same scan, so the
+ * second officer reuses it.
+ */
 export const isScanSettled = ({ viewer }: Visit, { enteredBy }: BatchSeen): boolean =>
   enteredBy.some((officer) => officer !== viewer.person);

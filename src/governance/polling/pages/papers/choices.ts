@@ -1,4 +1,4 @@
-// The answers that a ballot paper can give, in words.
+// Lists and labels the answers that a ballot paper can give.
 import {
   ABSTAIN,
   approvedIn,
@@ -16,13 +16,13 @@ import type { Visit } from '#web/visit.ts';
 export const electionOf = (row: ProposalRow): ChooseOne | undefined =>
   isBetweenOptions(row) ? (row.measure as ChooseOne) : undefined;
 
-/** Answers that name no option, and so have a field of their own. */
+/** Answers that name no option, such as abstaining. Each has its own field on the count form. */
 export function plainChoices(election: ChooseOne | undefined): readonly string[] {
   if (!election) return CHOICES;
   return election.method === 'approval' ? [NONE, ABSTAIN] : [ABSTAIN];
 }
 
-/** What can be ticked or ranked. */
+/** The options that can be ticked or ranked. */
 export const optionsOf = ({ method, options }: ChooseOne): string[] => [
   ...options.map(({ option }) => option),
   ...(method === 'ranked' ? [STATUS_QUO] : []),

@@ -31,7 +31,10 @@ import { phaseOf, theStation } from './station.ts';
 const PILES_AT_A_TIME = 3;
 const [asCount, asCorrection] = [checked(EnterBatch), checked(CorrectBatch)];
 
-/** The batch in the path, which may be a new one. @throws Rejection unless the reader is an officer there */
+/**
+ * Loads the batch named in the URL, which may be a new one.
+ * @throws Rejection unless the reader is an officer of the station
+ */
 async function theBatch(visit: Visit) {
   const at = await theStation(visit);
   if (!at.station.isMine) throw pollingRejections.NotAnOfficer();
@@ -40,7 +43,7 @@ async function theBatch(visit: Visit) {
   return { at, batch, isCorrection: visit.path.endsWith(`/batches/${code}/correction`) };
 }
 
-/** undefined for the empty file that a browser sends when none was chosen. */
+/** Returns undefined for the empty file that a browser sends when none was chosen. */
 async function hashOf({ content }: FileContent): Promise<string | undefined> {
   const hash = createHash('sha256');
   let size = 0;
@@ -95,7 +98,7 @@ export class BatchPages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to((await theStation(visit)).href));
     const { at, batch, isCorrection } = await theBatch(visit);
-    // A form that was sent always comes back, so that nothing typed is lost.
+    // A submitted form is always shown again rather than redirected, so that nothing typed is lost.
     if (!sent && (phaseOf(at.row) !== 'counting' || isCorrection !== (batch.agreed !== undefined)))
       return new SeeOther(at.href);
     const typed = sent ?? new Map<string, string>();
@@ -111,7 +114,7 @@ export class BatchPages {
   private async submit(visit: Visit, request: FastifyRequest, file: FileContent | undefined, acting: Acting) {
     const { at, batch, isCorrection } = await theBatch(visit);
     const uploaded = file && (at.row.privacy === 'secret' ? await hashOf(file) : await this.filed(file, acting, visit));
-    // If the form comes back, it keeps the scan by its hash.
+    // Keep the scan's hash in the form, so that the officer need not upload it again if the form is refused.
     if (uploaded) takeForm(request, [...typedIn(request), ['scan', uploaded]]);
     const typed = new Map(typedIn(request).filter(([name, value]) => name !== 'scan' || value !== ''));
     if (typed.has(MORE_PILES)) return this.show(visit, typed);

@@ -1,4 +1,4 @@
-// Reads an officer's count from the form. In a vote between options, each pile is the papers that say the same.
+// Reads an officer's count from the form. In a vote between options, a pile is a set of papers that are marked alike.
 import { canonicalChoice, type ChooseOne, type PapersSaying } from '#governance';
 import { edgeRejections } from '#http';
 import type { Typed } from '#web/command-form/fields.tsx';
@@ -34,7 +34,10 @@ function choiceOfPile(typed: Typed, election: ChooseOne, pile: number): string |
   return canonicalChoice(election, choiceIn(fields));
 }
 
-/** An empty field counts as zero. @throws Rejection MalformedRequest, naming every field to mend */
+/**
+ * An empty field counts as zero.
+ * @throws Rejection MalformedRequest, naming every invalid field
+ */
 export function countIn({ say }: Visit, typed: Typed, election: ChooseOne | undefined) {
   const problems: { property: string; problem: string; code: string }[] = [];
   const note = (property: string, code: string, problem = code) => problems.push({ property, problem, code });

@@ -1,4 +1,4 @@
-// One officer's count of a batch. It starts empty, and never shows what the other officer found.
+// The form for one officer's count of a batch. It starts empty and never shows the other officer's figures.
 import type { ChooseOne } from '#governance';
 import type { Typed } from '#web/command-form/fields.tsx';
 import { FileField } from '#web/kit/file.tsx';
@@ -58,7 +58,7 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
   );
 }
 
-/** The file comes last, because fields after it would not be read. */
+/** The file field must come last, because the server does not read fields that follow a file. */
 function Scan({ visit, typed, at, batch }: Props) {
   const { count } = visit.words.polling;
   if (isScanSettled(visit, batch)) return <p class="soft rest">{count.scanSettled}</p>;

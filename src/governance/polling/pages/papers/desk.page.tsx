@@ -6,7 +6,7 @@ import { MOST_FOUND, type Desk, type Voter } from './desk.ts';
 
 interface Props {
   readonly visit: Visit;
-  /** The station's address. */
+  /** The URL of the station's page. */
   readonly href: string;
 }
 
@@ -31,7 +31,7 @@ function stateInWords(visit: Visit, { state }: Voter): string | undefined {
 function VoterActs({ visit, href, voter: { id, state } }: Props & { readonly voter: Voter }) {
   const { desk } = visit.words.polling;
   const [mark, removal] = [`${href}/voters/${id}`, `${href}/voters/${id}/removal`];
-  // A screen reader's list of buttons has to say whom each one is for.
+  // Screen readers list buttons out of context, so each button must name its voter.
   const whom = `voter-${id}`;
   if (state.is === 'expected')
     return (

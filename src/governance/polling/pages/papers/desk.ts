@@ -1,4 +1,4 @@
-// What an officer sees at the table while the polls are open: the voters they looked for, and marks that wait.
+// Loads the data for an officer's desk while the polls are open: search results, and marks that need confirming.
 import { admissionsOf, memberNumbered, personNumbered, storedForms, type CommunityTables } from '#community';
 import {
   ballotKey,
@@ -14,7 +14,10 @@ import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import type { AtStation } from './station.ts';
 
-/** More matches than this are no help at a table. A smaller community is listed without a search. */
+/**
+ * The maximum number of search results; more would not help at the desk. A community smaller than this is listed in
+ * full.
+ */
 export const MOST_FOUND = 20;
 const LATEST = 5;
 
@@ -32,9 +35,9 @@ export interface Voter {
 
 export interface Desk {
   readonly search: string;
-  /** Without a search, the marks that the reader has just stated come first. */
+  /** The search results. Without a search, the reader's own unconfirmed marks come first. */
   readonly found: readonly Voter[];
-  /** Stated by another officer, for the reader to confirm. */
+  /** Marks made by another officer, for the reader to confirm. */
   readonly toConfirm: readonly Voter[];
   readonly latest: readonly Voter[];
 }

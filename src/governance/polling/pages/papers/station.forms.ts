@@ -1,4 +1,4 @@
-// Stewards name a polling station's officers, and an officer or steward ends the count.
+// Forms on which stewards name a polling station's officers, and an officer or steward ends the count.
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
 import { CloseCanvass, OpenStation } from '#governance/commands';
 import { isAbout, type ProposalRow } from '#governance';
@@ -11,7 +11,7 @@ import type { Visit } from '#web/visit.ts';
 import { findPeople } from '#web/kit/members.ts';
 import { stationsPath, theStation } from './station.ts';
 
-/** Members who can sign in, other than the reader, arbiters and those involved. */
+/** Members who can sign in, except the reader, arbiters, the proposer and anybody the proposal is about. */
 const possibleOfficers = (visit: Visit, search: string | undefined, { row }: { readonly row: ProposalRow }) =>
   findPeople(
     visit,
@@ -24,7 +24,10 @@ const possibleOfficers = (visit: Visit, search: string | undefined, { row }: { r
       !isAbout(row, { person: key, parties: [] }),
   );
 
-/** Two stewards who type the same name mean the same station. A hash keeps names in other scripts apart. */
+/**
+ * Derives a station's code from its name, so that two stewards who type the same name mean the same station. Names in
+ * non-Latin scripts are hashed to keep them distinct.
+ */
 const codeFor = (name: string): string =>
   /[^\p{Script=Latin}\P{L}]/u.test(name) || codeOf(name) === '' ? contentHash(name).slice(-8) : codeOf(name);
 

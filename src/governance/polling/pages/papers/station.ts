@@ -1,4 +1,4 @@
-// A vote's polling stations as pages need them: where each stands, and what the reader can do there.
+// Loads a vote's polling stations for the pages, with their progress and the reader's role at each.
 import {
   isOpen,
   pollingRejections,
@@ -35,7 +35,7 @@ export interface StationSeen {
   readonly name: string;
   readonly href: string;
   readonly officers: readonly string[];
-  /** The reader is one of its officers, and is not reading the past. */
+  /** True if the reader is one of the station's officers and is not browsing the past. */
   readonly isMine: boolean;
   readonly marked: number;
   readonly papers: number;
@@ -57,7 +57,7 @@ async function seen(visit: Visit, proposal: string, row: StationRow): Promise<St
   };
 }
 
-/** A meeting's tellers are on record as a station too, but the meeting's page shows them. */
+/** A meeting's tellers are also stored as a station. They are left out here, because the meeting's page shows them. */
 export async function stationsOf(visit: Visit, row: ProposalRow): Promise<StationSeen[]> {
   if (row.meeting !== null) return [];
   const { station } = await visit.read(pollingView);
@@ -66,7 +66,10 @@ export async function stationsOf(visit: Visit, row: ProposalRow): Promise<Statio
 
 export type ProposedStation = StationProposal & { readonly station: string };
 
-/** What waits for a second steward. Once the polls have closed, only an open station can still get officers. */
+/**
+ * Stations that wait for a second steward's agreement. After the polls close, only existing stations can still get new
+ * officers.
+ */
 export async function proposedStationsOf(visit: Visit, row: ProposalRow): Promise<ProposedStation[]> {
   const phase = phaseOf(row);
   if (phase === 'over' || row.meeting !== null || !maySee(visit.viewer, ['community'])) return [];
@@ -76,7 +79,10 @@ export async function proposedStationsOf(visit: Visit, row: ProposalRow): Promis
     .flatMap(({ station, proposals }) => (proposals as readonly StationProposal[]).map((one) => ({ ...one, station })));
 }
 
-/** The station in the path. @throws Rejection */
+/**
+ * Loads the station named in the URL.
+ * @throws Rejection if there is no such station
+ */
 export async function theStation(visit: Visit) {
   const proposal = await theProposal(visit);
   const { row } = proposal;

@@ -1,4 +1,4 @@
-// Pages of polling stations, and the forms that are a single button there.
+// Serves the polling stations' pages and their one-button forms.
 import { Controller } from '@nestjs/common';
 import { REGISTER_KEY } from '#community';
 import { MarkVoter, OpenStation, StrikeMark } from '#governance/commands';

@@ -8,7 +8,10 @@ import type { Visit } from '#web/visit.ts';
 import { ObjectionText } from './objections.page.tsx';
 import { objectionsPath, openRollOf } from './open-roll.ts';
 
-/** The person in the path. What can be objected follows from whether they are on the roll. */
+/**
+ * Loads the person named in the URL. The objection is `not-entitled` if they are on the roll, and `missing` if they are
+ * not.
+ */
 async function theEntry(visit: Visit) {
   const { title, href, row } = await theProposal(visit);
   const { person = '' } = visit.params;

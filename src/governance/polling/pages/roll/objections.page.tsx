@@ -1,4 +1,4 @@
-// The roll while it is open for inspection: look somebody up, object, and read what stewards have found.
+// The page for inspecting a roll: members look people up, object, and read the stewards' findings.
 import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { MOST_LISTED, type Named } from '#web/kit/members.ts';

@@ -7,7 +7,10 @@ import { isInspected, objectionsPath, objectPath, openRollOf } from './open-roll
 import { ClaimText } from './provisional.page.tsx';
 import { ownClaimIn, provisionalPath } from './provisional.ts';
 
-/** Has applied, or is or was a member. Buyers and other outsiders are not invited to claim a vote. */
+/**
+ * Whether the reader is an applicant, member or former member. Buyers and other outsiders are not invited to claim a
+ * vote.
+ */
 const isKnown = ({ people, viewer }: Visit): boolean => people.member.get(viewer.person ?? '') !== undefined;
 
 export async function inspectionOn(visit: Visit, row: ProposalRow, { freeze }: PossibleWithProposal) {

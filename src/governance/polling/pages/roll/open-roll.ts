@@ -1,4 +1,4 @@
-// A roll that is open for inspection before the freeze, and the objections to it.
+// Loads a roll that is open for inspection before the vote is called, and the objections to it.
 import { admissionsOf } from '#community';
 import {
   hasVote,
@@ -27,7 +27,10 @@ export interface ObjectionSeen {
   readonly mayFind: boolean;
 }
 
-/** What has to happen before the freeze: open the roll, wait for objections, decide them, or nothing more. */
+/**
+ * How far the inspection has got: not yet opened, open for objections, deciding them, checked, or fixed because the
+ * vote has been called.
+ */
 export type Stage =
   | { readonly is: 'unopened' | 'fixed' }
   | { readonly is: 'open' | 'deciding' | 'checked'; readonly until: string };
@@ -35,7 +38,7 @@ export type Stage =
 export interface OpenRoll {
   readonly stage: Stage;
   readonly objections: readonly ObjectionSeen[];
-  /** With the objections that have been upheld. */
+  /** Whether the person is on the roll, allowing for upheld objections. */
   readonly includes: (person: string) => boolean;
 }
 
@@ -43,7 +46,7 @@ export const objectionsPath = (proposal: string): string => `/proposals/${propos
 export const objectPath = (proposal: string, person: string): string =>
   `/proposals/${proposal}/provisional-roll/${person}/objection`;
 
-/** Whether its roll has to be open for inspection before it can be frozen. */
+/** Whether the proposal's roll must be opened for inspection before the vote can be called. */
 export const isInspected = ({ community }: Visit, { state }: ProposalRow): boolean =>
   state === 'deliberation' && msOfDuration(community?.rules.objections ?? {}) > 0;
 
@@ -55,7 +58,7 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
   const isJudge =
     !visit.isPast && viewer.roles.includes('steward') && !isPartyTo(votes, row.key, { person: reader, parties });
   const objections = [...tables.objection.scan({ proposal: row.key })]
-    // Opening the roll again starts afresh.
+    // Reopening the roll discards the earlier objections.
     .filter(({ madeAt }) => madeAt >= (laid?.laidAt ?? ''))
     .map((made): ObjectionSeen => {
       const { key: id, by, person, grounds } = made;
@@ -84,7 +87,7 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
 
   const upheld = (kind: Objects) =>
     objections.filter(({ state, says }) => state === 'upheld' && says === kind).map(({ person }) => person);
-  // As of the first moment at which it can be frozen.
+  // The roll as of the earliest moment at which the vote can be called.
   const roll = laid && {
     at: { position: laid.since, time: msOf(laid.until) },
     membershipBeforeFreeze: visit.community?.rules.membershipBeforeFreeze ?? {},
@@ -98,6 +101,6 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
   };
 }
 
-/** Whether a freeze would be refused now, because the roll has not been checked yet. */
+/** Whether calling the vote would be refused now, because the roll has not been checked yet. */
 export const awaitsInspection = async (visit: Visit, row: ProposalRow): Promise<boolean> =>
   isInspected(visit, row) && (await openRollOf(visit, row)).stage.is !== 'checked';

@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 
 export interface OwnClaim {
   readonly mayCast: boolean;
-  /** Its grounds and reasons are encrypted. */
+  /** The grounds and the findings' reasons are encrypted. */
   readonly claim?: { readonly state: ClaimState; readonly grounds: string; readonly findings: readonly FindingShown[] };
 }
 

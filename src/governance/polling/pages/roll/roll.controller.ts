@@ -1,4 +1,4 @@
-// Pages for mistakes in the roll: objections before the freeze, and provisional ballots after it.
+// Serves the pages for mistakes in the roll: objections before the vote is called, and provisional ballots afterwards.
 import { Controller, Req } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
@@ -68,7 +68,7 @@ export class RollPages {
   ): Promise<SeeOther> {
     const { proposal, grounds } = filled;
     const choice = choiceIn(filled) || undefined;
-    // If the form comes back, it ticks or ranks the same options again.
+    // Keep the choice, so that a refused form shows the same options ticked or ranked.
     if (choice) takeForm(request, [...typedIn(request), ['choice', choice]]);
     const command = await asProvisionalBallot.transform({ proposal, choice, grounds }, { type: 'custom' });
     return this.forms.carryOut(command as CastProvisionalBallot, acting, `/proposals/${proposal}`);

@@ -14,7 +14,10 @@ import type { Sheet } from './fields/sheet.ts';
 import { commandOf, openSheet, Sheets } from './sheets.ts';
 import { textForm } from './text.fields.tsx';
 
-/** The protocol in the path, as the text that would enact it. @throws NotFound if it is not in force */
+/**
+ * Loads the protocol named in the URL, as the text of a proposal that would enact it.
+ * @throws NotFound if it is not in force
+ */
 function inForce({ visit, choices }: Sheet): ProposedText {
   const { protocol = '' } = visit.params;
   const { title, prose, clauses, until } = choices.governance.protocol.get(protocol) ?? notFound('protocol', protocol);

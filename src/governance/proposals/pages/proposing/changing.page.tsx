@@ -1,4 +1,4 @@
-// A new text for a protocol that is in force.
+// The page for proposing a new text for a protocol in force.
 import type { Sheet } from './fields/sheet.ts';
 import type { TextForm } from './text.fields.tsx';
 import { MembersOnly, MendText, TextFields } from './text.page.tsx';

@@ -9,7 +9,7 @@ import { shares } from './fields/shares.tsx';
 import { join, type Input, type Sheet } from './fields/sheet.ts';
 import { count, duration, flag, mass, pick, text } from './fields/values.tsx';
 
-/** What a new clause of each kind is called within its protocol, in the order that the kinds are offered. */
+/** The default id for a new clause of each kind. The form offers the kinds in this order. */
 const IDS: Readonly<Record<ClauseKind, string>> = {
   untouchable: 'kept-here',
   'certified-keeper': 'keepers',
@@ -21,7 +21,7 @@ const IDS: Readonly<Record<ClauseKind, string>> = {
 };
 export const CLAUSE_KINDS = Object.keys(IDS) as readonly ClauseKind[];
 
-/** Says which materials no outsider gets as it is. */
+/** Names the materials that the protocols in force already keep from all outsiders. */
 function keptAlready({ choices, words, visit }: Sheet): string | undefined {
   const kept = [...choices.governance.protocol.scan()]
     .filter(({ until }) => until === null)
@@ -33,7 +33,7 @@ function keptAlready({ choices, words, visit }: Sheet): string | undefined {
     : undefined;
 }
 
-/** Lines that each give one outside party a right. */
+/** A list input in which each item grants something to one outside party. */
 function perParty<T extends { readonly party: string }>(
   sheet: Sheet,
   words: { readonly title: string; readonly hint: string; readonly add: string; readonly remove: string },
@@ -74,7 +74,7 @@ function untouchable(sheet: Sheet): Input<Untouchable> {
     }),
     mandates: {
       ...mandates,
-      // A mandate rests on another protocol.
+      // A mandate refers to another protocol, so offer mandates only if one exists.
       show: (at, before) => (protocols.length > 0 || before) && mandates.show(at, before),
     },
     freesProducts: flag(sheet, words.frees),
@@ -149,7 +149,7 @@ function clause(sheet: Sheet): Input<Clause> {
   });
 }
 
-/** Gives each new clause an id that no other has, or had before. */
+/** Gives each new clause an id that no current or earlier clause uses. */
 function withIds(all: readonly Clause[], before: readonly Clause[]): readonly Clause[] {
   const taken = new Set(before.map(({ id }) => id));
   return all.map((one) => {
@@ -178,7 +178,7 @@ export function clauses(sheet: Sheet): Input<readonly Clause[]> {
         </Part>
       );
       if (!before) return <section>{part}</section>;
-      // A clause that the text has already is told in a sentence, until somebody wants it otherwise.
+      // An existing clause is collapsed to a one-sentence summary until the writer opens it to edit.
       return (
         <section class="fold">
           <details open={visit.refused !== undefined || sheet.isEdit}>

@@ -9,8 +9,10 @@ import { lastDay, pick, radios, text, type Options } from './fields/values.tsx';
 import { subjectInput, subjectOf, type Subject } from './subjects.fields.tsx';
 
 /**
- * `open`: anything can be changed. `settled`: what it is about can no longer change, since it was admitted or is in force.
- * `option`: one of several, so it takes less room.
+ * How much of a measure can be edited.
+ * `open`: everything.
+ * `settled`: everything but its subject, because it has been admitted or is in force.
+ * `option`: it is one of several options, so its fields are more compact.
  */
 export type Standing = 'open' | 'settled' | 'option';
 
@@ -46,7 +48,7 @@ export function singleMeasure(sheet: Sheet, standing: Standing): Input<SingleMea
   const untilAVote = (label: string) => lastDay(sheet, { label, hint: words.untilAVote, isOptional: true });
   const unlessSettled = <T,>(input: Input<T>): Input<T> => (standing === 'settled' ? fixed(input) : input);
 
-  /** A measure about a subject, which comes before its other fields. */
+  /** Builds the input for a measure that has a subject. The subject's field comes first. */
   const about =
     <K extends SingleMeasure['kind']>(kind: K, inputs: Inputs<Of<K>> = {}) =>
     (): Input<Of<K>> => {
@@ -66,7 +68,7 @@ export function singleMeasure(sheet: Sheet, standing: Standing): Input<SingleMea
   return byKind<SingleMeasure>(sheet, sheet.words.question.join(' '), {
     'adopt-protocol': () => group(sheet, { clauses: clauses(sheet), until: untilAVote(words.lastDay) }),
     'repeal-protocol': about('repeal-protocol'),
-    // The charter's page proposes rules. Here they stay as they are.
+    // Rule changes are written on the charter's page. This form leaves them unchanged.
     'change-rules': () => group(sheet, {}),
     'grant-role': about('grant-role', {
       role: unlessSettled(office(sheet, standing)),

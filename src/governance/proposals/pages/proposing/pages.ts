@@ -1,4 +1,4 @@
-// Pages for writing a proposal: a new one, a new text for one, and changes that others suggest.
+// Registers the pages for drafting, rewriting and amending a proposal.
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AmendmentPages } from '#governance/deliberation/pages/amendment.controller.ts';
 import { ChangingPages } from './changing.controller.ts';

@@ -1,4 +1,4 @@
-// A new proposal: first what it is to decide, then its form.
+// The pages for a new proposal. The writer first chooses what to decide, then fills in the form.
 import type { Measure } from '#governance';
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
 import type { Sheet } from './fields/sheet.ts';
@@ -72,7 +72,7 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
   const { visit, words } = sheet;
   const start = startOf(sheet);
   const [name, hint] = start ? words.starts[start] : [words.question.join(' ')];
-  // What somebody has typed comes back even if its subject has gone meanwhile.
+  // Keep showing a form that has been filled in, even if its subject no longer exists.
   const lack = sheet.isBlank('prose') && !visit.refused && lacking(sheet, sheet.get('kind') as Measure['kind']);
   return (
     <>

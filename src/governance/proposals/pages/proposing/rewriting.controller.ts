@@ -1,4 +1,4 @@
-// Pages for another text of a proposal: its proposer revises or rebases it, and others suggest amendments.
+// Serves the pages for rewriting a proposal: its proposer revises or rebases it, and others suggest amendments.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { Clause } from '#community';
@@ -29,12 +29,15 @@ const MAY = { revisions: 'revise', amendments: 'amend', rebase: 'rebase' } as co
   Record<Rewriting, string>
 >;
 
-/** The proposal in the path, and the text that the form was filled in over. @throws NotFound also if the reader may not see it */
+/**
+ * Loads the proposal named in the URL, and the revision that the form is based on.
+ * @throws NotFound if the proposal does not exist or the reader may not see it
+ */
 async function rewritten(sheet: Sheet) {
   const { visit, choices } = sheet;
   const { proposal = '' } = visit.params;
   const row = proposalFor(choices.governance, visit.viewer, proposal) ?? notFound('proposal', proposal);
-  // A form that was refused is sent again over the present text.
+  // A refused form is shown again against the latest revision.
   const textRevision = (!visit.refused && Number(sheet.get('textRevision'))) || row.textRevision;
   const { title, prose, measure, topic, requires, privacy } =
     revisionFor(await visit.read(textsView), visit.viewer, proposal, textRevision) ?? notFound('proposal', proposal);
@@ -64,7 +67,8 @@ export class RewritingPages {
     if (sheet.isEdit) return this.shown(sheet, 'revisions');
     const { proposal, row, before, form } = await rewritten(sheet);
     const text = form.read(sheet);
-    // A text about the same matter keeps its basis, so that it cannot overwrite a change that nobody has read.
+    // If the subject is unchanged, keep the original charter revision, so that the text cannot overwrite a change that
+    // its writer has not read.
     const basis = matterOf(text.measure) === matterOf(before.measure) ? {} : sheet.writtenAgainst;
     const command = await commandOf(ReviseProposal, { proposal, ...text, ...basis });
     return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });
@@ -123,7 +127,7 @@ export class RewritingPages {
   }
 }
 
-/** What the text would take the place of now. */
+/** The protocol or rules now in force that the proposal would replace. */
 function movedFor(visit: Visit, { protocol }: GovernanceTables, { measure, protocol: code }: ProposalRow): MovedSeen {
   const does = measure as Measure;
   const inForce = code === null ? undefined : protocol.get(code);

@@ -1,4 +1,5 @@
-// Another text for a proposal: its proposer changes it, or rewrites it after the rules have moved; others suggest one.
+// The page for rewriting a proposal. Its proposer revises it, or rebases it after the rules have changed. Others
+// suggest amendments.
 import type { Clause } from '#community';
 import type { Measure, ProposalRow } from '#governance';
 import type { RuleChange } from '#community/charter/pages/changes.ts';
@@ -21,7 +22,7 @@ interface RewritingSeen {
   readonly textRevision: number;
   readonly how: Rewriting;
   readonly may: boolean;
-  /** What somebody has typed is shown again, even if it can no longer be sent. */
+  /** True if the form has been filled in. It is then shown again, even if it can no longer be submitted. */
   readonly isTyped: boolean;
   readonly isSettled: boolean;
   readonly moved: MovedSeen | undefined;
@@ -44,7 +45,7 @@ export function RewritingPage({ sheet, form, row, textRevision, how, may, isType
   const words = rewriting[how];
   const at = `/proposals/${row.key}`;
   const measure = row.measure as Measure;
-  // The form has no fields for these.
+  // The form cannot edit rule changes or a settled subject, so the page shows them as text.
   const isFixed = sheet.get('kind') === 'change-rules' || (isSettled && subjectOf(sheet, measure.kind));
   return (
     <>
@@ -89,16 +90,16 @@ export function RewritingPage({ sheet, form, row, textRevision, how, may, isType
 }
 
 export interface MovedSeen {
-  /** The protocol as it is now; undefined where none is in force, or the text is about something else. */
+  /** The protocol now in force. undefined if there is none, or if the proposal is not about a protocol. */
   readonly inForce:
     | { readonly title: string; readonly since: string; readonly clauses: readonly Clause[]; readonly to: string }
     | undefined;
-  /** What the text says beside it. */
+  /** The proposal's own clauses, for comparison. */
   readonly own: readonly Clause[];
   readonly rules: readonly RuleChange[];
 }
 
-/** What has come into force since the text was written: what it does not have yet is marked. */
+/** Shows what has come into force since the proposal was written, and marks the parts that the proposal lacks. */
 function Moved({ visit, inForce, own, rules }: MovedSeen & { readonly visit: Visit }) {
   const {
     words: {

@@ -1,4 +1,4 @@
-// Opens a proposal's form, and takes it in when it is sent.
+// Creates the sheet (the form's state) for a proposal form that is being opened or submitted.
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { checked, Commands, edgeRejections, typedIn, type Acting } from '#http';
@@ -9,7 +9,10 @@ import { registrations } from './fields/additions.tsx';
 import { choicesFor } from './fields/choices.ts';
 import { edited, Sheet, type Entry } from './fields/sheet.ts';
 
-/** Clauses, options, quotas and mandates in one form. Each is shown with lists of its own, so more would make a huge page. */
+/**
+ * The most clauses, options, quotas and mandates in one form. Each renders its own lists, so more would make the page
+ * huge.
+ */
 const MOST_PARTS = 200;
 
 async function sheetOf(visit: Visit, typed: ReadonlyMap<string, string>): Promise<Sheet> {
@@ -20,11 +23,14 @@ async function sheetOf(visit: Visit, typed: ReadonlyMap<string, string>): Promis
   return new Sheet(visit, await choicesFor(visit, typed), typed);
 }
 
-/** A form that was refused comes back as it was typed. */
+/** Opens a sheet with the `fresh` values, or with what was typed if the form was refused. */
 export const openSheet = (visit: Visit, fresh: readonly Entry[] = []): Promise<Sheet> =>
   sheetOf(visit, visit.refused?.typed ?? new Map(fresh));
 
-/** Validates a command as the API does. @throws Rejection */
+/**
+ * Validates a command as the API does.
+ * @throws Rejection
+ */
 export const commandOf = <C extends object>(command: new () => C, body: object): Promise<C> =>
   checked(command).transform(body, { type: 'custom' });
 
@@ -35,7 +41,10 @@ export class Sheets {
     private readonly visits: Visits,
   ) {}
 
-  /** Registers the materials and parties that the form names as new, so that the text can refer to them. @throws Rejection */
+  /**
+   * Reads a submitted form. Any new materials and parties are registered first, so that the proposal can refer to them.
+   * @throws Rejection
+   */
   async sent(request: FastifyRequest, acting: Acting): Promise<Sheet> {
     const typed = edited(new Map(typedIn(request)));
     const sheet = await sheetOf(await this.visits.begin(request), typed);

@@ -1,4 +1,5 @@
-// The answers to "What do you want to decide?", and the fields that each one starts the form with.
+// The starting points for a proposal: the answers to "What do you want to decide?", and the fields that each one
+// prefills.
 import { MEASURE_KINDS, type Measure } from '#governance';
 import { listIn } from '#governance/enactment/pages/guardian.ts';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';
@@ -6,7 +7,7 @@ import { EditButton } from './fields/groups.tsx';
 import { join, type Entry, type Sheet } from './fields/sheet.ts';
 import { lacking } from './subjects.fields.tsx';
 
-/** Every kind of measure is one, and two common cases have their own. */
+/** Every kind of measure is a starting point. `keep` and `election` are shortcuts for two common cases. */
 export type Start = Measure['kind'] | 'keep' | 'election';
 
 export const STARTS = {
@@ -37,7 +38,7 @@ const PRESELECTED = ['person', 'role', 'party', 'protocol', 'clause', 'barrier',
 
 type Query = Readonly<Record<string, string | undefined>>;
 
-/** Ticks the comma-separated `materials` and `parties` of an address, in the clause or barrier at `at`. */
+/** Ticks the `materials` and `parties` listed in the query string, in the clause or barrier at `at`. */
 function scopeAsked(query: Query, at: string): readonly Entry[] {
   const ticks = ['materials', 'parties'].flatMap((name) =>
     listIn(query[name]).map((id): Entry => [`${at}.${name}.${id}`, 'true']),
@@ -45,7 +46,10 @@ function scopeAsked(query: Query, at: string): readonly Entry[] {
   return [['title', query['title'] ?? ''], ...ticks];
 }
 
-/** The form that an address asks for, such as `?kind=lift-barrier&barrier=…` or `?rule=allocation`. Empty if it names none. */
+/**
+ * The initial fields for a query such as `?kind=lift-barrier&barrier=…` or `?rule=allocation`. Empty if the query names
+ * no kind.
+ */
 export function fieldsAsked(query: Query): readonly Entry[] {
   const rule = CLAUSE_KINDS.find((one) => one === query['rule']);
   if (rule) return [...fieldsOf('adopt-protocol'), ['clauses.0.kind', rule], ...scopeAsked(query, 'clauses.0')];
@@ -55,7 +59,7 @@ export function fieldsAsked(query: Query): readonly Entry[] {
   return [...fieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
 }
 
-/** Turns a text, or one of its options, into another kind. What was typed as its title and reasons stays. */
+/** Buttons that switch a proposal, or one of its options, to another kind. The typed title and reasons are kept. */
 export function OtherKinds({
   sheet,
   at,

@@ -1,4 +1,4 @@
-// Whom or what a proposal is about, chosen by name: a member, a party, a protocol, a barrier, an emergency decision.
+// The field for choosing a proposal's subject: a member, party, protocol, barrier or emergency decision.
 import type { Clause, Office } from '#community';
 import { recentHolds } from '#custody/holds';
 import type { Measure, SuspendedClause } from '#governance';
@@ -14,10 +14,10 @@ import { join, type Input, type Sheet } from './fields/sheet.ts';
 type Ids = readonly string[];
 
 export interface Subject {
-  /** Properties of the measure. An address preselects the subject by the same names. */
+  /** The measure's properties that identify the subject. Query parameters with the same names preselect it. */
   readonly keys: readonly string[];
   readonly label: string;
-  /** Said when there is nothing to choose from. */
+  /** The message to show when there is nothing to choose from. */
   readonly none: string;
   readonly choices: readonly Ids[];
   readonly name: (ids: Ids) => string;
@@ -102,13 +102,19 @@ export function subjectOf(sheet: Sheet, kind: Measure['kind']): Subject | undefi
 export const idsIn = ({ keys }: Subject, measure: object): Ids =>
   keys.map((key) => (measure as Readonly<Record<string, string>>)[key] as string);
 
-/** Why nothing of this kind can be proposed now. A search that finds nobody is no such reason. */
+/**
+ * Explains that there is no possible subject for this kind of proposal, or returns undefined. An empty search result
+ * does not count.
+ */
 export function lacking(sheet: Sheet, kind: Measure['kind']): string | undefined {
   const subject = subjectOf(sheet, kind);
   return subject?.choices.length === 0 && sheet.get(SEARCH) === '' ? subject.none : undefined;
 }
 
-/** One list, even for a subject of two properties: its field is named after the first, and holds `copper/kept-here`. */
+/**
+ * A single drop-down list, even for a subject with two properties. The field is then named after the first and holds
+ * both, as in `copper/kept-here`.
+ */
 export function subjectInput(sheet: Sheet, subject: Subject): Input<object> {
   const { keys, label, none, choices, name } = subject;
   const fieldOf = (at: string): string => join(at, keys[0] as string);
@@ -117,7 +123,7 @@ export function subjectInput(sheet: Sheet, subject: Subject): Input<object> {
       .map((key) => sheet.get(join(at, key)))
       .filter(Boolean)
       .join('/');
-  // What the text is about already stays on offer, or it would be lost unseen.
+  // Show the current subject even if it is no longer offered, or it would be dropped silently.
   const offered = (before?: object) =>
     new Map([...choices, ...(before ? [idsIn(subject, before)] : [])].map((ids) => [ids.join('/'), ids]));
   return {
@@ -143,7 +149,7 @@ export function subjectInput(sheet: Sheet, subject: Subject): Input<object> {
   };
 }
 
-/** For a community with more members than a list holds. */
+/** A search box, shown if the community has too many members to list. */
 export function MemberSearch({ sheet }: { readonly sheet: Sheet }) {
   const { visit, words } = sheet;
   if (!areManyMembers(visit)) return null;

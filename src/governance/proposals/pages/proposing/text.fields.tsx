@@ -25,7 +25,10 @@ import { isAboutPerson, isGenerated, needsTitle, titleFor } from './titles.ts';
 
 type Wording = Pick<ProposedText, 'title' | 'prose'>;
 
-/** A title is asked for only where none can be generated, or where somebody has written one. */
+/**
+ * The title and prose fields. The title field is shown only if no title can be generated, or if somebody has already
+ * written one.
+ */
 function wording(sheet: Sheet, at: string): Input<Wording> {
   const { words } = sheet;
   const kind = sheet.get(join(at, 'kind'));
@@ -40,18 +43,21 @@ function wording(sheet: Sheet, at: string): Input<Wording> {
   return group(sheet, { title: isHidden ? { ...title, show: () => null } : title, prose });
 }
 
-/** A new protocol never takes the code of an earlier one. */
+/** Derives a new protocol's code from its title, never reusing an earlier protocol's code. */
 function withCode<M extends Measure>(sheet: Sheet, measure: M, title: string): M {
   if (measure.kind !== 'adopt-protocol' || Object.hasOwn(measure, 'protocol')) return measure;
   const code = codeOf(title);
   const isFree =
     code !== '' && sheet.choices.governance.milestone.list({ where: { about: code }, limit: 1 }).rows.length === 0;
-  // A form that is sent twice must give the same code.
+  // Submitting the same form twice must give the same code.
   const suffix = hash('sha256', sheet.get('idempotency-key')).slice(0, 4);
   return { ...measure, protocol: isFree ? code : `${code || 'protocol'}-${suffix}` };
 }
 
-/** A measure with its wording. Their fields share one level, so that an address can say `?kind=…&person=…`. */
+/**
+ * A measure with its title and prose. Their fields are not nested, so that a URL can prefill them with
+ * `?kind=…&person=…`.
+ */
 function worded<M extends Measure>(sheet: Sheet, measure: Input<M>): Input<ProposedText<M>> {
   return {
     fill(value, at) {
@@ -63,20 +69,20 @@ function worded<M extends Measure>(sheet: Sheet, measure: Input<M>): Input<Propo
       const does = measure.read(at, before?.measure);
       const typed: Partial<Wording> | undefined = wording(sheet, at).read(at);
       if (!does || !sheet.isSound) return undefined;
-      // A generated title stays in its language while the measure stays as it is.
+      // If the measure is unchanged, keep its generated title, so that the title does not switch language.
       const isSame = before && isGenerated(sheet, before) && isDeepStrictEqual(does, before.measure);
       const title = typed?.title ?? (isSame ? before.title : (titleFor(sheet, does) as string));
       return { ...before, title, prose: typed?.prose ?? title, measure: withCode(sheet, does, title) };
     },
     show(at, before) {
       const parts = [measure.show(at, before?.measure), wording(sheet, at).show(at)];
-      // A question comes before its options.
+      // In a vote between options, show the question above the options.
       return sheet.get(join(at, 'kind')) === 'choose-one' ? parts.toReversed() : parts;
     },
   };
 }
 
-/** Numbered, because a code made of a title could hold a member's name. */
+/** Gives new options numbered codes, because a code made from a title could contain a member's name. */
 function withCodes(options: readonly Option[], before: readonly Option[]): readonly Option[] {
   const taken = new Set(before.map(({ option }) => option));
   return options.map((one) => {
@@ -173,13 +179,16 @@ function anyMeasure(sheet: Sheet, standing: Standing): Input<Measure> {
   };
 }
 
-/** The kinds of the text and of its options. */
+/** The measure kinds of the proposal and of each of its options. */
 const kindsIn = (sheet: Sheet): string[] => [
   sheet.get('kind'),
   ...sheet.keysUnder('options').map((n) => sheet.get(`options.${n}.kind`)),
 ];
 
-/** Offers what the charter allows. Left at the charter's own setting, the text does not state it. */
+/**
+ * Offers the privacy levels that the charter allows. If the writer keeps the charter's default, the proposal stores
+ * none.
+ */
 function privacy(sheet: Sheet): Input<Privacy> {
   const words = sheet.words.voting;
   const rules = sheet.visit.community?.rules ?? {};
@@ -208,16 +217,16 @@ function voting(sheet: Sheet): Input<Pick<ProposedText, 'privacy' | 'topic' | 'r
   });
 }
 
-/** A proposal's text as a form. `before` is the text that is being rewritten. */
+/** Builds the form for a proposal's text. `before` is the text being rewritten, if any. */
 export function textForm(standing: Standing, before?: ProposedText) {
   const parts = (sheet: Sheet) => ({ main: worded(sheet, anyMeasure(sheet, standing)), vote: voting(sheet) });
   return {
-    /** The form as the earlier text fills it. */
+    /** Returns the sheet prefilled with the earlier text. */
     filled(sheet: Sheet): Sheet {
       const { main, vote } = parts(sheet);
       return before ? sheet.with([...main.fill(before, ''), ...vote.fill(before, '')]) : sheet;
     },
-    /** @throws Rejection with every field that is wrong */
+    /** @throws Rejection naming every invalid field */
     read(sheet: Sheet): ProposedText {
       const { main, vote } = parts(sheet);
       const said = main.read('', before);

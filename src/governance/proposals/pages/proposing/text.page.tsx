@@ -1,4 +1,4 @@
-// The form around a proposal's fields.
+// The form element that wraps a proposal's fields, and its error summary.
 import type { ComponentChildren } from 'preact';
 import { Mend, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -23,7 +23,7 @@ interface Writing {
 export function TextFields({ sheet, form, action, lead, children }: Writing) {
   return (
     <PostForm action={action} class="proposing writing">
-      {/* The return key presses a form's first button. That must send the text, not edit it. */}
+      {/* The Enter key presses a form's first button. This hidden one makes Enter submit the form rather than trigger an edit button. */}
       <button class="unseen" tabindex={-1} aria-hidden="true" />
       {lead}
       {sheet.get('kind') === 'resolution' && <p class="unenforced">{sheet.words.unenforced}</p>}

@@ -1,10 +1,10 @@
-// Titles for proposals whose subject says it all.
+// Generates titles for proposals that are fully described by their subject.
 import { generatedTitle, retitled, type Measure, type ProposedText } from '#governance';
 import { excerpt } from '#web/kit/excerpt.ts';
 import type { Sheet } from './fields/sheet.ts';
 import { idsIn, subjectOf } from './subjects.fields.tsx';
 
-/** Leaves room for the words around it: a title has at most 200 characters. */
+/** A title has at most 200 characters. This leaves room for the words around the name. */
 const LONGEST_NAME = 130;
 
 export const isAboutPerson = (kind: string): boolean => ['grant-role', 'recall-role', 'expel-member'].includes(kind);
@@ -12,7 +12,7 @@ export const isAboutPerson = (kind: string): boolean => ['grant-role', 'recall-r
 export const needsTitle = ({ words }: Sheet, kind: string): boolean =>
   !isAboutPerson(kind) && !Object.hasOwn(words.titles, kind);
 
-/** Titles are public, so one about a member holds no name. Pages put the name in for readers who may know it. */
+/** Titles are public, so a title about a member contains no name. Pages insert the name for readers who may see it. */
 export function titleFor(sheet: Sheet, measure: Measure): string | undefined {
   if ('person' in measure) return generatedTitle(measure, sheet.visit.say.language);
   if (needsTitle(sheet, measure.kind)) return undefined;

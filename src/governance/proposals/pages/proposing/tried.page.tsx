@@ -1,4 +1,5 @@
-// What a proposal would do, and whom it would have refused lately. Its proposer reads this before handing it in.
+// Previews what a proposal would do, and whose recent transfers it would have refused. The proposer reads this before
+// submitting.
 import { originIn } from '#chronicle/adoption';
 import type { Preview } from '#custody';
 import { endsBy, inForceBy, type Measure, type PossibleWithProposal, type ProposalRow } from '#governance';
@@ -7,14 +8,14 @@ import { PostForm } from '#web/kit/form.tsx';
 import { Written } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** Who would have gone without, the most often first. */
+/** Counts the refusals for each party, highest first. */
 function hitBy({ cases }: Preview): readonly (readonly [party: string, times: number])[] {
   const times = new Map<string, number>();
   for (const party of cases.flatMap(({ parties }) => parties)) times.set(party, (times.get(party) ?? 0) + 1);
   return [...times].toSorted(([, a], [, b]) => b - a);
 }
 
-/** Told without being asked for more. */
+/** How many parties are listed before the rest are collapsed. */
 const MOST = 8;
 
 const sum = (counts: Preview['judged']): number => Object.values(counts).reduce((a, b) => a + b, 0);
@@ -59,14 +60,17 @@ export interface TriedSeen {
   readonly visit: Visit;
   readonly row: ProposalRow;
   readonly headline: string | undefined;
-  /** All that it would do, a sentence each. */
+  /** One sentence for each effect of the proposal. */
   readonly says: readonly string[];
-  /** Of a protocol, and only for members. */
+  /** The result of a dry run against recent transfers. Only for a protocol, and only shown to members. */
   readonly tried: Preview | undefined;
   readonly possible: PossibleWithProposal;
 }
 
-/** Only a warning, because an emergency session can decide sooner. */
+/**
+ * Warns if the measure would end before it could come into force. This is not an error, because an emergency session
+ * can decide sooner.
+ */
 function EndsTooSoon({ visit, row }: Pick<TriedSeen, 'visit' | 'row'>) {
   const { community, now, say, words } = visit;
   const measure = row.measure as Measure;

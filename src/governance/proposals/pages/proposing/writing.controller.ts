@@ -1,4 +1,4 @@
-// Pages of a new proposal: writing it, and seeing what it would do.
+// Serves the pages for writing a new proposal and previewing its effect.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { preview } from '#custody';

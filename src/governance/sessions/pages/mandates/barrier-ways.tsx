@@ -1,4 +1,4 @@
-// The quickest way to a barrier that is open to the reader: a guardian's order, or else an emergency session.
+// Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency session.
 import { callableBy, emergencyIn } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import {

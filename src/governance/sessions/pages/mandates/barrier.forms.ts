@@ -1,4 +1,4 @@
-// A guardian orders a barrier.
+// The form on which a guardian orders a barrier.
 import { ArrayMaxSize, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { TRANSITS, type CharterEvent, type Transit } from '#community';
 import { materialCustody } from '#custody';
@@ -12,7 +12,10 @@ import { byName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { listIn } from '#governance/enactment/pages/guardian.ts';
 
-/** The scope's lists are flat here, and one that is left empty means all. */
+/**
+ * The form's fields. The lists of the barrier's scope are at the top level. Leaving materials or parties empty means
+ * all of them.
+ */
 class FilledOrder {
   @IsText(200)
   readonly title!: string;

@@ -1,4 +1,4 @@
-// Barriers: what each keeps in, until when, and how members can lift or ratify it.
+// The pages for barriers: what each one blocks, until when, and how members can lift or ratify it.
 import type { BarrierScope, Transit } from '#community';
 import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
@@ -37,7 +37,7 @@ function stateInWords(visit: Visit, { state, until, liftedUntil }: Barrier): str
   return returns ? barriers.liftedUntil(visit.deadline(liftedUntil)) : barriers.lifted;
 }
 
-/** The two ways to raise a barrier, as far as they are open to the reader. */
+/** Links to order or propose a barrier, depending on what the reader may do. */
 export function RaiseBarrier({ visit }: Pick<Props, 'visit'>) {
   const { barriers, order } = visit.words.guardians;
   const isGuardian = actsAsGuardian(visit);

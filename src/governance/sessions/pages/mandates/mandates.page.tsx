@@ -1,4 +1,4 @@
-// Lists of what votes, emergency sessions and guardians have ordered for a time.
+// Lists the temporary measures ordered by votes, emergency sessions and guardians.
 import type { ComponentChildren } from 'preact';
 import type { EMERGENCY_DEEDS, mandatesView } from '#governance';
 import type { Page, ReaderOf } from '#runtime';
@@ -55,7 +55,10 @@ export function MandateList<Row>({ visit, text, page, acts, children }: ListProp
   );
 }
 
-/** Whether an emergency decision or a guardian's order has been ratified, and the way to propose that. */
+/**
+ * Shows whether an emergency decision or a guardian's order has been ratified. If not, links to a proposal to ratify
+ * it.
+ */
 export function Ratify({ visit, decision }: Props & { readonly decision: MandateRow<'decision'> }) {
   const words = visit.words.guardians.emergencies;
   const { key, what, until, ratifiedBy } = decision;

@@ -1,4 +1,4 @@
-// Words of custody, one file for each capability. `acts` names its events in the list of what somebody did.
+// Collects the texts of custody's sub-features. `acts` names their events in a person's activity list.
 import { intake } from '#custody/intake/texts.ts';
 import { corrections } from '#custody/corrections/texts.ts';
 import { handovers } from '#custody/handovers/texts.ts';

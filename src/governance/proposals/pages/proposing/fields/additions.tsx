@@ -1,4 +1,4 @@
-// Materials and outside parties that do not exist yet are named inside the form, and registered when it is sent.
+// Lets the writer name new materials and outside parties in the form. They are registered when the form is submitted.
 import { kindsRegisteredBy } from '#community';
 import { RegisterParty } from '#community/commands';
 import { checked, edgeRejections, rejectionOf } from '#http';
@@ -11,7 +11,7 @@ import { join, type Problem, type Sheet } from './sheet.ts';
 const ADDITIONS = ['material', 'external', 'carrier'] as const;
 export type Addition = (typeof ADDITIONS)[number];
 
-/** No code or id begins with an underscore, so these cannot be taken for a ticked box. */
+/** No code or id begins with an underscore, so these field names cannot clash with a checkbox's. */
 const fieldsOf = (at: string, what: Addition): string => join(at, `_${what}`);
 const NEW_NAME = new RegExp(`^(.+)\\._(${ADDITIONS.join('|')})\\.name$`);
 
@@ -21,7 +21,7 @@ export const knownAs = ({ choices }: Sheet, what: Addition): readonly Named[] =>
 const typedName = (sheet: Sheet, at: string, what: Addition): string =>
   sheet.get(join(fieldsOf(at, what), 'name')).trim();
 
-/** The code or id of what was typed as new, once it exists. Typing a name that exists already chooses it. */
+/** The code or id for the name typed as new, once it is registered. Typing an existing name selects that entry. */
 export function added(sheet: Sheet, at: string, what: Addition): string | undefined {
   const typed = typedName(sheet, at, what).toLowerCase();
   return typed === '' ? undefined : knownAs(sheet, what).find(({ name }) => name.trim().toLowerCase() === typed)?.id;
@@ -44,7 +44,11 @@ async function commandFor(sheet: Sheet, at: string, what: Addition): Promise<obj
   }
 }
 
-/** Commands that register what is new, each name once. @param names of all the form's fields @throws Rejection */
+/**
+ * Builds one registration command for each distinct new name.
+ * @param names the names of all the form's fields
+ * @throws Rejection
+ */
 export function registrations(sheet: Sheet, names: Iterable<string>): Promise<object[]> {
   const unknown = [...names].flatMap((field) => {
     const [, at, what] = (NEW_NAME.exec(field) ?? []) as [string?, string?, Addition?];
@@ -60,7 +64,7 @@ function mayAdd({ visit: { viewer } }: Sheet, what: Addition): boolean {
   return viewer.roles.includes('steward') || viewer.roles.includes('keeper');
 }
 
-/** Open from the start where the catalogue is empty, since nothing can be ticked then. */
+/** The fields for adding a material or party. They start expanded if there are no materials to tick yet. */
 export function AddOne({ sheet, at, what }: { readonly sheet: Sheet; readonly at: string; readonly what: Addition }) {
   const { visit } = sheet;
   const words = sheet.words.adding[what];

@@ -1,4 +1,4 @@
-// What a proposal can name.
+// Loads the materials, parties, members and rules that a proposal can refer to.
 import { holdsView, type HoldTables } from '#custody/holds';
 import { materialCustody } from '#custody';
 import { mandatesView, protocolStatus, type GovernanceTables } from '#governance';
@@ -13,7 +13,7 @@ export const SEARCH = 'search';
 
 export interface Choices {
   readonly materials: readonly Named[];
-  /** Carriers included. */
+  /** Includes carriers. */
   readonly outsiders: readonly Named[];
   readonly members: readonly Named[];
   readonly governance: GovernanceTables;
@@ -21,7 +21,7 @@ export interface Choices {
   readonly holds: HoldTables;
 }
 
-/** Whoever is chosen already stays on the list, whatever is searched for. */
+/** Members who are already selected stay in the list, whatever the search. */
 async function membersFor(visit: Visit, typed: ReadonlyMap<string, string>): Promise<readonly Named[]> {
   const found = await membersNamed(visit, typed.get(SEARCH)?.trim() || undefined);
   const chosen = [...new Set(typed.values())].filter(

@@ -1,4 +1,4 @@
-// Inputs that are made of other inputs. They keep whatever the form does not show, and whatever the writer leaves alone.
+// Inputs composed of other inputs. They preserve any values that the form does not show or the writer does not change.
 import type { ComponentChildren } from 'preact';
 import { EDIT, join, type Entry, type Input, type Sheet } from './sheet.ts';
 
@@ -11,14 +11,14 @@ interface Editing {
   readonly children: ComponentChildren;
 }
 
-/** Sends the form, to get it back with this edit. */
+/** Submits the form only to get it back with this edit applied. */
 export const EditButton = ({ edit, look = 'as-link', children }: Editing) => (
   <button class={look} name={EDIT} value={String(new URLSearchParams(Object.fromEntries(edit)))} formnovalidate>
     {children}
   </button>
 );
 
-/** The numbers of a list's items. */
+/** The indexes of a list's items, in order. */
 const numbersUnder = (sheet: Sheet, at: string): number[] =>
   sheet
     .keysUnder(at)
@@ -26,7 +26,7 @@ const numbersUnder = (sheet: Sheet, at: string): number[] =>
     .map(Number)
     .toSorted((a, b) => a - b);
 
-/** @param rare inputs that few people need: they stay folded away until one of them is filled in */
+/** @param rare rarely needed inputs, which stay collapsed unless one of them is filled in */
 export function group<T extends object>(
   sheet: Sheet,
   inputs: Inputs<NoInfer<T>>,
@@ -36,7 +36,7 @@ export function group<T extends object>(
   const all = [...listed(inputs), ...listed(rare?.inputs)];
   const shown = (some: Inputs<T>, at: string, before?: T) =>
     listed(some).map(([key, input]) => input.show(join(at, key), (before as Values | undefined)?.[key]));
-  // An item of a list counts while it is empty too: the form cannot be sent before it is filled in.
+  // An empty list item also counts as used, because it must be filled in before the form can be submitted.
   const isUsed = (at: string): boolean =>
     sheet.isJustAdded(at) || !sheet.isBlank(at) || numbersUnder(sheet, at).length > 0;
   return {
@@ -49,7 +49,7 @@ export function group<T extends object>(
       const value: Record<string, unknown> = { ...before };
       for (const [key, input] of all) {
         const [name, was] = [join(at, key), value[key]];
-        // Fields round and reorder. A value that was left alone must stay exactly as it is.
+        // Reading a field can round or reorder its value, so keep the original if the writer did not change it.
         if (was === undefined || !sheet.holds(name, input.fill(was, name))) value[key] = input.read(name, was);
       }
       return Object.fromEntries(Object.entries(value).filter(([, part]) => part !== undefined)) as T;
@@ -68,13 +68,13 @@ export function group<T extends object>(
   };
 }
 
-/** An input that may be left empty as a whole. */
+/** Makes an input optional: it reads as undefined if all its fields are blank. */
 export const unlessBlank = <T,>(sheet: Sheet, input: Input<T>): Input<T> => ({
   ...input,
   read: (at, before) => (sheet.isBlank(at) ? undefined : input.read(at, before)),
 });
 
-/** An input whose earlier value is sent along unseen. */
+/** Locks an input that already has a value. The value is submitted in hidden fields. */
 export const fixed = <T,>(input: Input<T>): Input<T> => ({
   ...input,
   show: (at, before) =>
@@ -83,7 +83,7 @@ export const fixed = <T,>(input: Input<T>): Input<T> => ({
       : input.fill(before, at).map(([name, value]) => <input type="hidden" name={name} value={value} />),
 });
 
-/** The inputs for whichever kind the form names. */
+/** Chooses an input by the form's `kind` field. */
 export function byKind<T extends { readonly kind: string }>(
   sheet: Sheet,
   label: string,
@@ -116,19 +116,19 @@ export function byKind<T extends { readonly kind: string }>(
 
 interface Listing<T> {
   readonly item: Input<T>;
-  /** Puts one item's fields on the page. */
+  /** Wraps one item's fields in their markup. */
   readonly frame: (
     fields: ComponentChildren,
     item: { at: string; n: number; before: T | undefined },
   ) => ComponentChildren;
-  /** Offers to add an item, whose fields would be named `next`. */
+  /** Renders the control for adding an item. `next` is the prefix for the new item's field names. */
   readonly adding: (next: string, present: readonly string[]) => ComponentChildren;
   readonly remove: string;
-  /** An item can be removed while there are more than this. */
+  /** Items can be removed only while there are more than this many. */
   readonly fewest?: number;
 }
 
-/** Items keep their numbers when one is removed. That is how each finds its value in the earlier text. */
+/** Items keep their indexes when one is removed, so that each still matches its value in the earlier text. */
 export function list<T>(sheet: Sheet, { item, frame, adding, remove, fewest = 0 }: Listing<T>): Input<readonly T[]> {
   return {
     fill: (values, at) => values.flatMap((value, n) => item.fill(value, join(at, n))),
@@ -162,7 +162,7 @@ export function list<T>(sheet: Sheet, { item, frame, adding, remove, fewest = 0 
   };
 }
 
-/** Fields under a heading, which gets the focus when a button has just added the field `first`. */
+/** A fieldset with a heading. The heading gets the focus if an edit button has just added the field `first`. */
 export const Part = (part: { sheet: Sheet; first: string; title: string; children: ComponentChildren }) => (
   <fieldset class="part">
     <legend {...(part.sheet.isJustAdded(part.first) && { tabindex: -1, autofocus: true })}>{part.title}</legend>

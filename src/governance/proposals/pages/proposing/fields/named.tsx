@@ -1,4 +1,4 @@
-// Inputs that name materials, parties, roles and other proposals.
+// Inputs for choosing materials, parties, roles and other proposals.
 import type { ComponentChildren } from 'preact';
 import { proposalFor, type ProposalState } from '#governance';
 import { isUuid, ROLES, type Role } from '#kernel';
@@ -21,7 +21,7 @@ const Tick = ({ name, label, checked }: { name: string; label: string; checked: 
 interface Ticking {
   readonly of: readonly Named[];
   readonly adding?: Addition;
-  /** A box that comes last. */
+  /** An extra checkbox, shown after the others. */
   readonly last?: (at: string) => ComponentChildren;
 }
 
@@ -37,12 +37,12 @@ function ticks(sheet: Sheet, asked: Asked, { of, adding, last }: Ticking): Input
     read(at, before = []) {
       const now = ticked(at);
       if (now.length === 0) return asked.isOptional ? undefined : sheet.fault(at, asked.label, 'ticked');
-      // What was listed before keeps its place, so that the text changes only where the writer changed it.
+      // Existing entries keep their order, so that the text changes only where the writer changed it.
       return [...before.filter((id) => now.includes(id)), ...now.filter((id) => !before.includes(id))];
     },
     show(at) {
       const now = ticked(at);
-      // What is ticked stays on offer, or it would be lost unseen.
+      // Show ticked entries even if they are no longer offered, or they would be dropped silently.
       const others = now
         .filter((id) => of.every((one) => one.id !== id))
         .map((id) => ({ id, name: isUuid(id) ? visit.name(id) : materialWord(id) }));
@@ -80,11 +80,11 @@ export function materials(sheet: Sheet, asked: Asked): Input<readonly string[] |
   };
 }
 
-/** Outside parties, or none. */
+/** An optional choice of outside parties. */
 export const outsiders = (sheet: Sheet, asked: Asked, adding: Addition = 'external'): Input<readonly string[]> =>
   ticks(sheet, { ...asked, isOptional: true }, { of: knownAs(sheet, adding), adding });
 
-/** The same, with the community's own facilities. */
+/** An optional choice of outside parties and the community's own facilities. */
 export const anyParties = (sheet: Sheet, asked: Asked): Input<readonly string[]> =>
   ticks(
     sheet,
@@ -92,7 +92,7 @@ export const anyParties = (sheet: Sheet, asked: Asked): Input<readonly string[]>
     { of: [...partiesNamed(sheet.visit, 'facility'), ...sheet.choices.outsiders], adding: 'external' },
   );
 
-/** Whom a rule binds: everybody outside, unless some are named. */
+/** The parties that a rule applies to. Ticking none means all outsiders. */
 export function bound(sheet: Sheet): Input<readonly string[] | 'all-external'> {
   const some = outsiders(sheet, sheet.words.bound);
   return {
@@ -102,7 +102,7 @@ export function bound(sheet: Sheet): Input<readonly string[] | 'all-external'> {
   };
 }
 
-/** One outside party. A name that is typed as new replaces the one chosen from the list. */
+/** Chooses one outside party. A newly typed name overrides the selection in the list. */
 export function outsider(sheet: Sheet, { label }: Asked): Input<string> {
   const chosen = (at: string): string => added(sheet, at, 'external') ?? sheet.get(join(at, 'id'));
   return {
@@ -121,7 +121,7 @@ export function outsider(sheet: Sheet, { label }: Asked): Input<string> {
   };
 }
 
-/** Proposals that have been handed in and may still be enacted. */
+/** The states of proposals that have been submitted and may still be enacted. */
 const PENDING: readonly ProposalState[] = [
   'submitted',
   'deliberation',
@@ -141,7 +141,7 @@ const PENDING: readonly ProposalState[] = [
 const NEWEST = { order: 'newest', limit: 50 } as const;
 const MOST_REQUIRED = 10;
 
-/** The proposals that a text depends on. Hidden while there is none to choose. */
+/** Chooses the proposals that this one depends on. Hidden if there are none to choose from. */
 export function requirements(sheet: Sheet): Input<readonly string[]> {
   const {
     visit: { viewer, params },
@@ -175,7 +175,7 @@ export function requirements(sheet: Sheet): Input<readonly string[]> {
   };
 }
 
-/** The chronicler has no powers yet, so that role is offered only to a text that names it already. */
+/** The chronicler has no powers yet, so that role is offered only if the text already names it. */
 export const roleOptions = ({ words }: Sheet, before: readonly Role[] = []): Options<Role> =>
   ROLES.filter((role) => role !== 'chronicler' || before.includes(role)).map((role) => [role, ...words.roles[role]]);
 

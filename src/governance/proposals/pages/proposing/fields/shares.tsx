@@ -13,14 +13,14 @@ type Share = Shares[number];
 
 const MOST_SHARES = 100;
 const SPARE_LINES = 2;
-/** In basis points. */
+/** 100%, in basis points. */
 const WHOLE = 10_000;
 
 const pointsIn = (percent: string): number =>
   /^\d*[.,]?\d{1,2}$/.test(percent) ? Math.round(100 * Number(percent.replace(',', '.'))) : NaN;
 const pointsOf = ({ share: { n, d } }: Share): number => Math.floor((WHOLE * n) / d);
 
-/** 0% is the same as an empty line. */
+/** A share of 0% is ignored, like an empty line. */
 const typedShares = (sheet: Sheet, at: string) =>
   sheet
     .keysUnder(at)
@@ -31,7 +31,7 @@ const typedShares = (sheet: Sheet, at: string) =>
     }))
     .filter(({ points }) => points !== 0);
 
-/** A purpose becomes a code, which would lose the end of a longer name. */
+/** A purpose is stored as a code, which would truncate a longer name. */
 const LONGEST_PURPOSE = 50;
 
 function faultOf(sheet: Sheet, at: string): string | undefined {
@@ -99,7 +99,7 @@ export const shares = (sheet: Sheet): Input<Shares> => ({
         [`${at}.${n}.percent`, percent],
       ];
     }),
-  /** Shares keep their order, and one that was left alone keeps its fraction: a third does not turn into 33.33%. */
+  /** Shares keep their order. An unchanged share keeps its exact fraction, so that a third does not become 33.33%. */
   read(at, before = []) {
     const typed = typedShares(sheet, at);
     const fault = faultOf(sheet, at);

@@ -1,4 +1,5 @@
-// A proposal's form during one request: what is typed in it, what it offers, and what is wrong with it.
+// A sheet is the state of a proposal's form during one request: the typed values, the available choices and the
+// validation errors.
 import type { ComponentChildren } from 'preact';
 import { edgeRejections } from '#http';
 import type { Visit } from '#web/visit.ts';
@@ -6,10 +7,13 @@ import type { Choices } from './choices.ts';
 
 export type Entry = readonly [name: string, text: string];
 
-/** One value of a proposal as form fields. `at` is the field's name, or the start of their names. */
+/**
+ * Converts one value of a proposal to and from form fields. `at` is the field's name, or the prefix of several fields'
+ * names.
+ */
 export interface Input<T> {
   fill(value: T, at: string): readonly Entry[];
-  /** Undefined if it is empty or wrong. `before` is its value in the text that is being rewritten. */
+  /** Returns undefined if the input is empty or invalid. `before` is the value in the text being rewritten. */
   read(at: string, before?: T): T | undefined;
   show(at: string, before?: T): ComponentChildren;
 }
@@ -17,7 +21,7 @@ export interface Input<T> {
 export interface Problem {
   readonly property: string;
   readonly problem: string;
-  /** Its key in `words.faults`. */
+  /** The key of the error message in `words.faults`. */
   readonly code?: string;
   readonly label?: string;
 }
@@ -27,8 +31,9 @@ export const join = (at: string, name: string | number): string => (at === '' ? 
 const isUnder = (name: string, at: string): boolean => name === at || name.startsWith(`${at}.`);
 
 /**
- * The name of every button that changes the form instead of sending it, so that no script is needed. Its value is a query string:
- * `remove=clauses.1` takes fields out, and any other pair sets a field, as in `clauses.2.kind=dwell`.
+ * The name of every button that edits the form instead of submitting it, so that no JavaScript is needed. The button's
+ * value is a query string: `remove=clauses.1` removes fields, and any other pair sets a field, as in
+ * `clauses.2.kind=dwell`.
  */
 export const EDIT = 'edit';
 
@@ -53,49 +58,52 @@ export class Sheet {
     this.typed = typed;
   }
 
-  /** The same form, filled in otherwise. */
+  /** A copy of this sheet with different values. */
   with(entries: readonly Entry[]): Sheet {
     return new Sheet(this.visit, this.choices, new Map(entries));
   }
 
-  /** Whether a button asked for the form again. */
+  /** Whether the request came from an edit button, so the form should only be shown again. */
   get isEdit(): boolean {
     return this.typed.has(EDIT);
   }
 
-  /** Whether that button added something here. */
+  /** Whether the edit button has just added a field under `at`. */
   isJustAdded(at: string): boolean {
     return [...new URLSearchParams(this.typed.get(EDIT)).keys()].some((name) => isUnder(name, at));
   }
 
-  /** The charter's revision when the form was shown, as commands state it. */
+  /** The charter's revision when the form was shown, ready to spread into a command. */
   get writtenAgainst(): { readonly writtenAgainst?: number } {
     return this.isBlank('writtenAgainst') ? {} : { writtenAgainst: Number(this.get('writtenAgainst')) };
   }
 
-  /** Browsers send line ends as CRLF. */
+  /** Returns a field's value, with the browser's CRLF line endings converted to LF. */
   get(name: string): string {
     return (this.typed.get(name) ?? '').replaceAll('\r\n', '\n');
   }
 
-  /** `0` and `2` for the fields `clauses.0.kind`, `clauses.0.days` and `clauses.2.kind`. */
+  /**
+   * The distinct keys directly under `at`. For the fields `clauses.0.kind`, `clauses.0.days` and `clauses.2.kind`, they
+   * are `0` and `2`.
+   */
   keysUnder(at: string): string[] {
     const names = [...this.typed.keys()].filter((name) => name.startsWith(`${at}.`));
     return [...new Set(names.map((name) => name.slice(at.length + 1).split('.', 1)[0] as string))];
   }
 
-  /** Whether the fields under a name hold these entries and nothing else. */
+  /** Whether the fields under `at` contain exactly these entries. */
   holds(at: string, entries: readonly Entry[]): boolean {
     const filled = [...this.typed].filter(([name, text]) => isUnder(name, at) && text !== '');
     return filled.length === entries.length && entries.every(([name, text]) => this.get(name) === text);
   }
 
-  /** Whether nothing is filled in under a name. A unit is always chosen, so it does not count. */
+  /** Whether all fields under `at` are empty. Unit fields are ignored, because they always have a value. */
   isBlank(at: string): boolean {
     return [...this.typed].every(([name, text]) => !isUnder(name, at) || name.endsWith('.unit') || text.trim() === '');
   }
 
-  /** Notes what is wrong with a field. A `limit` is for the codes `min`, `max` and `maxLength`. */
+  /** Records a validation error for a field. `limit` goes with the codes `min`, `max` and `maxLength`. */
   fault(property: string, label: string, code: string, limit?: number): undefined {
     this.problems.push({ property, label, code, problem: `${code} ${limit ?? ''}`.trim() });
     return undefined;
@@ -105,7 +113,7 @@ export class Sheet {
     return this.problems.length === 0;
   }
 
-  /** @throws Rejection with every fault that reading has found */
+  /** @throws Rejection with all the errors recorded while reading the form */
   assertSound(): void {
     if (!this.isSound) throw edgeRejections.MalformedRequest({ problems: this.problems });
   }

@@ -1,4 +1,4 @@
-// Inputs for single values: texts, numbers, days, choices, lengths of time and weights.
+// Inputs for single values: text, numbers, dates, choices, durations and weights.
 import { instantOf, msOfDuration, type Duration, type Instant, type Quantity } from '#kernel';
 import { Field, FieldGroup, Select } from '#web/kit/form.tsx';
 import { plainAmount } from '#web/kit/typed-amount.ts';
@@ -13,7 +13,7 @@ export interface Asked {
 
 export type Options<T extends string = string> = readonly (readonly [value: T, label: string, hint?: string])[];
 
-/** Reads a field with `parse`, which is not called for an empty one. */
+/** Reads a field with `parse`. An empty field is not parsed, and is an error unless it is optional. */
 function parsed<T>(sheet: Sheet, { label, isOptional }: Asked, at: string, parse: (typed: string) => T | undefined) {
   const typed = sheet.get(at);
   if (typed.trim() !== '') return parse(typed);
@@ -50,7 +50,7 @@ export const count = (sheet: Sheet, asked: Asked, most: number): Input<number> =
   show: (at) => <Field {...fieldOf(sheet, asked, at)} type="number" min={1} max={most} class="f few" />,
 });
 
-/** The end of a day, in the community's time. */
+/** A date, read as the end of that day in the community's time zone. */
 export const lastDay = (sheet: Sheet, asked: Asked): Input<Instant> => ({
   fill: (value, at) => [[at, sheet.visit.say.local(value).slice(0, 10)]],
   read: (at) =>
@@ -73,7 +73,7 @@ export const flag = (sheet: Sheet, label: string): Input<boolean> => ({
   ),
 });
 
-/** One of some options, from a list that opens. */
+/** A drop-down list for choosing one option. */
 export const pick = <T extends string>(sheet: Sheet, asked: Asked, options: Options<T>, usual?: T): Input<T> => ({
   fill: (value, at) => [[at, value]],
   read(at, before) {
@@ -84,14 +84,14 @@ export const pick = <T extends string>(sheet: Sheet, asked: Asked, options: Opti
   },
   show(at, before) {
     const none: Options = usual ? [] : [['', asked.isOptional ? sheet.words.none : sheet.words.choose]];
-    // What the text says already stays on offer, or it would be lost unseen.
+    // Show the text's current value even if it is no longer offered, or it would be dropped silently.
     const kept: Options = before === undefined || options.some(([one]) => one === before) ? [] : [[before, before]];
     const all = [...none, ...options, ...kept].map(([value, label]) => [value, label] as const);
     return <Select {...fieldOf(sheet, asked, at)} value={sheet.get(at) || usual} options={all} />;
   },
 });
 
-/** The same with every option in sight, and room to explain each. */
+/** Radio buttons for choosing one option, with room for a hint beside each. */
 export const radios = <T extends string>(sheet: Sheet, asked: Asked, options: Options<T>, usual?: T): Input<T> => ({
   ...pick(sheet, asked, options, usual),
   show: (at) => (
@@ -114,7 +114,7 @@ export const radios = <T extends string>(sheet: Sheet, asked: Asked, options: Op
   ),
 });
 
-/** A number beside its unit. */
+/** A number field with a drop-down list of units. */
 function Measured({ sheet, asked, at, units }: { sheet: Sheet; asked: Asked; at: string; units: Options }) {
   const [amount, unit] = [join(at, 'amount'), join(at, 'unit')];
   return (
@@ -161,7 +161,7 @@ export const duration = (sheet: Sheet, asked: Asked): Input<Duration> => ({
     return ms >= 60_000 && ms <= msOfDuration({ days: 366 }) ? value : sheet.fault(at, asked.label, 'isLasting');
   },
   show(at) {
-    // Only programs ask for seconds.
+    // Only API clients use seconds, so offer them only if the value is already in seconds.
     const units = TIME_UNITS.filter((one) => one !== 'seconds' || one === sheet.get(join(at, 'unit')));
     return <Measured sheet={sheet} asked={asked} at={at} units={units.map((one) => [one, sheet.words.time[one]])} />;
   },
@@ -175,7 +175,7 @@ const MASSES = [
 
 export const mass = (sheet: Sheet, asked: Asked): Input<Quantity> => ({
   fill: ({ amount, unit }, at) => [
-    // With the reader's decimal mark: "1.250" is 1,250 in German.
+    // Use the reader's decimal mark: in German, "1.250" would mean 1250.
     [join(at, 'amount'), amount.replace('.', sheet.visit.say.number(0.5).charAt(1))],
     [join(at, 'unit'), unit],
   ],
